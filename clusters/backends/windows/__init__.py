@@ -1,0 +1,1 @@
+"""The backend of Windows Server failover clusters, over PowerShell remoting (docs/windows.md)."""

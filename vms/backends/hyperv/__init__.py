@@ -1,0 +1,1 @@
+"""The virtual machines of Windows Server failover clusters."""
