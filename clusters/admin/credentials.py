@@ -12,6 +12,7 @@ FIELDS |= {
     "public": lazy("public key"),
     "fingerprint": lazy("fingerprint"),
     "created_at": lazy("set at"),
+    "refused_at": lazy("refused at"),
     "key_id": lazy("encrypted with key"),
 }
 call(models.Credential, lazy("credential"), lazy("credentials"))
@@ -22,8 +23,8 @@ class CredentialAdmin(ReadOnly, SeenBySuperusers):
     """Credentials, which the Connection page and `addcluster` set. Like that page, only superusers can see them."""
 
     is_internal = False
-    list_display = ("name", "cluster", "kind", "fingerprint", "created_at")
+    list_display = ("name", "cluster", "kind", "fingerprint", "created_at", "refused_at")
     list_filter = ("kind", "cluster")
     search_fields = ("name", "fingerprint")
-    fields = ("cluster", "name", "kind", "public", "fingerprint", "key_id", "created_at")
+    fields = ("cluster", "name", "kind", "public", "fingerprint", "key_id", "created_at", "refused_at")
     readonly_fields = fields

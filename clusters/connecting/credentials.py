@@ -1,8 +1,16 @@
-"""Stores the private keys of clusters, encrypted. They are decrypted only to connect to a cluster."""
+"""Stores the private keys and passwords of clusters, encrypted. They are decrypted only to connect to a cluster.
+
+A password that a node has refused is marked, and no process gets it again until somebody saves a password. Otherwise,
+the console's attempts would lock the account out.
+"""
+
+from contextlib import suppress
+from dataclasses import dataclass, field
 
 from channels.db import database_sync_to_async
 from django.db import transaction
 from django.utils import timezone
+from django.views.decorators.debug import sensitive_variables
 
 from clusters.backends.access_checks import Secrets
 from clusters.backends.base import Refused
@@ -14,36 +22,72 @@ from clusters.models import Cluster, Credential
 
 KEY = "key"  # for the nodes
 JUMP_KEY = "jump-key"  # for the jump host
+PASSWORD = "password"  # noqa: S105 - the name under which the password for Windows nodes is stored
 
 
-def save(cluster: Cluster, name: str, key: PrivateKey) -> Credential:
-    """Store a key in place of the former one of that name. Raises Unreadable if it cannot be encrypted."""
-    encrypted = keyring.encrypt(key.text, *_context(cluster, name))
+@dataclass(frozen=True, slots=True)
+class Password:
+    """The password of an account. Unlike a key, it has no public part."""
+
+    text: str = field(repr=False)  # error pages and logs show representations
+    public: str = ""
+    fingerprint: str = ""
+
+
+Secret = PrivateKey | Password
+
+
+def save(cluster: Cluster, name: str, secret: Secret) -> Credential:
+    """Store a key or password in place of the former one of that name. Raises Unreadable if it cannot be encrypted."""
+    encrypted = keyring.encrypt(secret.text, *_context(cluster, name))
     stored, _new = Credential.objects.update_or_create(
         cluster=cluster,
         name=name,
         defaults={
-            "kind": Credential.Kind.SSH_KEY,
+            "kind": Credential.Kind.PASSWORD if isinstance(secret, Password) else Credential.Kind.SSH_KEY,
             "ciphertext": encrypted.ciphertext,
             "key_id": encrypted.key_id,
-            "public": key.public,
-            "fingerprint": key.fingerprint,
+            "public": secret.public,
+            "fingerprint": secret.fingerprint,
             "created_at": timezone.now(),
+            "refused_at": None,
         },
     )
     return stored
 
 
 def decrypt(cluster: Cluster, name: str) -> str:
-    """Return the private key. Raises Unreadable."""
+    """Return the private key or password. Raises Unreadable, also for a password that was refused."""
     stored = Credential.objects.filter(cluster=cluster, name=name).first()
     if stored is None:
-        raise Unreadable(say("credential-missing", name=name))
-    return _decrypt(stored)
+        raise Unreadable(missing(name))
+    return _usable(stored)
+
+
+def missing(name: str) -> Message:
+    """Return that nothing is stored under this name."""
+    return say("password-missing") if name == PASSWORD else say("credential-missing", name=name)
+
+
+@sensitive_variables()
+def mark_refused(cluster: Cluster, name: str, password: str) -> None:
+    """Record that a node has refused this password, unless somebody has stored another one meanwhile."""
+    with transaction.atomic():
+        stored = Credential.objects.select_for_update().filter(cluster=cluster, name=name, refused_at=None).first()
+        with suppress(Unreadable):  # then no process can send it
+            if stored and _decrypt(stored) == password:
+                stored.refused_at = timezone.now()
+                stored.save(update_fields=["refused_at"])
+
+
+@sensitive_variables()
+async def amark_refused(cluster: Cluster, name: str, password: str) -> None:
+    """Do the same as `mark_refused`, from a coroutine."""
+    await database_sync_to_async(mark_refused, thread_sensitive=False)(cluster, name, password)
 
 
 def secrets_of(cluster: Cluster) -> Secrets:
-    """Return a function that finds the cluster's keys by name. It raises Refused for a key that it cannot read."""
+    """Return a function that finds the cluster's secrets by name. It raises Refused for one that cannot be used."""
 
     async def secret(name: str) -> str:
         try:
@@ -54,29 +98,30 @@ def secrets_of(cluster: Cluster) -> Secrets:
     return secret
 
 
+@sensitive_variables()
 def decrypt_all(cluster: Cluster) -> dict[str, str | Message]:
-    """Return all keys of the cluster by name, or why a key cannot be read."""
+    """Return all secrets of the cluster by name, or why one cannot be used."""
     secrets: dict[str, str | Message] = {}
     for stored in Credential.objects.filter(cluster=cluster).select_related("cluster"):
         try:
-            secrets[stored.name] = _decrypt(stored)
+            secrets[stored.name] = _usable(stored)
         except Unreadable as unreadable:
             secrets[stored.name] = unreadable.message
     return secrets
 
 
 def first_error(cluster: Cluster) -> Message:
-    """Return why a key of this cluster cannot be read, or NOTHING."""
+    """Return why a secret of this cluster cannot be used, or NOTHING."""
     return next((secret for secret in decrypt_all(cluster).values() if isinstance(secret, Message)), NOTHING)
 
 
 def delete(cluster: Cluster, name: str) -> None:
-    """Delete the key of that name."""
+    """Delete the secret of that name."""
     Credential.objects.filter(cluster=cluster, name=name).delete()
 
 
 def encrypt_again() -> tuple[int, list[tuple[Credential, Message]]]:
-    """Encrypt all keys with the newest encryption key. Return their number, and the unreadable ones with reasons."""
+    """Encrypt all secrets with the newest key. Return their number, and the unreadable ones with reasons."""
     done, lost = 0, []
     # One transaction with locks, so that a key that a user replaces at this moment is not overwritten by its old value.
     with transaction.atomic():
@@ -97,8 +142,27 @@ def keys_in_use() -> frozenset[str]:
     return frozenset(Credential.objects.values_list("key_id", flat=True))
 
 
+def _usable(stored: Credential) -> str:
+    if stored.refused_at:
+        raise Unreadable(say("password-blocked"))
+    return _decrypt(stored)
+
+
 def _decrypt(stored: Credential) -> str:
-    return keyring.decrypt(Encrypted(stored.key_id, bytes(stored.ciphertext)), *_context(stored.cluster, stored.name))
+    encrypted = Encrypted(stored.key_id, bytes(stored.ciphertext))
+    try:
+        return keyring.decrypt(encrypted, *_context(stored.cluster, stored.name))
+    except Unreadable as unreadable:
+        if stored.kind == Credential.Kind.PASSWORD:
+            raise Unreadable(about_password(unreadable.message)) from unreadable
+        raise
+
+
+def about_password(reason: Message) -> Message:
+    """Return the reason why a secret cannot be decrypted, in words that fit a password."""
+    if reason.code == "credential-key-lost":
+        return say("password-key-lost", **dict(reason.params))
+    return say("password-damaged") if reason.code == "credential-damaged" else reason
 
 
 def _context(cluster: Cluster, name: str) -> tuple[str, ...]:

@@ -19,6 +19,7 @@ from pathlib import Path
 from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from django.conf import settings
+from django.views.decorators.debug import sensitive_variables
 
 from clusters.domain.messages import Message, say
 
@@ -65,6 +66,7 @@ class Encrypted:
     ciphertext: bytes
 
 
+@sensitive_variables()
 def encrypt(text: str, *context: str) -> Encrypted:
     """Encrypt a text for this context. Creates the first key if there is none. Raises Unreadable."""
     key = (read_keys() or [_create_first_key()])[0]

@@ -18,8 +18,8 @@ from django.db.models import Q
 
 from clusters.backends.access_checks import ConnectionTests, Finding, HostKey, Secrets, Verdict
 from clusters.backends.base import Refused
-from clusters.backends.ssh.keys import PrivateKey
 from clusters.connecting import credentials
+from clusters.connecting.credentials import Secret
 from clusters.connecting.time_zones import own_zone
 from clusters.domain import pauses
 from clusters.domain.cluster_changes import name_refusal
@@ -38,13 +38,13 @@ RESERVED = frozenset({"add"})
 
 @dataclass(frozen=True, slots=True)
 class Registration:
-    """The data of a cluster to add. `keys` are the new keys, by the names that the options use."""
+    """The data of a cluster to add. `keys` are the new keys and passwords, by the names that the options use."""
 
     slug: str
     name: str
     backend: str
     options: Mapping[str, Any]
-    keys: Mapping[str, PrivateKey] = field(default_factory=dict)
+    keys: Mapping[str, Secret] = field(default_factory=dict)
     fields: Mapping[str, str] = field(default_factory=dict)
 
 
@@ -60,9 +60,7 @@ def add(plan: Registration, by: User | None = None) -> Cluster:
     return cluster
 
 
-def change(
-    cluster: Cluster, options: Mapping[str, Any], keys: Mapping[str, PrivateKey], by: User | None = None
-) -> None:
+def change(cluster: Cluster, options: Mapping[str, Any], keys: Mapping[str, Secret], by: User | None = None) -> None:
     """Change the connection, and delete keys that the options no longer name. Raises keyring.Unreadable."""
     names = {name for name in {*cluster.options, *options} if cluster.options.get(name) != options.get(name)}
     with transaction.atomic():
@@ -152,13 +150,13 @@ def credential_names(options: Mapping[str, Any]) -> frozenset[str]:
     return frozenset(str(part["credential"]) for part in parts if isinstance(part, Mapping) and part.get("credential"))
 
 
-def secrets(keys: Mapping[str, PrivateKey], cluster: Cluster | None = None) -> Secrets:
+def secrets(keys: Mapping[str, Secret], cluster: Cluster | None = None) -> Secrets:
     """Return a function that finds the new and the stored keys by name. It raises Refused for a key it cannot read."""
     by_name: dict[str, str | Message] = credentials.decrypt_all(cluster) if cluster else {}
     by_name |= {name: key.text for name, key in keys.items()}
 
     async def secret(name: str) -> str:
-        key = by_name.get(name, say("credential-missing", name=name))
+        key = by_name.get(name, credentials.missing(name))
         if isinstance(key, Message):
             raise Refused(key)
         return key

@@ -11,6 +11,7 @@ class Credential(models.Model):
 
     class Kind(models.TextChoices):
         SSH_KEY = "ssh-key", _("SSH key")
+        PASSWORD = "password", _("Password")
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="credentials")
     name = models.CharField(max_length=40)  # its name in the options of the cluster
@@ -20,6 +21,7 @@ class Credential(models.Model):
     public = models.TextField(blank=True)  # the public part, in the format of authorized_keys
     fingerprint = models.CharField(max_length=100, blank=True)
     created_at = models.DateTimeField()
+    refused_at = models.DateTimeField(null=True, blank=True)  # a refused password is not used again
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "name"], name="one_credential_of_a_name")]

@@ -28,6 +28,22 @@ CREDENTIALS = {
     ),
 }
 
+PASSWORDS = {
+    "password-blocked": lazy(
+        "The stored password was refused. The console no longer tries to log on, so that the account is not locked "
+        "out. Enter the password again on the Connection page."
+    ),
+    "password-key-lost": lazy(
+        "The stored password cannot be read, because this console does not have the encryption key %(key)s. Restore "
+        "the file credential-keys, or enter the password again on the Connection page."
+    ),
+    "password-damaged": lazy(
+        "The stored password cannot be read, because it was changed or belongs to another cluster. Enter the "
+        "password again on the Connection page."
+    ),
+    "password-missing": lazy("No password is stored for this cluster. Enter it on the Connection page."),
+}
+
 KEYS = {
     "key-unreadable": lazy(
         "This is not a private key. Paste the complete key, from BEGIN to END, as ssh-keygen created it."
@@ -101,4 +117,4 @@ FINDINGS = {
     ),
 }
 
-add({**OPTIONS, **CREDENTIALS, **KEYS, **SSH, **FINDINGS})
+add({**OPTIONS, **CREDENTIALS, **PASSWORDS, **KEYS, **SSH, **FINDINGS})

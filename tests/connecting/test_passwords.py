@@ -1,0 +1,59 @@
+"""Passwords are stored like keys. One that was refused is not handed out until somebody saves a password again."""
+
+from io import StringIO
+
+import pytest
+from asgiref.sync import async_to_sync
+from django.core.management import call_command
+
+from clusters.backends.base import Refused
+from clusters.connecting import credentials
+from clusters.connecting.credentials import PASSWORD, Password
+from clusters.models import Credential
+
+SECRET = "Wachtwoord €1 "
+
+
+@pytest.fixture
+def stored(lab):
+    credentials.save(lab, PASSWORD, Password(SECRET))
+    return lab
+
+
+def test_a_password_is_stored_encrypted_and_without_a_public_part(stored):
+    (row,) = Credential.objects.values()
+    assert (row["kind"], row["public"], row["fingerprint"]) == ("password", "", "")
+    assert b"Wachtwoord" not in bytes(row["ciphertext"])
+    assert credentials.decrypt(stored, PASSWORD) == SECRET
+    assert "Wachtwoord" not in repr(Password(SECRET))
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_refused_password_is_not_handed_out_until_it_is_saved_again(stored):
+    find = async_to_sync(credentials.secrets_of(stored))
+    async_to_sync(credentials.amark_refused)(stored, PASSWORD, SECRET)
+    with pytest.raises(Refused) as caught:
+        find(PASSWORD)
+    assert caught.value.message.code == credentials.first_error(stored).code == "password-blocked"
+    credentials.save(stored, PASSWORD, Password(SECRET))
+    assert find(PASSWORD) == SECRET
+
+
+def test_the_refusal_of_a_former_password_does_not_block_the_new_one(stored):
+    credentials.mark_refused(stored, PASSWORD, "the former one")
+    assert credentials.decrypt(stored, PASSWORD) == SECRET
+
+
+def test_a_refused_password_stays_refused_after_key_rotation(stored):
+    credentials.mark_refused(stored, PASSWORD, SECRET)
+    before = Credential.objects.get().key_id
+    call_command("rotatekeys", stdout=StringIO())
+    assert Credential.objects.get().key_id != before
+    assert credentials.first_error(stored).code == "password-blocked"
+
+
+def test_errors_about_a_password_do_not_speak_of_ssh_keys(stored, keys_file):
+    Credential.objects.update(ciphertext=bytes(40))
+    assert credentials.first_error(stored).code == "password-damaged"
+    keys_file.unlink()
+    assert credentials.first_error(stored).code == "password-key-lost"
