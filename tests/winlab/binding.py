@@ -4,7 +4,7 @@ PowerShell accepts the following, and this check does not:
 - aliases, beginnings and other cases of names; common parameters (-ErrorAction); values that must be converted
 - an object that fits only as text: a group for `Stop-VM` would stop the machine with the name of the group
 - an object of another kind, or none, for a cluster cmdlet; no object, because the cmdlet before it needs -Passthru
-- a missing `Confirm` of false: the cmdlet may ask, and nobody answers; a parameter that names another computer
+- a missing `Confirm` of false: the cmdlet may ask, and no user answers; a parameter that names another computer
 It does not see which device an id is (disk, DVD drive, adapter, service), the types of `Set-WsfcProperty -Values`,
 and what a cmdlet refuses after the binding: names, states, rights, the version of Windows. Ids of refused values can
 differ.
@@ -20,10 +20,12 @@ Pipeline = Sequence[Sequence[Any]]  # each step is a cmdlet and its parameters b
 Problem = tuple[str, str]  # the error id, empty where PowerShell would accept the call, and a text
 
 FILES = [json.loads(path.read_text()) for path in sorted(Path(__file__).parent.glob("data/*.signatures.json"))]
-CMDLETS = {name: each | {"enums": file.get("enums", {})} for file in FILES for name, each in file["cmdlets"].items()}
-CLASSES: dict[str, Any] = {name: each for file in FILES for name, each in file.get("classes", {}).items()}
-BASES: dict[str, str] = {name: each for file in FILES for name, each in file.get("bases", {}).items()}
-KINDS: dict[str, str] = {name: each for file in FILES for name, each in file.get("kinds", {}).items()}
+CMDLETS = {
+    name: cmdlet | {"enums": file.get("enums", {})} for file in FILES for name, cmdlet in file["cmdlets"].items()
+}
+CLASSES: dict[str, Any] = {name: value for file in FILES for name, value in file.get("classes", {}).items()}
+BASES: dict[str, str] = {name: value for file in FILES for name, value in file.get("bases", {}).items()}
+KINDS: dict[str, str] = {name: value for file in FILES for name, value in file.get("kinds", {}).items()}
 ELSEWHERE = {"CimSession", "Cluster", "ClusterName", "ComputerName", "Credential"}
 SIGNED = {"int16": 15, "int": 31, "long": 63}
 UNSIGNED = {"byte": 8, "uint16": 16, "uint32": 32, "uint64": 64}
@@ -44,7 +46,7 @@ def fits(value: Any, parameter: dict[str, Any], enums: dict[str, Any]) -> bool:
     allowed = parameter.get("values")
     if value is None:
         return "n" in empty and not allowed
-    if isinstance(value, list) and (parameter.get("array") or text and kind != "string"):
+    if isinstance(value, list) and (parameter.get("array") or (text and kind != "string")):
         return all(fits(item, parameter, enums) for item in value) if value else "l" in empty
     if kind in ("psobject", "Object"):
         return value != "" or "s" in empty
@@ -53,11 +55,16 @@ def fits(value: Any, parameter: dict[str, Any], enums: dict[str, Any]) -> bool:
     if kind == "hashtable":
         return isinstance(value, dict)
     if kind == "byte" and parameter.get("array"):
-        return isinstance(value, bytes) or isinstance(value, dict) and list(value) == ["base64"]
-    if isinstance(value, bool) or not isinstance(value, int | str) or allowed and str(value) not in allowed:
+        return isinstance(value, bytes) or (isinstance(value, dict) and list(value) == ["base64"])
+    if isinstance(value, bool) or not isinstance(value, int | str) or (allowed and str(value) not in allowed):
         return False
     if text:
         return value != "" or "s" in empty
+    return _fits_type(value, kind, parameter, enums)
+
+
+def _fits_type(value: int | str, kind: str, parameter: dict[str, Any], enums: dict[str, Any]) -> bool:
+    """Return whether PowerShell converts a number or text to a GUID, a number or a value of an enumeration."""
     if kind == "guid":
         return isinstance(value, str) and _converts(UUID, value)
     if bits := SIGNED.get(kind) or UNSIGNED.get(kind):
@@ -78,7 +85,7 @@ def _takes(parameter: dict[str, Any], name: str, flags: str, given: str) -> bool
 
 def _argument_problems(name: str, arguments: dict[str, Any], given: list[str]) -> Iterator[Problem]:
     cmdlet, got = CMDLETS[name], " or ".join(given) or "nothing"
-    common = dict.fromkeys(("Confirm", "WhatIf") if "confirm" in cmdlet else (), {"type": "switch"})
+    common = {key: {"type": "switch"} for key in ("Confirm", "WhatIf") if "confirm" in cmdlet}
     for key, value in arguments.items():
         parameter = (cmdlet["params"] | common).get(key)
         if parameter is None:
@@ -93,7 +100,7 @@ def _argument_problems(name: str, arguments: dict[str, Any], given: list[str]) -
         yield "", f"{name} is about a {' or '.join(cmdlet['takes'])}, and gets {got}"
     values = arguments.get("Values") if name == "Set-WsfcProperty" else None
     for key in values if isinstance(values, dict) else ():
-        if not any(key in CLASSES.get(each, {}) for each in given):
+        if not any(key in CLASSES.get(kind, {}) for kind in given):
             yield "", f"{got} has no property {key}"
 
 
@@ -107,7 +114,7 @@ def _parameter_set_problems(name: str, arguments: dict[str, Any], given: list[st
     missing = {}
     for group in possible:
         flags = {key: sets.get(group, sets.get("*", "")) for key, sets in usage.items() if key not in arguments}
-        taken = {key for key, mark in flags.items() if any(_takes(parameters[key], key, mark, each) for each in given)}
+        taken = {key for key, mark in flags.items() if any(_takes(parameters[key], key, mark, kind) for kind in given)}
         if taken or not given:
             missing[group] = sorted(key for key, mark in flags.items() if "m" in mark and key not in taken)
     complete = [group for group, keys in missing.items() if not keys]
@@ -115,7 +122,7 @@ def _parameter_set_problems(name: str, arguments: dict[str, Any], given: list[st
         yield "AmbiguousParameterSet", f"{name} has no parameter set with {', '.join(arguments)}"
     elif not missing:
         yield "InputObjectNotBound", f"{name} does not take a {' or '.join(given)}"
-    elif not complete or not given and missing.get(cmdlet.get("default")):
+    elif not complete or (not given and missing.get(cmdlet.get("default"))):
         needed = " or ".join(sorted(", ".join(keys) for keys in missing.values() if keys))
         yield "MissingMandatoryParameter", f"{name} needs {needed}"
     elif len(complete) > 1 and cmdlet.get("default") not in complete:
