@@ -2,6 +2,7 @@
 
 The Django model of the same name has the same fields (`clusters/ledger/mapping.py`). References contain the `id` of the
 other object; "" means none. Names of durations end in their unit. Times are in cluster time, with a time zone.
+A size or number of processors is None while it is unknown.
 """
 
 from dataclasses import dataclass
@@ -54,7 +55,7 @@ class ClusterInfo(Named):
     kind: ClassVar[str] = "cluster"
     id: str
     name: str
-    profile: str = ""  # the version as text; for a simulated cluster the name of its profile ("2025")
+    profile: str = ""  # the version as text; for Windows as in `windows_versions` ("2025")
     quorum_model: QuorumModel = QuorumModel.MAJORITY
     dynamic_quorum: bool = True
     has_quorum: bool | None = True  # the cluster runs roles; None: unknown
@@ -91,9 +92,9 @@ class Node(Named):
     until: datetime | None = None  # end of isolation or quarantine
     assigned_vote: int = 1
     current_vote: int = 1
-    cpus: int = 0
-    memory_mb: int = 0
-    memory_used_mb: int = 0  # by its roles, for placement and display
+    cpus: int | None = 0  # 0: the cluster does not report processors
+    memory_mb: int | None = 0  # 0: the cluster does not report memory
+    memory_used_mb: int | None = 0  # by its roles, for placement and display
     hardware: str = ""  # model and generation, compared for the hint that nodes differ
     site: str = ""
     information: Message = NOTHING
@@ -138,8 +139,8 @@ class Disk(Named):
     role: str = ""  # the role that it is assigned to
     owner: str = ""  # owner node; for a shared volume the coordinator
     number: int = 0
-    capacity_mb: int = 0
-    used_mb: int = 0
+    capacity_mb: int | None = 0  # 0: the cluster does not report sizes
+    used_mb: int | None = 0
     path: str = ""  # C:\ClusterStorage\Volume1
     file_system: str = ""
     information: Message = NOTHING
@@ -201,7 +202,7 @@ class Role(Named):
     failback_to_h: int | None = None
     anti_affinity: tuple[str, ...] = ()
     apart_always: tuple[str, ...] = ()  # like anti_affinity, but the role stays offline if only a shared node is left
-    memory_mb: int = 0  # memory that it uses on its node
+    memory_mb: int | None = 0  # memory that it uses on its node
     # The role should be online. A role that an administrator stopped stays offline after failovers and restarts (C09).
     persistent_online: bool = True
     information: Message = NOTHING

@@ -1,6 +1,6 @@
-"""The versions of Windows Server that the simulator can imitate, with their limits, defaults and features.
+"""The versions of Windows Server, with their limits, defaults and features. The simulator can imitate each of them.
 
-Real clusters report their own values. Default properties have the names and values of `ClusterInfo.properties`.
+Real clusters report their own properties. Default properties have the names and values of `ClusterInfo.properties`.
 """
 
 from collections.abc import Mapping

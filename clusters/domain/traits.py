@@ -4,9 +4,10 @@ from enum import StrEnum
 
 
 class Trait(StrEnum):
-    """A way in which a cluster differs from a Windows failover cluster."""
+    """What a cluster is, or a way in which it differs from a Windows failover cluster."""
 
     SIMULATED = "simulated"  # the console simulates the version of Windows that `ClusterInfo.profile` names
+    WINDOWS = "windows"  # a real cluster with the version of Windows that `ClusterInfo.profile` names
     ALWAYS_DRAINS = "always-drains"  # a node cannot be paused without being drained
     NORMAL_START_ONLY = "normal-start-only"  # nodes decide on quorum themselves: no start that forces or prevents it
     PLACES_CONTINUOUSLY = "places-continuously"  # chooses the best node for every role again after each change

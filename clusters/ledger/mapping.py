@@ -95,8 +95,12 @@ def _converters(hint: Any, model: type[Observed], column: str, default: Any) -> 
         return connection.ops.adapt_datetimefield_value, None
     if get_origin(hint) in (Union, UnionType):
         hint = next(part for part in get_args(hint) if part is not type(None))
-        return None, None if not _is_enum(hint) else lambda value: value if value is None else hint(value)
+        return (_optional(attrgetter("value")), _optional(hint)) if _is_enum(hint) else (None, None)
     return (attrgetter("value"), hint) if _is_enum(hint) else (None, None)
+
+
+def _optional(convert: Convert) -> Convert:
+    return lambda value: None if value is None else convert(value)
 
 
 def _json_writer(default: Any) -> Convert:

@@ -25,7 +25,7 @@ class Role(Observed):
     failback_to_h = models.SmallIntegerField(null=True)
     anti_affinity = models.JSONField(default=list)
     apart_always = models.JSONField(default=list)
-    memory_mb = models.IntegerField()
+    memory_mb = models.IntegerField(null=True)
     persistent_online = models.BooleanField()
     placement_reasons = models.JSONField(default=list, db_column="because")
     failing = models.JSONField(default=list)

@@ -33,6 +33,12 @@ class GuestSystem(StrEnum):
     WINDOWS = "windows"
 
 
+class VlanMode(StrEnum):
+    ACCESS = ""  # one VLAN, or none
+    TRUNK = "trunk"
+    PRIVATE = "private"
+
+
 class BootDevice(StrEnum):
     DISK = "disk"
     DVD = "dvd"
@@ -47,7 +53,7 @@ class VirtualDisk:
     id: str
     name: str
     volume: str = ""
-    size_mb: int = 0
+    size_mb: int = 0  # 0: unknown
     used_mb: int | None = None
     path: str = ""
 
@@ -77,9 +83,23 @@ class NetworkAdapter:
     mac: str = ""
     vlan: int = 0
     port: str = ""
+    vlan_mode: VlanMode = VlanMode.ACCESS
+    addresses: tuple[str, ...] = ()  # IP addresses, as the guest reports them
 
     def __str__(self) -> str:
         return f"{self.id} ({self.switch or '–'}{f', VLAN {self.vlan}' if self.vlan else ''})"
+
+
+@dataclass(frozen=True, slots=True)
+class IntegrationService:
+    """A service through which Hyper-V works with the guest. `name` is in the language of the node."""
+
+    name: str
+    is_enabled: bool = True
+    is_working: bool | None = None  # None: unknown, as while the machine is off
+
+    def __str__(self) -> str:
+        return self.name
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,7 +110,7 @@ class Checkpoint:
     name: str
     parent: str = ""
     created_at: datetime | None = None
-    has_memory: bool = False
+    has_memory: bool | None = False  # None: unknown
     size_mb: int | None = None
 
     def __str__(self) -> str:

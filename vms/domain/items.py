@@ -13,7 +13,15 @@ from typing import ClassVar
 from clusters.domain.codec import register
 from clusters.domain.legible import Named
 from clusters.domain.messages import NOTHING, Message
-from vms.domain.hardware import BootDevice, Checkpoint, Firmware, NetworkAdapter, SecureBoot, VirtualDisk
+from vms.domain.hardware import (
+    BootDevice,
+    Checkpoint,
+    Firmware,
+    IntegrationService,
+    NetworkAdapter,
+    SecureBoot,
+    VirtualDisk,
+)
 
 
 class OfflineAction(IntEnum):
@@ -78,6 +86,8 @@ class MigrationState(IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class VirtualMachine(Named):
+    """A setting that is None is unknown."""
+
     kind: ClassVar[str] = "vm"
     id: str  # the role's id
     name: str
@@ -85,8 +95,8 @@ class VirtualMachine(Named):
     uuid: str = ""
     power: Power = Power.OFF
     owner: str = ""
-    memory_mb: int = 0
-    cpus: int = 1
+    memory_mb: int | None = 0
+    cpus: int | None = 1
     dirty_mb_s: int = 0  # how fast the guest writes to its memory; only known in the simulator
     disk: str = ""  # the disk or shared volume with its files
     offline_action: OfflineAction = OfflineAction.SAVE
@@ -95,7 +105,7 @@ class VirtualMachine(Named):
     monitor_applications: bool = True
     monitored_services: tuple[str, ...] = ()
     protected_network: str = ""  # the machine moves if only its owner loses this network (P21)
-    guest_shutdown: bool = True  # the guest can be asked to shut down
+    guest_shutdown: bool | None = True  # the guest can be asked to shut down
     migration: MigrationState = MigrationState.NONE
     migration_progress: int | None = None
     migration_round: int = 0
@@ -114,17 +124,25 @@ class VirtualMachine(Named):
     memory_min_mb: int = 0  # of dynamic memory
     memory_max_mb: int = 0  # 0: the memory is static
     firmware: Firmware = Firmware.UNKNOWN
-    boot_order: tuple[BootDevice, ...] = (BootDevice.DISK,)
-    dvd: str = ""  # the file in its DVD drive
+    boot_order: tuple[BootDevice, ...] | None = (BootDevice.DISK,)
+    dvd: str | None = ""  # the file in its DVD drive
     files: tuple[str, ...] = ()  # other files that it needs, such as settings of its firmware or a kernel
     notes: str = ""
     tags: tuple[str, ...] = ()
     # Settings that are applied at the next start: field and new value, as in the command `SetMachine`.
     pending: tuple[tuple[str, str], ...] = ()
     repairs: tuple[str, ...] = ()  # codes of the corrections that `RepairMachine` would make
-    start_action: StartAction = StartAction.IF_IT_RAN  # only simulated clusters have these two
-    stop_action: StopAction = StopAction.SAVE
-    secure_boot: SecureBoot = SecureBoot.OFF
+    start_action: StartAction | None = StartAction.IF_IT_RAN  # only Hyper-V has these two
+    stop_action: StopAction | None = StopAction.SAVE
+    secure_boot: SecureBoot | None = SecureBoot.OFF
+    is_hardware_known: bool = True  # False: disks, adapters, checkpoints and dynamic memory have not been read yet
+    computer_name: str = ""  # as the guest reports it
+    start_delay_s: int | None = None  # of `start_action`
+    has_tpm: bool | None = None
+    processor_compatibility: bool | None = None  # it can migrate to nodes with another version of the processor
+    integration_services: tuple[IntegrationService, ...] = ()
+    remarks: tuple[Message, ...] = ()  # other information from its host: replication, running jobs
+    warnings: tuple[Message, ...] = ()  # likewise, but somebody should look at it
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,7 +25,7 @@ from clusters.domain.traits import Trait
 
 Test = Callable[[ReportedNode], bool]
 
-TRAITS = tuple(trait for trait in Trait if trait is not Trait.SIMULATED)
+TRAITS = tuple(trait for trait in Trait if trait not in (Trait.SIMULATED, Trait.WINDOWS))
 
 # The first match gives the state and the code of its message.
 STATES: tuple[tuple[Test, NodeState, str], ...] = (

@@ -20,9 +20,10 @@ from clusters.presenters.words.catalogue import (
     switching,
     validation,
     validation_of_roles,
+    versions,
 )
 
 __all__ = [
     "alerts", "causes", "consequences", "endings", "evidence", "faults", "incidents", "pacemaker", "patching",
-    "reaching", "reasons", "refusals", "roles", "switching", "validation", "validation_of_roles",
+    "reaching", "reasons", "refusals", "roles", "switching", "validation", "validation_of_roles", "versions",
 ]  # fmt: skip
