@@ -1,0 +1,1 @@
+"""A Windows failover cluster for tests: the simulator behind servers that answer like its nodes (docs/winlab.md)."""

@@ -1,0 +1,1 @@
+"""A server that answers like a node of a Windows cluster: PowerShell over WS-Management."""

@@ -1,0 +1,86 @@
+"""Certificates for nodes, and an authority that signs them."""
+
+import ipaddress
+import ssl
+import tempfile
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from functools import cached_property
+
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
+
+YEAR = timedelta(days=365)
+PEM = serialization.Encoding.PEM
+
+
+@dataclass(frozen=True)
+class Certificate:
+    public: x509.Certificate
+    key: ec.EllipticCurvePrivateKey
+
+    @property
+    def pem(self) -> str:
+        return self.public.public_bytes(PEM).decode()
+
+    @property
+    def fingerprint(self) -> str:
+        """SHA-256, as hexadecimal digits in small letters."""
+        return self.public.fingerprint(hashes.SHA256()).hex()
+
+    @cached_property
+    def context(self) -> ssl.SSLContext:
+        """What a server needs to show this certificate."""
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        key = self.key.private_bytes(PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
+        with tempfile.NamedTemporaryFile() as file:
+            file.write(key + self.pem.encode())
+            file.flush()
+            context.load_cert_chain(file.name)
+        return context
+
+
+def authority(name: str = "Contoso Root CA") -> Certificate:
+    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
+    usage = x509.KeyUsage(True, False, False, False, False, True, True, False, False)  # signs certificates and lists
+    builder = _builder(name, key, now - 5 * YEAR, now + 5 * YEAR).issuer_name(_name(name))
+    builder = builder.add_extension(x509.BasicConstraints(ca=True, path_length=None), True).add_extension(usage, True)
+    return Certificate(builder.sign(key, hashes.SHA256()), key)
+
+
+def certificate(names: Sequence[str], signer: Certificate | None = None, valid_days: int = 365) -> Certificate:
+    """Return a certificate for these names and addresses. Without a signer it is self-signed.
+
+    It expires in `valid_days`: a negative number gives one that has expired.
+    """
+    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
+    end, signing_key = now + timedelta(days=valid_days), signer.key if signer else key
+    builder = _builder(names[0], key, min(now, end) - YEAR, end)
+    builder = builder.issuer_name(signer.public.subject if signer else _name(names[0]))
+    for extension in (
+        x509.SubjectAlternativeName([_alternative_name(name) for name in names]),
+        x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH]),
+        x509.AuthorityKeyIdentifier.from_issuer_public_key(signing_key.public_key()),
+    ):
+        builder = builder.add_extension(extension, critical=False)
+    return Certificate(builder.sign(signing_key, hashes.SHA256()), key)
+
+
+def _builder(name: str, key: ec.EllipticCurvePrivateKey, begin: datetime, end: datetime) -> x509.CertificateBuilder:
+    builder = x509.CertificateBuilder(None, _name(name), key.public_key(), x509.random_serial_number())
+    builder = builder.not_valid_before(begin).not_valid_after(end)
+    return builder.add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
+
+
+def _name(text: str) -> x509.Name:
+    return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, text[:64])])
+
+
+def _alternative_name(name: str) -> x509.GeneralName:
+    try:
+        return x509.IPAddress(ipaddress.ip_address(name))
+    except ValueError:
+        return x509.DNSName(name)
