@@ -12,12 +12,13 @@ with Server(answer, {"CONTOSO\\\\console": "S3cret!"}) as server:
 import logging
 import socket
 import threading
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any, Self
 
 import spnego
 
+from tests.winlab import binding
 from tests.winlab.server.addresses import HTTP_PORT, HTTPS_PORT, Network
 from tests.winlab.server.certificates import Certificate, certificate
 from tests.winlab.server.connection import Connection
@@ -48,7 +49,7 @@ class Server:
     powershell = "5.1.20348.2849"
     endpoints: tuple[str, ...] = (ORDINARY, ENDPOINT)  # those that are installed
     denied_endpoints: tuple[str, ...] = ()  # those that refuse every account
-    check: Callable[[list[Any]], list[tuple[str, str]]] = staticmethod(lambda steps: [])  # see binding.check
+    check = staticmethod(binding.check)  # what PowerShell refuses before a command runs
 
     logons = refused_logons = opened_sessions = opened_connections = 0  # since its creation
 
