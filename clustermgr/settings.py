@@ -215,9 +215,12 @@ LOGGING = {
         "stderr": {"class": "logging.StreamHandler", "formatter": "line", "filters": ["repeated"]},
         "nowhere": {"class": "logging.NullHandler"},
     },
-    # These libraries log addresses of alerts, which may contain keys. The console reports their errors itself.
+    # These libraries log addresses of alerts, which may contain keys, and all that is sent to Windows.
+    # The console reports their errors itself.
     "loggers": {
         "apprise": {"handlers": ["nowhere"], "level": "WARNING", "propagate": False},
+        "pypsrp": {"handlers": ["nowhere"], "level": "CRITICAL", "propagate": False},
+        "spnego": {"handlers": ["nowhere"], "level": "CRITICAL", "propagate": False},
         "urllib3": {"handlers": ["nowhere"], "level": "WARNING", "propagate": False},
     },
     "root": {"handlers": ["stderr"], "level": choice("CLUSTERMGR_LOG_LEVEL", "WARNING", LOG_LEVELS)},

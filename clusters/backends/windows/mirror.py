@@ -31,6 +31,10 @@ class Mirror(Protocol):
         """Note that a read has failed, and return other reads that can replace it."""
         ...
 
+    def stop(self) -> None:
+        """Note that the Cluster service runs on no node. The next reply with the part CLUSTER ends this."""
+        ...
+
     def details(self, role: str) -> Sequence[Read]:
         """Return the reads for what only the page of this role shows."""
         ...

@@ -20,10 +20,11 @@ from clusters.presenters.words.catalogue import (
     switching,
     validation,
     validation_of_roles,
+    windows,
     versions,
 )
 
 __all__ = [
     "alerts", "causes", "consequences", "endings", "evidence", "faults", "incidents", "pacemaker", "patching",
-    "reaching", "reasons", "refusals", "roles", "switching", "validation", "validation_of_roles", "versions",
+    "reaching", "reasons", "refusals", "roles", "switching", "validation", "validation_of_roles", "windows", "versions",
 ]  # fmt: skip

@@ -1,0 +1,1 @@
+"""PowerShell remoting with pypsrp: sessions on the nodes, in which pipelines of cmdlets run."""

@@ -1,0 +1,114 @@
+"""Why a Windows cluster or one of its nodes cannot be read, and what to do."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import add
+
+CONNECTION = {
+    "windows-option-invalid": lazy(
+        "The option %(option)s of this cluster has the invalid value “%(value)s”. Correct it on the Connection page."
+    ),
+    "windows-name-unknown": lazy(
+        "The name %(host)s of %(node)s is not known on the console's server. Add it to DNS, or give the node "
+        "another address."
+    ),
+    "windows-winrm-stopped": lazy(
+        "%(node)s refuses connections on port %(port)s of %(host)s. The WinRM service is stopped, or has no listener "
+        "on this port. On the node, run Start-Service WinRM, then winrm enumerate winrm/config/listener."
+    ),
+    "windows-no-response": lazy(
+        "%(node)s does not respond on port %(port)s of %(host)s. Check that the server runs, and that no firewall "
+        "blocks the port."
+    ),
+    "windows-not-winrm": lazy(
+        "Port %(port)s of %(node)s responds with the HTTP status %(status)s, and not like WinRM. Check the port, and "
+        "whether it uses HTTP or HTTPS."
+    ),
+    "windows-connection-lost": lazy("The connection to %(node)s was lost: %(reason)s"),
+    "windows-too-many-sessions": lazy(
+        "%(user)s has reached a limit for sessions on %(node)s. Wait five minutes, or raise MaxShellsPerUser in the "
+        "settings of WinRM."
+    ),
+}
+
+CERTIFICATES = {
+    "windows-tls-failed": lazy(
+        "No encrypted connection to port %(port)s of %(node)s is possible. Check that the port uses HTTPS with TLS 1.2 "
+        "or later. The error: %(reason)s"
+    ),
+    "windows-certificate-untrusted": lazy(
+        "No known authority has signed the certificate of %(node)s. Compare its fingerprint with that on the node, "
+        "and confirm it."
+    ),
+    "windows-certificate-expired": lazy(
+        "The certificate of %(node)s has expired, or is not valid yet. Renew it, and assign it to the HTTPS listener "
+        "of WinRM."
+    ),
+    "windows-certificate-other-name": lazy(
+        "The certificate of %(node)s is not for the name %(host)s. Use a name that the certificate contains, or "
+        "confirm its fingerprint."
+    ),
+    "windows-certificate-changed": lazy(
+        "The certificate of %(node)s has changed. The console sent nothing. If it was renewed, compare the new one on "
+        "the node and confirm it on the Connection page. Otherwise, someone may be intercepting the connection."
+    ),
+}
+
+ACCOUNT = {
+    "windows-password-refused": lazy(
+        "Windows refused the account %(user)s: the password is wrong or has expired, or the account is locked. The "
+        "console does not try again, so that it cannot lock the account. Check both, and enter the password again."
+    ),
+    "windows-method-not-offered": lazy(
+        "WinRM on %(node)s accepts neither NTLM nor Kerberos. Allow Negotiate in the settings of its service."
+    ),
+    "windows-access-denied": lazy(
+        "%(user)s may not open a session on %(node)s. Add the account to a group of the endpoint, or without an "
+        "endpoint to the group Remote Management Users on the node."
+    ),
+    "windows-right-missing": lazy(
+        "%(user)s lacks a right on %(node)s. The test on the Connection page names it. Windows says: %(reason)s"
+    ),
+    "windows-kerberos-not-installed": lazy(
+        "Kerberos is not installed on the console's server. Install gcc and libkrb5-dev, then the Python package "
+        "pypsrp[kerberos] in the console's environment, and restart the console. Or use NTLM."
+    ),
+    "windows-kerberos-name-unknown": lazy(
+        "The domain does not know %(node)s by the name %(host)s. Kerberos needs the full DNS name of the node, not an "
+        "IP address or an alias."
+    ),
+    "windows-kerberos-failed": lazy(
+        "Kerberos failed for %(node)s. On the console's server, check /etc/krb5.conf, the clock, and the connection "
+        "to a domain controller. The error: %(reason)s"
+    ),
+}
+
+POWERSHELL = {
+    "windows-powershell-old": lazy(
+        "%(node)s has Windows PowerShell %(version)s, and the console needs 5.1. Install Windows Management Framework "
+        "5.1 (KB3191564) on the node."
+    ),
+    "windows-endpoint-missing": lazy(
+        "%(node)s has no PowerShell endpoint %(endpoint)s. Run install.ps1 of the endpoint on the node, or connect "
+        "without an endpoint."
+    ),
+    "windows-module-old": lazy("The endpoint on %(node)s is too old for this console. Install the endpoint again."),
+    "windows-module-refused": lazy(
+        "PowerShell on %(node)s does not load the console's module (%(reason)s). A policy may forbid scripts. Install "
+        "the endpoint instead."
+    ),
+    "windows-command-missing": lazy(
+        "%(node)s does not have the command %(command)s. Install the PowerShell modules for Failover Clustering and "
+        "Hyper-V on the node, and the endpoint again if you use one."
+    ),
+    "windows-cluster-service-stopped": lazy(
+        "The Cluster service does not run on %(node)s. Start it with Start-Service ClusSvc, or use another node."
+    ),
+    "windows-call-refused": lazy("%(node)s refused a request of the console: %(reason)s"),
+    "windows-call-too-slow": lazy(
+        "%(node)s did not complete a request within %(seconds)s seconds. A failed disk or another node may delay it."
+    ),
+    "windows-reply-unreadable": lazy("The console cannot read a reply of %(node)s: %(reason)s"),
+}
+
+add(CONNECTION | CERTIFICATES | ACCOUNT | POWERSHELL)
