@@ -22,23 +22,24 @@ install: .venv/.development $(NOVNC) ## make .venv with everything that running,
 test: .venv/.development $(NOVNC) ## what shows that it works: fast tests, no browser, no server, no root
 	$(BIN)/pytest -q -n auto --dist worksteal
 
-check: .venv/.development ## lint, format, types, layers, style, documents, migrations
+check: .venv/.development ## lint, format, types, layers, style, documents, PowerShell syntax, migrations
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/python .ci/templates --check
 	$(BIN)/oxfmt --check static
 	$(BIN)/mypy
 	$(BIN)/pytest -q tests/test_architecture.py tests/test_style.py tests/test_docs.py tests/test_translations.py \
-		tests/test_wording.py tests/test_behaviours.py
+		tests/test_wording.py tests/test_behaviours.py tests/powershell/test_syntax.py
 	$(BIN)/python manage.py makemigrations --check --dry-run
 
 bench: .venv/.development ## measure: every benchmark prints its figures as JSON
 	@for bench in benchmarks/bench_*.py; do $(BIN)/python $$bench --json || exit 1; done
 
-full: .venv/.development ## everything that takes long: storms, kills, browsers, real servers, the lab (root)
+full: .venv/.development ## everything that takes long: storms, kills, browsers, real servers, PowerShell, the lab (root)
 	$(BIN)/pytest -q -n auto -m "simulation or storm"
 	KILLS=50 $(BIN)/pytest -q -m kill
-	.ci/servers $(BIN)/pytest -q -m servers
+	$(BIN)/pytest -q -rs -m servers tests/powershell
+	.ci/servers $(BIN)/pytest -q -m servers --ignore tests/powershell
 	$(BIN)/pytest -q -n auto --dist worksteal -m browser tests/browser tests/live
 	$(BIN)/pytest -q -m lab tests/lab tests/contract
 	$(BIN)/pytest -q -s -m soak

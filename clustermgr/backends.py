@@ -25,6 +25,7 @@ from clusters.backends.simulator.scenario.encoding import MAX_BYTES, decoded
 from clusters.backends.simulator.scenario.language import ScenarioError, parse
 from clusters.backends.simulator.scenario.runner import Result, run
 from clusters.backends.unusable import Unusable
+from clusters.backends.windows.endpoint.files import Endpoint, write_endpoint
 from clusters.connecting import credentials
 from clusters.domain import codec
 from clusters.domain.messages import Message, say
@@ -38,7 +39,10 @@ from vms.backends.libvirt.migration_check import MIGRATION_CHECK, migrations_rea
 from vms.backends.simulated import VIRTUAL_MACHINES, samples
 from vms.backends.simulated.scenario import VOCABULARY
 
-__all__ = ["BACKENDS", "CONNECTION_TESTS", "MAX_BYTES", "Result", "ScenarioError", "connect", "decoded", "run_scenario"]
+__all__ = [
+    "BACKENDS", "CONNECTION_TESTS", "MAX_BYTES", "Endpoint", "Result", "ScenarioError", "connect", "decoded",
+    "run_scenario", "write_endpoint",
+]  # fmt: skip
 
 
 def connect(cluster: Cluster, secrets: Secrets | None = None) -> Backend:

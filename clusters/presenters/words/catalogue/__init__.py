@@ -8,6 +8,7 @@ from clusters.presenters.words.catalogue import (
     causes,
     consequences,
     endings,
+    endpoint,
     evidence,
     faults,
     incidents,
@@ -20,11 +21,12 @@ from clusters.presenters.words.catalogue import (
     switching,
     validation,
     validation_of_roles,
-    windows,
     versions,
+    windows,
 )
 
 __all__ = [
-    "alerts", "causes", "consequences", "endings", "evidence", "faults", "incidents", "pacemaker", "patching",
-    "reaching", "reasons", "refusals", "roles", "switching", "validation", "validation_of_roles", "windows", "versions",
+    "alerts", "causes", "consequences", "endings", "endpoint", "evidence", "faults", "incidents", "pacemaker",
+    "patching", "reaching", "reasons", "refusals", "roles", "switching", "validation", "validation_of_roles",
+    "versions", "windows",
 ]  # fmt: skip

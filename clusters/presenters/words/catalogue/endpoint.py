@@ -1,0 +1,16 @@
+"""The constrained endpoint for the nodes of Windows clusters."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import add
+
+ENDPOINT = {
+    "endpoint-name-invalid": lazy(
+        "“%(name)s” is not the name of a group or account. Enter the domain, a backslash and the name, in single "
+        "quotes: 'CONTOSO\\Console readers'."
+    ),
+    "endpoint-same-group": lazy("Readers and operators must be different groups."),
+    "endpoint-programs-need-operators": lazy("Only operators can create clustered programs. Add --operators."),
+}
+
+add(ENDPOINT)

@@ -1,0 +1,60 @@
+"""Writes what the console would give to PowerShell into a folder: python -m tests.powershell.inputs FOLDER"""
+
+import json
+import sys
+from pathlib import Path
+from xml.etree import ElementTree
+
+from pypsrp.serializer import Serializer
+
+from clusters.backends.windows.endpoint.files import Endpoint, write_endpoint
+from clusters.backends.windows.reads import Part, Read, Step
+from clusters.backends.windows.remoting.parameters import sendable
+from clusters.backends.windows.remoting.runspace import LOADER, MODULE
+from clusters.backends.windows.remoting.session import SIGN_OF_LIFE
+
+READERS = r"CONTOSO\Console readers"
+ENDPOINTS = {
+    "full": Endpoint(READERS, r"CONTOSO\Console operators", with_programs=True),
+    "strict": Endpoint(READERS, r"CONTOSO\O'Brien’s team", r"CONTOSO\console$"),
+    "reading": Endpoint(r"CONTOSO\Zoë's ‘team’ $(exit)"),
+}
+# These objects are in module/cluster.txt and module/stubs.ps1.
+ROLES = ("web 1", "SQL [prod] \"x\" 'y' 100% \\ * ü 🚀")
+MACHINE = "000000A1-0000-4000-8000-000000000000"
+SPECIAL_READS = (
+    Read(Part.GROUPS, groups=ROLES),
+    Read(Part.GROUPS, groups=ROLES[:1]),
+    Read(Part.MOVES),
+    Read(Part.MOVES, groups=ROLES),
+    Read(Part.MACHINE, machine=MACHINE),
+    Read(Part.MACHINE_FILES, machine=MACHINE),
+    Read(Part.LOG, log="System"),
+    Read(Part.LOG, log="Microsoft-Windows-FailoverClustering/Operational", after=2**40),
+)
+READS = (*SPECIAL_READS, *(Read(part) for part in Part if part not in {read.part for read in SPECIAL_READS}))
+
+
+def sent(step: Step) -> dict[str, object]:
+    """Return the call with its parameters in the XML that the client sends."""
+    command, parameters = step
+    elements = {name: Serializer().serialize(value) for name, value in sendable(parameters).items()}
+    texts = {name: ElementTree.tostring(element, encoding="unicode") for name, element in elements.items()}
+    return {"command": command, "parameters": texts}
+
+
+def write_inputs(folder: Path) -> None:
+    for name, endpoint in ENDPOINTS.items():
+        write_endpoint(folder / name, endpoint)
+    calls = {
+        "reads": [sent(read.step) | {"part": read.part, "last": read.last_table} for read in READS],
+        "loader": sent((LOADER, {"Text": MODULE.read_text(encoding="utf-8")})),
+        "life": sent(SIGN_OF_LIFE),
+        "watch": sent(("Watch-WsfcCluster", {"HeartbeatSeconds": 1})),
+        "unknown": sent(("Get-WsfcSnapshot", {"Part": ["Everything"]})),
+    }
+    (folder / "console.json").write_text(json.dumps(calls))
+
+
+if __name__ == "__main__":
+    write_inputs(Path(sys.argv[1]))
