@@ -75,11 +75,13 @@ class Observation:
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """A question to the cluster: "forecast" (what would this command do) or "reach" (which nodes respond)."""
+    """A question to the cluster: "forecast" (what would this command do), "reach" (which nodes respond), or "details"
+    (read more about `subject`, for later observations)."""
 
     kind: str
     command: Command | None = None
     also: tuple[Command, ...] = ()  # further commands of the same action
+    subject: Key | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,9 +1,9 @@
 """Sends notifications through the channel layer: "cluster 7 is at 1042" to web processes, "new work" to controllers.
 
-Notifications have no content, so losing one does no harm: web processes read all positions every few seconds, and
+Notifications have no state, so losing one does no harm: web processes read all positions every few seconds, and
 controllers read the database every second. A request therefore never fails because the channel layer is down.
 
-Functions whose name ends in `_from_thread`, and `account_changed` and `operation_requested`, are for synchronous code.
+Functions that are not `async` are for synchronous code.
 """
 
 import asyncio
@@ -62,6 +62,11 @@ async def clusters_changed() -> None:
 def account_changed(account: Account) -> None:
     """Make the open pages of this user or screen check their permissions, because its access changed or ended."""
     async_to_sync(_send)(WEB_PROCESSES, {"type": "account", "user": account})
+
+
+def role_opened(cluster_id: int, role: str) -> None:
+    """Make the controller read the details of this role. If this is lost, they stay unknown until it is opened again."""
+    async_to_sync(_send)(CONTROLLERS, {"type": "opened", "cluster": cluster_id, "role": role})
 
 
 def position_changed_from_thread(cluster_id: int, seq: int) -> None:

@@ -15,6 +15,9 @@ from django.conf import settings
 from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
+from clusters.backends.base import BackendError, Question
+from clusters.domain.items import Role
+from clusters.domain.keys import Key
 from clusters.ledger import lease, notify, processes, snapshots
 from clusters.ledger.cancellation import kept_cancellation
 from clusters.ledger.database_threads import in_database_thread
@@ -196,10 +199,20 @@ class Supervisor:
         with suppress(TimeoutError):
             async with asyncio.timeout(REJOIN_SECONDS):
                 while True:
-                    await layer.receive(channel)
-                    self._notified.set()
+                    message = await layer.receive(channel)
+                    if message.get("type") == "opened":
+                        await _read_details(message["cluster"], message["role"])
+                    else:
+                        self._notified.set()
         with kept_cancellation():
             await layer.group_discard(notify.CONTROLLERS, channel)
+
+
+async def _read_details(cluster_id: int, role: str) -> None:
+    """Let the backend begin to read more about a role, if this process controls its cluster."""
+    if backend := connections.CONTROLLED.get(cluster_id):
+        with suppress(BackendError):
+            await backend.ask(Question("details", subject=Key(Role.kind, role)))
 
 
 async def _repeat(write: Callable[[], None]) -> None:

@@ -15,12 +15,12 @@ from clusters.presenters.board.board import count_text, nodes_with, present_boar
 from clusters.presenters.board.looks import LOOK, VIEW, board_query, chosen_look, look_choices
 from clusters.presenters.board.processors import present_processors
 from clusters.presenters.current_state import state_of
-from clusters.presenters.details.details import details
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.role_counts import count_roles
 from clusters.views.action_menus import MAX_OBJECTS, actions_of
 from clusters.views.frame import Crumb, UserRequest, cluster_view, render_page
 from clusters.views.login_required import signed_in
+from clusters.views.opened_details import opened_details
 from clusters.views.visit import Visit
 
 MAX_TEXT = 100  # letters to highlight
@@ -53,7 +53,7 @@ def _board(request: UserRequest, visit: Visit) -> HttpResponse:
         "selects": Role.kind,
         "list_title": title,
         "list_actions": list_actions(visit.cluster, Node.kind, visit.tier),
-        "details": details(visit.cluster, Role.kind, selected[0], "") if len(selected) == 1 else None,
+        "details": opened_details(visit.cluster, Role.kind, selected[0], "") if len(selected) == 1 else None,
         "menu": actions_of(request, visit, Role.kind, selected),
     }
     return render_page(request, visit, "board/page.html", (Crumb(title),), context)

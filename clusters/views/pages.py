@@ -21,6 +21,7 @@ from clusters.views.action_menus import actions_of, selected_ids
 from clusters.views.board import board_instead_of_list
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, context_of_all_clusters, render_page
 from clusters.views.login_required import signed_in
+from clusters.views.opened_details import opened_details
 from clusters.views.visit import Visit
 
 
@@ -57,7 +58,7 @@ def listing(request: UserRequest, visit: Visit, kind: str) -> HttpResponse:
     context = {
         "list": content,
         "kind": kind,
-        "details": detail.details(visit.cluster, kind, selected[0], tab) if len(selected) == 1 else None,
+        "details": opened_details(visit.cluster, kind, selected[0], tab) if len(selected) == 1 else None,
         "selection": detail.present_selection(visit.cluster, kind, selected) if len(selected) > 1 else None,
         "menu": actions_of(request, visit, kind, selected),
         "list_title": content.title,
@@ -74,7 +75,7 @@ def listing(request: UserRequest, visit: Visit, kind: str) -> HttpResponse:
 @cluster_page
 def item(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpResponse:
     """Show the page of one role or node."""
-    details = detail.details(visit.cluster, kind, key, request.GET.get("tab", ""), request.GET.dict())
+    details = opened_details(visit.cluster, kind, key, request.GET.get("tab", ""), request.GET.dict())
     page = Crumb(_("Roles") if kind == "role" else _("Nodes"), reverse(KINDS[kind].page, args=[visit.cluster.slug]))
     crumbs = page, Crumb(details.name if details else _("Gone"))
     menu = actions_of(request, visit, kind, [key] if details else [])
@@ -109,7 +110,7 @@ def selection(request: UserRequest, visit: Visit) -> HttpResponse:
         context |= {"list_title": KINDS[listed].title, "list_actions": list_actions(visit.cluster, listed, visit.tier)}
     if len(selected) == 1:
         options = request.GET.dict()
-        context["details"] = detail.details(visit.cluster, kind, selected[0], options.get("tab", ""), options)
+        context["details"] = opened_details(visit.cluster, kind, selected[0], options.get("tab", ""), options)
     elif selected:
         context["selection"] = detail.present_selection(visit.cluster, kind, selected)
     return render(request, "clusters/selection.html", context)
