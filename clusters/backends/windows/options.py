@@ -6,6 +6,7 @@
 
 "credential" is the name of the stored password. With an empty "endpoint", the module is sent into an ordinary session.
 A node without "fingerprint" needs a certificate from an authority that this computer trusts, or from "authority".
+With "cluster_id", a node is not used if it is a member of another cluster.
 """
 
 import re
@@ -51,6 +52,7 @@ class Settings:
     endpoint: str
     authority: str
     nodes: tuple[Address, ...]
+    cluster_id: str = ""  # in small letters
 
     def address(self, node: str) -> Address | None:
         """Return the address of the node with this name, in any letter case."""
@@ -72,6 +74,7 @@ def parse_options(options: Mapping[str, Any]) -> Settings:
         endpoint=_matching(options.get("endpoint"), "endpoint", ENDPOINT),
         authority=_authority(str(options.get("authority") or "")),
         nodes=tuple(_address(str(name), own, port) for name, own in nodes.items()),
+        cluster_id=str(options.get("cluster_id") or "").strip("{}").lower(),
     )
 
 

@@ -48,6 +48,10 @@ class Session:
         return self._runspace.powershell
 
     @property
+    def is_open(self) -> bool:
+        return self._runspace.transport.is_open
+
+    @property
     def waiting_s(self) -> float:
         """For how long the node has not responded to the present request."""
         return max(0.0, time.monotonic() - self._runspace.transport.owed_since)
