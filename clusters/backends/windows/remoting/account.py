@@ -113,6 +113,16 @@ class Account:
             self._marking = asyncio.ensure_future(self._mark_refused(self.settings.credential, self._logons.password))
 
 
+def kerberos_name(user: str) -> str:
+    """Return the account as Kerberos needs it. For the short name of a domain, the default realm is used."""
+    domain, _, name = user.rpartition("\\")
+    if "@" in name:
+        name, _, domain = name.rpartition("@")
+    elif "." not in domain:
+        return name
+    return f"{name}@{domain.upper()}"
+
+
 def is_kerberos_installed() -> bool:
     """Return whether the optional packages for Kerberos are there."""
     return all(find_spec(package) for package in ("gssapi", "krb5"))

@@ -22,7 +22,8 @@ QUOTAS = frozenset(range(0x803381A4, 0x803381AC))
 NO_CLUSTER_SERVICE = 1753  # Win32: no endpoint
 DENIED_ID = re.compile("AccessDenied|Unauthorized|LogInfoUnavailable|0x80041003|0x80070005")
 KERBEROS_CODE = re.compile(r"-17653283(\d\d)")
-KERBEROS_REFUSALS = frozenset({"53", "60", "61", "66", "78"})  # wrong or expired password, locked or unknown account
+# Wrong or expired password; locked, unknown or expired account.
+KERBEROS_REFUSALS = frozenset({"53", "60", "61", "66", "78", "83"})
 KERBEROS_UNKNOWN_SERVICE = re.compile("-1765328377|2529638919|Server .*not found in Kerberos database")
 
 

@@ -10,10 +10,12 @@ from pypsrp.wsman import WSMan, WSManAction
 from requests.adapters import HTTPAdapter
 from urllib3 import HTTPSConnectionPool
 
-from clusters.backends.windows.options import Address, Settings
-from clusters.backends.windows.remoting.account import Logons
+from clusters.backends.windows.options import Address, Authentication, Settings
+from clusters.backends.windows.remoting.account import Logons, kerberos_name
 from clusters.backends.windows.remoting.causes import is_kerberos_refusal
 from clusters.backends.windows.remoting.certificates import CONNECT_S, unverified_context, verifying_context
+from clusters.backends.windows.remoting.errors import Lost
+from clusters.domain.messages import say
 
 RESPONSE_S = 20  # for one request; a command that cannot be interrupted has this time to stop
 POLL_S = 1  # a node responds to a request for output after this time, also without output
@@ -46,12 +48,21 @@ class Transport(WSMan):
 class GuardedLogon(HTTPNegotiateAuth):
     """Every logon passes here, also that of an open session after its TCP connection was lost."""
 
-    def __init__(self, settings: Settings, logons: Logons) -> None:
-        method = settings.authentication.value
-        super().__init__(settings.user, logons.password, method, wrap_required=not settings.is_https)
+    def __init__(self, address: Address, settings: Settings, logons: Logons) -> None:
+        self._is_kerberos = settings.authentication is Authentication.KERBEROS
+        user = kerberos_name(settings.user) if self._is_kerberos else settings.user
+        super().__init__(user, logons.password, settings.authentication.value, wrap_required=not settings.is_https)
+        self._address = address
         self._logons = logons
 
     def handle_401(self, response: requests.Response, **options: Any) -> requests.Response:
+        try:
+            return self._log_on(response, **options)
+        except Exception:
+            response.close()  # its connection is not in the pool, so nothing else would close it
+            raise
+
+    def _log_on(self, response: requests.Response, **options: Any) -> requests.Response:
         with self._logons.attempt():
             try:
                 response = super().handle_401(response, **options)  # type: ignore[no-untyped-call]
@@ -61,6 +72,8 @@ class GuardedLogon(HTTPNegotiateAuth):
                 raise
             if response.status_code == requests.codes.unauthorized:
                 response.close()
+                if self._is_kerberos:  # the domain has accepted the password, so another attempt locks nothing
+                    raise Lost(say("windows-kerberos-ticket-refused", node=self._address.name, host=self._address.host))
                 raise self._logons.refuse()
             self._logons.accept()
             return response
@@ -92,7 +105,7 @@ def _http_session(address: Address, settings: Settings, logons: Logons) -> reque
     # No proxy from the environment and no redirection: the password is only for this address.
     session.trust_env, session.max_redirects = False, 0
     session.headers.update({"User-Agent": "Python PSRP Client", "Accept-Encoding": "identity"})
-    session.auth = GuardedLogon(settings, logons)
+    session.auth = GuardedLogon(address, settings, logons)
     if settings.is_https:
         session.mount("https://", CheckedTls(address, settings.authority))
     return session

@@ -77,6 +77,10 @@ ACCOUNT = {
         "The domain does not know %(node)s by the name %(host)s. Kerberos needs the full DNS name of the node, not an "
         "IP address or an alias."
     ),
+    "windows-kerberos-ticket-refused": lazy(
+        "The domain accepted the password, but %(node)s refused the Kerberos ticket. Check that the name %(host)s "
+        "belongs to this node, that its clock is correct, and that the account may sign in to it."
+    ),
     "windows-kerberos-failed": lazy(
         "Kerberos failed for %(node)s. On the console's server, check /etc/krb5.conf, the clock, and the connection "
         "to a domain controller. The error: %(reason)s"
