@@ -58,7 +58,8 @@ class Observation:
     which the controller need not compare. `origin` names the source of objects that do not come from MAIN_SOURCE. `at`
     is cluster time. `interval_s` is the time to wait before the next observation, in real seconds. `readings` are not
     part of the state because they change all the time. They may be computed on access. An object without a reading is
-    not running, or its use is unknown.
+    not running, or its use is unknown. `explained` are earlier transitions whose cause has become known since.
+    `has_own_log`: the cluster logs its changes itself, possibly later, so the console derives no events from them.
     """
 
     at: datetime
@@ -71,6 +72,8 @@ class Observation:
     origin: Mapping[Key, str] = field(default_factory=dict)
     interval_s: float = 1.0
     readings: Mapping[Key, Reading] = field(default_factory=dict)
+    explained: tuple[Transition, ...] = ()
+    has_own_log: bool = False
 
 
 @dataclass(frozen=True, slots=True)

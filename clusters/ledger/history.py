@@ -100,6 +100,14 @@ def save_transitions(cluster_id: int, seq: int, now: datetime, transitions: Sequ
     )
 
 
+def save_causes(cluster_id: int, transitions: Iterable[domain.Transition]) -> None:
+    """Store the causes of transitions that were stored without one."""
+    unexplained = Transition.objects.filter(cluster_id=cluster_id, cause=domain.Cause.UNKNOWN.value)
+    for transition in transitions:
+        row = unexplained.filter(**dict(zip(_FACTS, _fact(transition), strict=True)))
+        row.update(cause=transition.cause.value, evidence=codec.encode(transition.evidence))
+
+
 def save_events(cluster_id: int, seq: int, entries: Iterable[domain.LogEntry]) -> None:
     """Store cluster events."""
     LogEntry.objects.bulk_create(

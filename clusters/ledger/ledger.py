@@ -42,9 +42,10 @@ class _Content:
     transitions: Sequence[Transition] = ()
     events: Sequence[LogEntry] = ()
     sources: Sequence[Source] = ()
+    explained: Sequence[Transition] = ()
 
     def __bool__(self) -> bool:
-        return any((self.changes, self.updated, self.transitions, self.events, self.sources))
+        return any((self.changes, self.updated, self.transitions, self.events, self.sources, self.explained))
 
 
 def create(cluster: Cluster) -> Ledger:
@@ -114,6 +115,7 @@ def is_stored(cluster_id: int, observation: Observation, now: datetime) -> bool:
         stored is not None
         and stored.state is observation.state
         and not observation.transitions
+        and not observation.explained
         and not observation.log
         and not _has_clock_jumped(stored, observation, now)
     )
@@ -206,7 +208,7 @@ def _content_of(
     added = narration.transitions(stored.state, unlogged, possible_causes, observation.at)
     transitions = (*observation.transitions, *added)
     logged_events = {(entry.code, entry.subject) for entry in observation.log}
-    entries = narration.entries(unlogged, observation.at)
+    entries = () if observation.has_own_log else narration.entries(unlogged, observation.at)
     events = (*observation.log, *(entry for entry in entries if (entry.code, entry.subject) not in logged_events))
     clock_jumped = _has_clock_jumped(stored, observation, now)
     return _Content(
@@ -215,6 +217,7 @@ def _content_of(
         history.with_causes_of_losses(cluster_id, history.missing_transitions(cluster_id, transitions)),
         history.missing_events(cluster_id, events),
         sources.changed_sources(cluster_id, observation.sources, now, clock_jumped=clock_jumped),
+        observation.explained,
     )
 
 
@@ -277,6 +280,7 @@ def _write(
     for operation in content.updated:
         _write_operation(number, operation, now)
     history.save_transitions(cluster_id, number, now, content.transitions)
+    history.save_causes(cluster_id, content.explained)
     history.save_events(cluster_id, number, content.events)
     totals.count_events(cluster_id, content.events)
     sources.save(number, content.sources)

@@ -35,4 +35,6 @@ def count_events(cluster_id: int, events: Iterable[LogEntry]) -> None:
     for event in events:
         if event.code in EVENTS:
             name, parameter = EVENTS[event.code]
-            add(cluster_id, name, 1, int(dict(event.params)[parameter]) / 1000)
+            # Windows may write an event whose duration cannot be read.
+            if duration_ms := dict(event.params).get(parameter):
+                add(cluster_id, name, 1, int(duration_ms) / 1000)

@@ -89,6 +89,7 @@ ROLES = {
 CAUSES = {
     "requested-in-console": lazy("Requested in this console: %(action)s."),
     "not-requested-in-console": lazy("Not requested in this console."),
+    "event-logged": lazy("%(node)s logged the event %(event)s."),
     "no-evidence": lazy("The cluster gives no reason."),
 }
 

@@ -1,0 +1,97 @@
+"""Turns the differences between two states into transitions."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from typing import cast
+
+from clusters.backends.windows.history import log_choice
+from clusters.backends.windows.history.episodes import Episode
+from clusters.backends.windows.history.log_choice import Choice
+from clusters.backends.windows.history.past import Past
+from clusters.backends.windows.history.role_causes import RoleCauses
+from clusters.backends.windows.history.state_causes import StateCauses
+from clusters.domain import narration
+from clusters.domain.changes import Change
+from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
+from clusters.domain.keys import Key
+from clusters.domain.log import Cause, Transition, field_text
+from clusters.domain.state import State
+from clusters.domain.states import ResourceState
+
+RECORDED_FIELDS = {
+    item.kind: narration.RECORDED_FIELDS.get(item.kind, ("state",))
+    for item in (ClusterInfo, Node, Network, Interface, Disk, VolumeAccess, Witness, Role, Resource)
+}
+"""By kind. The ledger itself records the settings of virtual machines."""
+
+
+class Step:
+    """The changes from one state to the next. `old` is empty if the console did not observe the time between them."""
+
+    def __init__(
+        self, old: State, new: State, at: datetime, roles: RoleCauses, others: StateCauses, past: Past
+    ) -> None:
+        self._old, self._new, self._at = old, new, at
+        self._roles, self._others, self._past = roles, others, past
+        self.logs: dict[Choice, None] = {}  # those that are worth reading now
+
+    def record(self, changes: Sequence[Change]) -> None:
+        changes = [change for change in changes if change.before and change.after]
+        failed = {resource.role: resource.name for resource in _failed_resources(changes)}
+        # Roles come first, because their resources change for the same reason.
+        for change in sorted(changes, key=lambda change: change.key.kind != Role.kind):
+            if isinstance(change.before, Role) and isinstance(change.after, Role):
+                self._follow_role(change.before, change.after, failed.get(change.key.id, ""))
+            elif isinstance(change.before, Node) and isinstance(change.after, Node):
+                self._follow_node(change.before, change.after)
+            self._record_transitions(change)
+
+    def _follow_role(self, before: Role, after: Role, failed: str) -> None:
+        if (before.owner, before.status, before.persistent_online) != (
+            after.owner,
+            after.status,
+            after.persistent_online,
+        ):
+            # Without quorum every node is down, and no role fails over.
+            is_running = self._old.cluster.has_quorum and self._new.cluster.has_quorum
+            node, former = self._new.find(Node, before.owner), self._old.find(Node, before.owner)
+            source = (former, node) if is_running and node and former else None
+            episode = self._roles.follow(before, after, self._at, source, failed)
+            self._note_drain(episode)
+            self.logs |= dict.fromkeys(log_choice.logs_of_episode(episode, after))
+
+    def _follow_node(self, before: Node, after: Node) -> None:
+        is_running = self._old.cluster.has_quorum and self._new.cluster.has_quorum
+        if is_running and (before.state, before.drain) != (after.state, after.drain):
+            for episode in self._roles.add_node((before, after), self._at):
+                self._note_drain(episode)
+
+    def _note_drain(self, episode: Episode) -> None:
+        source = self._new.find(Node, episode.source)
+        if source and episode.has_moved and episode.reason and episode.reason.cause is Cause.DRAIN:
+            self._past.add_drained(Key(Role.kind, episode.role), source)
+
+    def _record_transitions(self, change: Change) -> None:
+        item = change.after
+        assert item
+        for transition in _transitions(change, self._at):
+            if isinstance(item, Role | Resource) and (item.kind, transition.what) not in narration.MANUAL_FIELDS:
+                self._roles.add_change(transition, item.role if isinstance(item, Resource) else item.id)
+            else:
+                self._others.add_change(transition, item)
+            self.logs |= dict.fromkeys(log_choice.logs_of_change(transition, item, self._new))
+
+
+def _transitions(change: Change, at: datetime) -> Iterator[Transition]:
+    for what in RECORDED_FIELDS.get(change.key.kind, ()):
+        before, after = field_text(getattr(change.before, what)), field_text(getattr(change.after, what))
+        if before != after:
+            yield Transition(at, change.key, what, before, after)
+
+
+def _failed_resources(changes: Sequence[Change]) -> Iterator[Resource]:
+    for change in changes:
+        before, after = change.before, change.after
+        is_failed = isinstance(after, Resource) and after.state is ResourceState.FAILED
+        if is_failed and isinstance(before, Resource) and before.state is not ResourceState.FAILED:
+            yield cast(Resource, after)

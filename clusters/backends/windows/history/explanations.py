@@ -1,0 +1,29 @@
+"""Transitions that wait for their cause."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from clusters.backends.windows.history.journal import Journal
+from clusters.domain.log import Cause, ChangeReason, Transition
+from clusters.domain.messages import say
+
+UNKNOWN = ChangeReason(Cause.UNKNOWN, say("no-evidence"))
+OUTSIDE = ChangeReason(Cause.OUTSIDE, say("not-requested-in-console"))
+
+KEPT = timedelta(minutes=15)
+"""So long a change waits for its event, and an event for its change. Every log is read at least once in this time."""
+NOTICED_WITHIN = timedelta(minutes=1)
+"""The console sees a change at most so long after its event, also if it has to connect to another node first."""
+SAME_MOMENT = timedelta(seconds=10)
+"""Two reads, or two clocks, put the same moment at most so far apart."""
+
+
+def with_reason(transition: Transition, reason: ChangeReason) -> Transition:
+    return replace(transition, cause=reason.cause, evidence=reason.evidence)
+
+
+def explain_all(waiting: list[Transition], reason: ChangeReason, journal: Journal) -> None:
+    """Report these transitions again with their cause, and empty the list."""
+    for transition in waiting:
+        journal.explain(with_reason(transition, reason))
+    waiting.clear()
