@@ -17,6 +17,7 @@ from clusters.domain.incidents.incident import SETTLED, AffectedRole, Outcome
 from clusters.domain.incidents.incident import Incident as Value
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.legible import legible
+from clusters.domain.node_losses import without_memory
 from clusters.domain.state import State
 from clusters.incidents import records
 from clusters.ledger import snapshots
@@ -228,6 +229,8 @@ def _steps(row: Incident, incident: Value, names: Names) -> Section:
 
 def _capacity(cluster_id: int, snapshot: Snapshot) -> str:
     loss = unplaced(cluster_id, snapshot.state)
+    if loss is None and any(node.is_memory_unknown for node in without_memory(snapshot.state)):
+        return _("If one more node fails, there may be no room for its roles: the free memory is unknown.")
     if loss is None:
         return _("If one more node fails, there is room for all its roles.")
     text = ngettext(

@@ -61,7 +61,7 @@ class Recommendation:
 
 
 def mode(info: ClusterInfo) -> Mode:
-    """Return when the cluster balances itself. Real clusters and versions before 2016 never do."""
+    """Return when the cluster balances itself. Pacemaker and versions before 2016 never do."""
     value = number(info.properties, "AutoBalancerMode", Mode.NEVER)
     return Mode(value) if value in set(Mode) else Mode.NEVER
 
@@ -146,7 +146,7 @@ class _Plan:
 
     def _may_leave(self, role: Role) -> bool:
         is_running = role.type is RoleType.VIRTUAL_MACHINE and role.state is RoleState.ONLINE
-        return is_running and not role.target and role.id not in self._moved
+        return is_running and role.memory_mb is not None and not role.target and role.id not in self._moved
 
     def _target(self, role: Role, load: _Load) -> str:
         """Return the best node that the role does not overload, or ""."""
@@ -155,6 +155,7 @@ class _Plan:
             node.id
             for node in self._capacity.accepting_nodes
             if node.id in load.at_first
+            and not node.is_memory_unknown
             and load.share_with(role, node.id) <= most
             and all(node_load.share_with(role, node.id) <= node_load.limit for node_load in self.loads)
         }
@@ -175,12 +176,12 @@ class _Plan:
 
 def _loads(capacity: Capacity, processors: ProcessorUse, at: Level) -> tuple[_Load, _Load]:
     nodes = capacity.accepting_nodes
-    cpus = {node.id: float(node.cpus) for node in nodes}
+    cpus = {node.id: float(node.cpus or 0) for node in nodes}
     busy = {node: share * cpus[node] for node, share in processors.nodes.items() if node in cpus}
-    total_mb = {node.id: float(node.memory_mb) for node in nodes}
-    used_mb = {node.id: float(node.memory_mb - capacity.free_mb(node)) for node in nodes}
+    total_mb = {node.id: float(memory.all_mb) for node in nodes if (memory := node.memory)}
+    used_mb = {node: float(capacity.bookings.memory_mb[node]) for node in total_mb}
     return (
-        _Load("memory", total_mb, used_mb, lambda role: role.memory_mb, at),
+        _Load("memory", total_mb, used_mb, lambda role: role.known_memory_mb, at),
         _Load("processors", cpus, busy, lambda role: processors.roles.get(role.id, 0), at),
     )
 

@@ -64,7 +64,7 @@ class Bookings:
 
     def add_on_node(self, role: Role, node: str, sign: int = 1) -> None:
         """Add the use of the role on that node."""
-        self.memory_mb[node] += sign * role.memory_mb
+        self.memory_mb[node] += sign * (role.memory_mb or 0)
         self.roles[node] += sign
         self.machines[node] += sign * _machines(role)
         # A name in both lists counts once. Otherwise a role would conflict with itself.
@@ -95,7 +95,7 @@ def memory_in_use(state: State) -> Counter[str]:
     used = Counter[str]()
     for role in state.all(Role):
         # The same as `nodes_in_use`. Calling it for thousands of roles would take twice as long.
-        if role.state not in INACTIVE:
+        if role.memory_mb and role.state not in INACTIVE:
             used[role.owner] += role.memory_mb
             if role.target and role.target != role.owner:
                 used[role.target] += role.memory_mb

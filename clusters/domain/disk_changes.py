@@ -66,7 +66,7 @@ def replacement_refusal(state: State, disk: Disk, spare: UnclusteredDisk | None)
     """Return why a disk cannot replace the failed one, or NOTHING."""
     if reason := addition_refusal(state, spare):
         return reason
-    is_large_enough = spare is not None and spare.capacity_mb >= disk.capacity_mb
+    is_large_enough = spare is not None and spare.capacity_mb >= (disk.capacity_mb or 0)
     return NOTHING if is_large_enough else say("replacement-too-small", size_mb=disk.capacity_mb)
 
 

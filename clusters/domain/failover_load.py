@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from clusters.domain.items import Node
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.placement import node_refusal
+from clusters.domain.utilization import Utilization
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,19 +24,18 @@ class FailoverLoad:
 
 def failover_loads(nodes: Iterable[Node]) -> dict[str, FailoverLoad]:
     """Return what each node gets if the other node with the most memory in use fails. Some nodes may get nothing."""
-    running = [node for node in nodes if node.state in IN_SERVICE and node.memory_mb]
-    fullest = sorted(running, key=lambda node: (-node.memory_used_mb, node.name))[:2]
+    in_service = [node for node in nodes if node.state in IN_SERVICE]
+    if any(node.is_memory_unknown for node in in_service):
+        return {}
+    running = [(node, memory) for node in in_service if (memory := node.memory)]
+    fullest = sorted(running, key=lambda pair: (-pair[1].used_mb, pair[0].name))[:2]
     # The fullest node itself can only get the roles of the second one.
-    return {node: load for failed in reversed(fullest) for node, load in _loads_after(failed, running).items()}
+    loads = (_loads_after(failed, memory.used_mb, running) for failed, memory in reversed(fullest))
+    return {node: load for by_node in loads for node, load in by_node.items()}
 
 
-def _loads_after(failed: Node, running: Iterable[Node]) -> dict[str, FailoverLoad]:
-    free = {
-        node.id: max(0, node.memory_mb - node.memory_used_mb)
-        for node in running
-        if node is not failed and not node_refusal(node)
-    }
-    amount = failed.memory_used_mb
+def _loads_after(failed: Node, amount: int, running: Iterable[tuple[Node, Utilization]]) -> dict[str, FailoverLoad]:
+    free = {node.id: memory.free_mb for node, memory in running if node is not failed and not node_refusal(node)}
     if not free or not amount:
         return {}
     level = _level_after(amount, free)

@@ -14,6 +14,7 @@ from clusters.domain.changes import between
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.move_methods import MOVE_STATUSES, Method
+from clusters.domain.name_lists import listed
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.placement import Capacity
 from clusters.domain.quorum import survives_without
@@ -60,7 +61,7 @@ class Outcome:
     status: str
     severity: int
     priority: int
-    memory_mb: int
+    memory_mb: int | None
     reason: Message = NOTHING
     seconds: int | None = None  # duration of the change without waiting; None if unknown
 
@@ -309,6 +310,8 @@ def _findings(before: State, after: State, counts: Counter[RoleEffect], interrup
         (counts[RoleEffect.STARTS], say("forecast-roles-start", count=counts[RoleEffect.STARTS])),
     )
     yield from (message for count, message in messages if count)
+    if counts and (unread := _with_unknown_memory(before)):
+        yield say("forecast-memory-unknown", nodes=listed(unread))
     if after.cluster.has_quorum and after.cluster.survives != before.cluster.survives:
         yield say("forecast-survives", count=after.cluster.survives)
 
@@ -322,23 +325,29 @@ def _afterwards(
         return None
     (node,) = concerned
     info = after.cluster
-    members = (member for member in after.nodes() if member.memory_mb and member.state in IN_SERVICE)
-    remaining = (member for member in members if member.id != node)
-    fullest = max(remaining, key=lambda member: used[member.id] / member.memory_mb, default=None)
+    remaining = (member for member in after.nodes() if member.id != node and member.state in IN_SERVICE)
+    sizes = {member: member.memory_mb for member in remaining if member.memory_mb}
+    fullest = max(sizes, key=lambda member: used[member.id] / sizes[member], default=None)
     away = info.survives if gone else survives_without(after, node)
     figures = RemainingCluster(info.votes, info.votes_needed, info.survives, away, gone=bool(gone))
-    if fullest is None:
+    if fullest is None or _with_unknown_memory(before):
         return figures
-    return replace(figures, fullest=fullest.name, fullest_used_mb=used[fullest.id], fullest_memory_mb=fullest.memory_mb)
+    return replace(figures, fullest=fullest.name, fullest_used_mb=used[fullest.id], fullest_memory_mb=sizes[fullest])
 
 
 def _in_service(state: State) -> set[str]:
     return {node.id for node in state.all(Node) if node.state in IN_SERVICE}
 
 
+def _with_unknown_memory(state: State) -> list[Node]:
+    return [node for node in state.nodes() if node.state in IN_SERVICE and node.is_memory_unknown]
+
+
 def _node_memory(
     before: State, after: State, leaving: Collection[str], later: Mapping[str, int]
 ) -> Iterator[NodeMemory]:
+    if _with_unknown_memory(before):
+        return
     now = memory_in_use(before)
     served, serving = _in_service(before), _in_service(after)
     show_all = bool(leaving or served - serving) and len(served) <= MAX_MEMORY_ROWS

@@ -30,6 +30,7 @@ from clusters.domain.states import (
     WitnessState,
 )
 from clusters.domain.traits import Trait
+from clusters.domain.utilization import Utilization, utilization
 
 
 class Item(Protocol):
@@ -94,11 +95,21 @@ class Node(Named):
     current_vote: int = 1
     cpus: int | None = 0  # 0: the cluster does not report processors
     memory_mb: int | None = 0  # 0: the cluster does not report memory
-    memory_used_mb: int | None = 0  # by its roles, for placement and display
+    memory_used_mb: int | None = 0  # by its roles; None if that of one of them is unknown
     hardware: str = ""  # model and generation, compared for the hint that nodes differ
     site: str = ""
     information: Message = NOTHING
     remarks: tuple[Message, ...] = ()  # other information from the cluster: type of node, health, attributes
+
+    @property
+    def memory(self) -> Utilization | None:
+        """The memory that its roles use; None if it is unknown or not reported."""
+        return utilization(self.memory_used_mb, self.memory_mb)
+
+    @property
+    def is_memory_unknown(self) -> bool:
+        """Whether the cluster reports memory, but has not done so for this node or one of its roles."""
+        return self.memory_mb is None or self.memory_used_mb is None
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,6 +155,11 @@ class Disk(Named):
     path: str = ""  # C:\ClusterStorage\Volume1
     file_system: str = ""
     information: Message = NOTHING
+
+    @property
+    def space(self) -> Utilization | None:
+        """The space in use; None if it is unknown or not reported."""
+        return utilization(self.used_mb, self.capacity_mb)
 
 
 @dataclass(frozen=True, slots=True)
@@ -215,6 +231,11 @@ class Role(Named):
     failed_nodes: tuple[Message, ...] = ()
     tags: tuple[str, ...] = ()  # of its virtual machine
     shares: tuple[FileShare, ...] = ()  # of a file server
+
+    @property
+    def known_memory_mb(self) -> int:
+        """The memory that it certainly uses. A sum of these is complete only if no role's memory is unknown."""
+        return self.memory_mb or 0
 
 
 @dataclass(frozen=True, slots=True)

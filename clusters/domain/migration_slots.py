@@ -6,8 +6,9 @@ wait, or are refused by Windows Server 2008 R2, which has no queue. Clusters wit
 
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.profiles import migration_limit, number, simulated_version
+from clusters.domain.profiles import migration_limit, number
 from clusters.domain.state import State
+from clusters.domain.windows_versions import windows_version
 
 LIVE_MIGRATING = "live-migrating"
 """Status of a role during a live migration, which counts on both nodes. A queued one does not count."""
@@ -15,7 +16,7 @@ LIVE_MIGRATING = "live-migrating"
 
 def max_per_node(info: ClusterInfo) -> int | None:
     """Return the maximum number of live migrations on a node; None without a limit."""
-    profile = simulated_version(info)
+    profile = windows_version(info)
     if profile is None:
         # Pacemaker's setting. Without it, migrations only depend on the load of the nodes, which cannot be predicted.
         limit = number(info.properties, "migration-limit", 0)
@@ -27,7 +28,7 @@ def max_per_node(info: ClusterInfo) -> int | None:
 
 def refuses_excess(info: ClusterInfo) -> bool:
     """Return whether a live migration beyond the limit is refused instead of queued (F05)."""
-    profile = simulated_version(info)
+    profile = windows_version(info)
     return profile is not None and profile.refuses_second_migration
 
 

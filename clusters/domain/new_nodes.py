@@ -12,9 +12,10 @@ from enum import StrEnum
 from clusters.domain.commands import AddNode, Command
 from clusters.domain.items import Network, Node
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.profiles import PROFILES, simulated_version
+from clusters.domain.profiles import PROFILES
 from clusters.domain.state import State
 from clusters.domain.states import NetworkUse
+from clusters.domain.windows_versions import windows_version
 
 NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?")  # a host name without its domain
 NUMBERED = re.compile(r"(.*?)([0-9]{1,9})")
@@ -53,7 +54,7 @@ def refusal(state: State, command: Command) -> Message:
 
 def usual_hardware(state: State) -> Node:
     """Return a node with the hardware that most nodes have."""
-    nodes = state.nodes()
+    nodes = [node for node in state.nodes() if None not in (node.cpus, node.memory_mb)]
     if not nodes:
         return Node("", "", cpus=16, memory_mb=65_536)
     (kind, _count), *_rest = Counter(map(_hardware, nodes)).most_common(1)
@@ -67,7 +68,7 @@ def next_name(state: State) -> str:
     return f"{last[1]}{int(last[2]) + 1:0{len(last[2])}}" if last else ""
 
 
-def _hardware(node: Node) -> tuple[str, int, int]:
+def _hardware(node: Node) -> tuple[str, int | None, int | None]:
     return node.hardware, node.cpus, node.memory_mb
 
 
@@ -80,7 +81,7 @@ def _check_name(state: State, command: AddNode) -> Iterator[Finding]:
 
 
 def _check_version(state: State, command: AddNode) -> Iterator[Finding]:
-    version = simulated_version(state.cluster)
+    version = windows_version(state.cluster)
     if version is None:
         return
     if command.version not in ("", version.name):

@@ -12,6 +12,7 @@ from clusters.domain import placement
 from clusters.domain.bookings import INACTIVE, Bookings
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
+from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.placement import Capacity
 from clusters.domain.recovery import by_priority, starts_by_itself
 from clusters.domain.state import State
@@ -39,6 +40,12 @@ def losses(state: State) -> Iterator[Loss]:
             yield Loss(node, () if fits else tuple(_stranded(state, node, roles, capacity)))
 
 
+def without_memory(state: State) -> list[Node]:
+    """Return the nodes in service whose memory, or its use, is not known. With these, `losses` may miss some."""
+    unread = {role.owner for role in state.all(Role) if role.memory_mb is None and role.state not in INACTIVE}
+    return [node for node in state.nodes() if node.state in IN_SERVICE and (node.memory is None or node.id in unread)]
+
+
 def fails_over(role: Role) -> bool:
     """Return whether the cluster starts the role again on another node if its node fails."""
     return role.state not in INACTIVE and role.type not in INTERNAL_ROLES and starts_by_itself(role)
@@ -64,7 +71,7 @@ def _certainly_fit(node: Node, roles: list[Role], capacity: Capacity) -> bool:
         return False
     if capacity.max_vms and capacity.bookings.running > capacity.max_vms:
         return False
-    sizes = [max(1, role.memory_mb) for role in roles]
+    sizes = [max(1, role.known_memory_mb) for role in roles]
     largest = max(sizes)
     free = [max(0, capacity.free_mb(member)) for member in others]
     # Two estimates: the total memory is better for small roles, the number of largest roles for roles of equal size.

@@ -12,9 +12,9 @@ from clusters.domain.affinity import TOGETHER, Affinity, AffinityRule, Strength
 from clusters.domain.bookings import Bookings, nodes_in_use
 from clusters.domain.items import Node, Role, VolumeAccess
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.profiles import simulated_version
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DrainState, NodeState, RoleType
+from clusters.domain.windows_versions import windows_version
 
 NEEDED_VOLUMES: list[Callable[[State, str], Collection[str]]] = []
 """Functions that return the shared volumes that a role needs. Other apps add theirs."""
@@ -25,7 +25,7 @@ class Candidate:
     """A node that can take the role. `notes` are its advantages and disadvantages."""
 
     node: str
-    free_after_mb: int
+    free_after_mb: int | None  # None: unknown
     roles: int
     notes: tuple[Message, ...] = ()
 
@@ -81,25 +81,26 @@ class Capacity:
         self.nodes = state.nodes()
         self.node_refusals = {node.id: node_refusal(node) for node in self.nodes}
         self.accepting_nodes = [node for node in self.nodes if not self.node_refusals[node.id]]
+        self.is_memory_known = not any(node.is_memory_unknown for node in self.accepting_nodes)
         self.bookings = bookings.copy() if bookings else Bookings.of(state)
         self.affinity = Affinity(state, self.node_refusals)
         self.unreached = _unreached_volumes(state)
         self._state = state
         self.reserved = {reservation.role: reservation for reservation in reserved}
-        profile = simulated_version(state.cluster)
+        profile = windows_version(state.cluster)
         self.max_vms_per_node = profile.max_vms_per_node if profile else None
         self.max_vms = profile.max_vms if profile else None
-        # Simulated clusters keep roles at their site if they can. Real ones decide themselves.
+        # Windows keeps roles at their site if it can.
         self.sites = {node.id: node.site for node in self.nodes if node.site} if profile and profile.start_sets else {}
         self.enforces_anti_affinity = dict(state.cluster.properties).get("ClusterEnforcedAntiAffinity", "0") == "1"
 
     def free_mb(self, node: Node) -> int:
-        """Return the memory that no role uses."""
-        return node.memory_mb - self.bookings.memory_mb[node.id]
+        """Return the memory that no role is known to use. It means nothing if that of the node is unknown."""
+        return (node.memory_mb or 0) - self.bookings.memory_mb[node.id]
 
     def free_for(self, role: Role, node: Node) -> int:
         """Return the memory that the role may use on the node, with what it uses there already."""
-        own = role.memory_mb if node.id in nodes_in_use(role) else 0
+        own = role.known_memory_mb if node.id in nodes_in_use(role) else 0
         return self.free_mb(node) - reserved_from(role, node.id, self.reserved.values()) + own
 
     def missing_volume(self, role: Role, node: Node) -> str:
@@ -169,7 +170,8 @@ def rank(
 def best(role: Role, capacity: Capacity, exclude: Collection[str] = frozenset()) -> str:
     """Return the best node, or "". Like `rank`, but without reasons and faster."""
     plain = not (role.anti_affinity or role.apart_always or role.failed_nodes or role.id in capacity.bookings.possible)
-    if plain and role.id not in capacity.affinity and not (capacity.reserved or capacity.unreached or capacity.sites):
+    plain = plain and capacity.is_memory_known and role.id not in capacity.affinity
+    if plain and not (capacity.reserved or capacity.unreached or capacity.sites):
         return first_preferred_owner(role, capacity, exclude) or _node_with_most_free_memory(role, capacity, exclude)
     fit = (node for node, reason in _check_nodes(role, capacity, exclude) if not reason)
     chosen = min(fit, key=lambda node: _sort_key(role, node, capacity), default=None)
@@ -189,19 +191,19 @@ def _node_with_most_free_memory(role: Role, capacity: Capacity, exclude: Collect
     """
     if _exceeds_cluster_limit(role, capacity):
         return ""
-    here, booked = nodes_in_use(role), capacity.bookings
+    here, booked, needed_mb = nodes_in_use(role), capacity.bookings, role.known_memory_mb
     most = capacity.max_vms_per_node if role.type is RoleType.VIRTUAL_MACHINE else None
     found = min(
         (
-            (booked.memory_mb[node.id] - node.memory_mb - own * role.memory_mb, booked.roles[node.id] - own, node.name,
-             node.id)
+            (booked.memory_mb[node.id] - (node.memory_mb or 0) - own * needed_mb, booked.roles[node.id] - own,
+             node.name, node.id)
             for node in capacity.accepting_nodes
             for own in (node.id in here,)  # the memory that the role itself uses there counts as free
             if node.id not in exclude and (most is None or booked.machines[node.id] - own < most)
         ),
         default=None,
     )  # fmt: skip
-    return found[-1] if found and -found[0] >= role.memory_mb else ""
+    return found[-1] if found and -found[0] >= needed_mb else ""
 
 
 def fits(role: Role, capacity: Capacity, exclude: Collection[str] = frozenset()) -> bool:
@@ -264,8 +266,9 @@ def _refusal(role: Role, node: Node, capacity: Capacity) -> Message:
     if _exceeds_cluster_limit(role, capacity):
         return say("cluster-full", most=capacity.max_vms)
     free = capacity.free_for(role, node)
-    if role.memory_mb > free:
-        return say("not-enough-memory", needed_mb=role.memory_mb, free_mb=max(free, 0))
+    # Unknown memory refuses nothing. The candidate has a note instead.
+    if node.memory_mb is not None and role.known_memory_mb > free:
+        return say("not-enough-memory", needed_mb=role.known_memory_mb, free_mb=max(free, 0))
     return NOTHING
 
 
@@ -294,7 +297,7 @@ def _forbids(rule: AffinityRule, role: Role) -> bool:
     return rule.strength is Strength.ENFORCED and not (rule.rule_type in TOGETHER and nodes_in_use(role))
 
 
-def _sort_key(role: Role, node: Node, capacity: Capacity) -> tuple[int, int, bool, int, int, int, str]:
+def _sort_key(role: Role, node: Node, capacity: Capacity) -> tuple[int, int, bool, int, bool, int, int, str]:
     """Return the sort key of a node: enforced rules, preferred owners, site, affinity, free memory, number of roles,
     name."""
     # The name makes the result unique: the forecast must be the same as what happens.
@@ -307,6 +310,7 @@ def _sort_key(role: Role, node: Node, capacity: Capacity) -> tuple[int, int, boo
         order,
         _is_other_site(role, node, capacity),
         int(_has_conflict(role, node, capacity, role.anti_affinity)) + len(broken),
+        node.is_memory_unknown,
         -capacity.free_for(role, node),
         others,
         node.name,
@@ -328,7 +332,11 @@ def _candidate(role: Role, node: Node, capacity: Capacity) -> Candidate:
     if _is_other_site(role, node, capacity):
         notes.append(say("at-another-site"))
     notes += [say("breaks-affinity-rule", rule=rule.name) for rule in _broken_rules(role, node, capacity)]
-    free_after = capacity.free_for(role, node) - role.memory_mb
+    free_after = None
+    if role.memory_mb is None or node.is_memory_unknown:
+        notes.append(say("memory-may-not-suffice"))
+    else:
+        free_after = capacity.free_for(role, node) - role.memory_mb
     return Candidate(node.id, free_after, capacity.bookings.roles[node.id], tuple(notes))
 
 

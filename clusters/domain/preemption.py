@@ -44,7 +44,7 @@ def preempt(
         # A node with another reason would refuse the role even with enough memory.
         if node.id in exclude or refusal(role, node.id, capacity).code != "not-enough-memory":
             continue
-        missing_mb = role.memory_mb - capacity.free_for(role, node)
+        missing_mb = role.known_memory_mb - capacity.free_for(role, node)
         victims = _victims([other for other in lower if other.owner == node.id], missing_mb)
         if victims:
             preemptions.append(Preemption(node.id, victims))
@@ -54,15 +54,15 @@ def preempt(
 def _victims(candidates: list[Role], missing_mb: int) -> tuple[Role, ...]:
     """Return the roles to take offline, lowest priority first, then largest. Empty if all together are not enough."""
     chosen = []
-    for other in sorted(candidates, key=lambda other: (other.priority, -other.memory_mb, other.id)):
+    for other in sorted(candidates, key=lambda other: (other.priority, -other.known_memory_mb, other.id)):
         if missing_mb <= 0:
             break
         chosen.append(other)
-        missing_mb -= other.memory_mb
+        missing_mb -= other.known_memory_mb
     return tuple(chosen) if missing_mb <= 0 else ()
 
 
 def _cost(preemption: Preemption) -> tuple[int, int, int, str]:
     victims = preemption.victims
-    highest_priority, memory_mb = max(role.priority for role in victims), sum(role.memory_mb for role in victims)
-    return highest_priority, len(victims), memory_mb, preemption.node
+    memory_mb = sum(role.known_memory_mb for role in victims)
+    return max(role.priority for role in victims), len(victims), memory_mb, preemption.node

@@ -195,7 +195,10 @@ PROFILES: dict[str, Profile] = {
 
 
 def simulated_version(info: ClusterInfo) -> Profile | None:
-    """Return the version of Windows that a simulated cluster behaves like; None for a real cluster."""
+    """Return the version of Windows that a simulated cluster behaves like; None for a real cluster.
+
+    Rules that also hold for real Windows clusters use `windows_version`.
+    """
     return PROFILES.get(info.profile) if Trait.SIMULATED in info.traits else None
 
 

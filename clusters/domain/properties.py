@@ -12,6 +12,7 @@ from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.profiles import simulated_version
 from clusters.domain.state import State
+from clusters.domain.windows_versions import is_windows
 
 MAX_DWORD = 2**32 - 1
 
@@ -94,13 +95,13 @@ def has_effect(info: ClusterInfo, name: str) -> bool:
 def can_be_set(info: ClusterInfo, name: str) -> bool:
     """Return whether administrators can set the property."""
     definition = PROPERTIES.get(name)
-    return simulated_version(info) is None or definition is None or definition.kind is not Kind.READ_ONLY
+    return not is_windows(info) or definition is None or definition.kind is not Kind.READ_ONLY
 
 
 def normalized(name: str, text: str) -> str:
     """Return the value as the cluster stores it: "2 s" is 2000 for a property in milliseconds."""
-    definition = PROPERTIES[name]
-    if definition.kind is not Kind.NUMBER:
+    definition = PROPERTIES.get(name)
+    if definition is None or definition.kind is not Kind.NUMBER:
         return text.strip()
     try:
         return str(amount(text, definition.unit))
@@ -120,14 +121,18 @@ def only_in_scenarios(name: str, text: str) -> bool:
 
 
 def refusal(state: State, command: Command) -> Message:
-    """Return the first value that a simulated cluster does not accept, with the reason, or NOTHING."""
-    if not isinstance(command, SetCluster) or simulated_version(state.cluster) is None:
+    """Return the first value that Windows does not accept, with the reason, or NOTHING.
+
+    A real cluster has more properties than `PROPERTIES`, and checks their values itself.
+    """
+    if not isinstance(command, SetCluster) or not is_windows(state.cluster):
         return NOTHING
-    return next(filter(None, (value_refusal(state, name, text) for name, text in command.values)), NOTHING)
+    reasons = (value_refusal(state, name, text) for name, text in command.values if name in PROPERTIES)
+    return next(filter(None, reasons), NOTHING)
 
 
 def value_refusal(state: State, name: str, text: str) -> Message:
-    """Return why a simulated cluster does not accept the value of a property that its version has, or NOTHING."""
+    """Return why Windows does not accept the value of one of the `PROPERTIES`, or NOTHING."""
     definition, value = PROPERTIES[name], normalized(name, text)
     match definition.kind:
         case Kind.READ_ONLY:

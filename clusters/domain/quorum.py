@@ -8,9 +8,9 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 
 from clusters.domain.items import Node, Witness
-from clusters.domain.profiles import simulated_version
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, QuorumModel, WitnessKind, WitnessState
+from clusters.domain.windows_versions import windows_version
 
 MEMBER_STATES = frozenset({NodeState.UP, NodeState.PAUSED, NodeState.JOINING})
 """States of nodes that are members of the cluster and may vote."""
@@ -177,9 +177,9 @@ def survives_without_witness(ballot: Ballot) -> int | None:
 def survives_without(state: State, node: str) -> int | None:
     """Return how many more nodes may fail while this one is stopped; None if the cluster stops without it.
 
-    Simulated clusters adjust their votes. For real clusters, only the present votes are counted.
+    Windows adjusts the votes. For other clusters, only the present votes are counted.
     """
-    if simulated_version(state.cluster):
+    if windows_version(state.cluster):
         after = leave(ballot_of(state), node)
         members = [voter.id for voter in after.voters if voter.up]
         return survives(after) if decide(after, members).quorum else None
@@ -200,9 +200,9 @@ def survives_without(state: State, node: str) -> int | None:
 def votes_without(state: State, nodes: Collection[str]) -> QuorumResult:
     """Return whether the cluster keeps quorum if these nodes fail at the same moment, with the votes.
 
-    For real clusters, only the present votes are counted.
+    For other clusters than Windows, only the present votes are counted.
     """
-    if simulated_version(state.cluster):
+    if windows_version(state.cluster):
         return lose(ballot_of(state), *nodes)[0]
     cluster = state.cluster
     lost = sum(node.current_vote for node in state.nodes() if node.id in nodes and node.state in MEMBER_STATES)

@@ -5,28 +5,34 @@ from dataclasses import replace
 
 from clusters.domain import disk_changes, quorum
 from clusters.domain.client_access import names_in_use
-from clusters.domain.commands import SetWitness
+from clusters.domain.commands import CLUSTER, SetWitness
 from clusters.domain.commands.quorum import is_account, is_share, present_settings
 from clusters.domain.items import Disk, Node, Witness
+from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.profiles import simulated_version
 from clusters.domain.quorum import Ballot, QuorumResult, WitnessVote
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, QuorumModel, WitnessKind, WitnessState
 from clusters.domain.versions import not_in_version
+from clusters.domain.windows_versions import is_windows, windows_version
 
 STATIC_MODELS = {WitnessKind.NONE: QuorumModel.NODE_MAJORITY, WitnessKind.DISK: QuorumModel.NODE_AND_DISK}
+
+
+def can_configure(state: State) -> bool:
+    """Return whether the cluster has the quorum settings of Windows, and accepts changes to them."""
+    return is_windows(state.cluster) and not Refusals(state).reason(SetWitness, CLUSTER)
 
 
 def recommended_settings(state: State) -> SetWitness:
     """Return the settings that Windows recommends: all nodes vote, with a witness unless static votes are odd."""
     present, nodes = present_settings(state), tuple(node.id for node in state.nodes())
-    profile = simulated_version(state.cluster)
+    profile = windows_version(state.cluster)
     dynamic = profile is None or profile.dynamic_quorum
     settings = replace(present, voters=nodes, dynamic=dynamic, disk_only=False)
     if not dynamic and len(nodes) % 2:
         return replace(settings, type=WitnessKind.NONE.value, disk="", share="", account="")
-    disks = sorted(witness_disks(state), key=lambda disk: (disk.capacity_mb, disk.id))
+    disks = sorted(witness_disks(state), key=lambda disk: (disk.capacity_mb is None, disk.capacity_mb or 0, disk.id))
     if present.type != WitnessKind.NONE or not disks:
         return settings
     return replace(settings, type=WitnessKind.DISK.value, disk=disks[0].id)

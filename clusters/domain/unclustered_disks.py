@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
+from clusters.domain.items import Disk
 from clusters.domain.legible import Named
 
 
@@ -18,3 +19,8 @@ class UnclusteredDisk(Named):
     used_mb: int = 0
     file_system: str = ""
     unreachable_from: tuple[str, ...] = ()  # nodes without a path to it
+
+
+def unclustered(disk: Disk, identity: str, name: str) -> UnclusteredDisk:
+    """Return a disk after it has left the cluster."""
+    return UnclusteredDisk(identity, name, disk.number, disk.capacity_mb or 0, disk.used_mb or 0, disk.file_system)

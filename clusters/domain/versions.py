@@ -11,9 +11,10 @@ from clusters.domain.commands import Command
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.priorities import PRIORITIES, priority
-from clusters.domain.profiles import Profile, simulated_version
+from clusters.domain.profiles import Profile
 from clusters.domain.state import State
 from clusters.domain.states import Priority
+from clusters.domain.windows_versions import windows_version
 
 Rule = Callable[[State, Command, Profile], Message]
 """Return why the version cannot carry out the command with these values, or NOTHING."""
@@ -30,15 +31,15 @@ FEATURES: Mapping[type, tuple[str, str]] = {
 
 def missing_feature(state: State, command: type) -> Message:
     """Return why the version never accepts this kind of command, or NOTHING. Menus show it."""
-    profile, feature = simulated_version(state.cluster), FEATURES.get(command)
+    profile, feature = windows_version(state.cluster), FEATURES.get(command)
     if profile is None or feature is None or getattr(profile, feature[0]):
         return NOTHING
     return say(feature[1], version=profile.label)
 
 
 def not_in_version(state: State, command: Command) -> Message:
-    """Return why the simulated version refuses the command, or NOTHING. Real clusters check commands themselves."""
-    profile, rule = simulated_version(state.cluster), _RULES.get(type(command))
+    """Return why the cluster's version of Windows refuses the command, or NOTHING."""
+    profile, rule = windows_version(state.cluster), _RULES.get(type(command))
     refused = missing_feature(state, type(command))
     return refused or (rule(state, command, profile) if profile and rule else NOTHING)
 
@@ -50,7 +51,7 @@ def register(rules: Mapping[type, Rule]) -> None:
 
 def known_priorities(state: State, present: int | None = None) -> tuple[int, ...]:
     """Return the startup priorities that the version offers, with the present one of a role."""
-    profile = simulated_version(state.cluster)
+    profile = windows_version(state.cluster)
     if profile is None:
         return PRIORITIES
     return tuple(priority for priority in PRIORITIES if not priority_refusal(profile, priority, present))

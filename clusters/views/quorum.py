@@ -10,9 +10,8 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.domain.commands import SetWitness
 from clusters.domain.commands.quorum import present_settings
-from clusters.domain.quorum_settings import change_refusal, recommended_settings
+from clusters.domain.quorum_settings import can_configure, change_refusal, recommended_settings
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
 from clusters.presenters.pages.quorum import ALL, DISK_ONLY, fingerprint, present_quorum
 from clusters.presenters.pages.quorum_options import present_options
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
@@ -25,7 +24,7 @@ from clusters.views.visit import Visit
 def page(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the settings (GET), or request the change (POST)."""
     state = visit.state
-    if Trait.SIMULATED not in state.cluster.traits:
+    if not can_configure(state):
         return _show_options(request, visit)
     if request.method != "POST":
         settings = recommended_settings(state) if "recommended" in request.GET else present_settings(state)

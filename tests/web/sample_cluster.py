@@ -247,8 +247,8 @@ def _machines(hostile: str) -> list[Item]:
     return found
 
 
-def _moves() -> tuple[Transition, ...]:
-    moves = (
+def moves() -> tuple[Transition, ...]:
+    past = (
         (12.0, "ams-hv01", "ams-hv03", Cause.USER, NOTHING),
         (8.4, "ams-hv03", "ams-hv01", Cause.FAILOVER, say("node-lost", node="ams-hv03")),
         (7.6, "ams-hv01", "ams-hv03", Cause.FAILBACK, say("preferred-owner-up", node="ams-hv03")),
@@ -258,11 +258,11 @@ def _moves() -> tuple[Transition, ...]:
     )
     return tuple(
         Transition(NOON - timedelta(days=days), Key("role", "sql-prod-02"), "owner", before, after, cause, evidence)
-        for days, before, after, cause, evidence in moves
+        for days, before, after, cause, evidence in past
     )
 
 
-def _log(hostile: str) -> tuple[LogEntry, ...]:
+def log(hostile: str) -> tuple[LogEntry, ...]:
     return (
         LogEntry(
             NOON - timedelta(minutes=19),
@@ -307,8 +307,8 @@ def store(cluster: Cluster, hostile: str = "", instead: tuple[Item, ...] = (), w
     observation = Observation(
         NOON,
         State.of([*(item for item in items(hostile) if item.id not in without), *instead]),
-        transitions=_moves(),
-        log=_log(hostile),
+        transitions=moves(),
+        log=log(hostile),
         sources=(Source("engine", now),),
     )
     ledger.commit(cluster.pk, term, observation, (), now, Pace())

@@ -9,8 +9,7 @@ from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.name_lists import listed
-from clusters.domain.node_losses import Loss, capacity_without, fail_over, fails_over, losses
-from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.node_losses import Loss, capacity_without, fail_over, fails_over, losses, without_memory
 from clusters.domain.placement import Capacity
 from clusters.domain.quorum import QuorumResult
 from clusters.domain.state import State
@@ -61,8 +60,8 @@ def unknown(state: State, count: int) -> Message:
         return say("found-never-observed")
     if state.cluster.has_quorum is None:
         return say("found-quorum-unknown")
-    needs_memory = count > 0 or any(role.memory_mb for role in state.all(Role))
-    silent = [node for node in state.nodes() if node.state in IN_SERVICE and not node.memory_mb]
+    needs_memory = count > 0 or any(role.memory_mb != 0 for role in state.all(Role))
+    silent = without_memory(state)
     return say("memory-not-reported", nodes=listed(silent)) if needs_memory and silent else NOTHING
 
 

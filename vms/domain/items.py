@@ -144,6 +144,11 @@ class VirtualMachine(Named):
     remarks: tuple[Message, ...] = ()  # other information from its host: replication, running jobs
     warnings: tuple[Message, ...] = ()  # likewise, but somebody should look at it
 
+    @property
+    def known_memory_mb(self) -> int:
+        """The memory that it certainly has."""
+        return self.memory_mb or 0
+
 
 @dataclass(frozen=True, slots=True)
 class GuestService(Named):

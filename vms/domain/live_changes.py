@@ -3,9 +3,10 @@
 Hyper-V can change more with each version: memory, network adapters and disks differ. libvirt has rules of its own.
 """
 
-from clusters.domain.profiles import Profile, simulated_version
+from clusters.domain.profiles import Profile
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
+from clusters.domain.windows_versions import windows_version
 from vms.domain.items import Power, VirtualMachine
 
 FIXED_WHILE_RUNNING = frozenset({"cpus", "firmware", "boot_order", "secure_boot"})
@@ -20,7 +21,7 @@ def waits_for_start(state: State, machine: VirtualMachine, name: str, text: str 
     if Trait.MACHINE_FILES in state.cluster.traits:
         # libvirt changes the memory of a running machine only up to the maximum that it was started with.
         return name == "memory_mb" and not machine.memory_max_mb
-    version = simulated_version(state.cluster)
+    version = windows_version(state.cluster)
     return version is not None and name.startswith("memory_") and _memory_waits(version, machine, name, text)
 
 

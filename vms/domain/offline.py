@@ -94,4 +94,4 @@ def _shutdown_refusal(machine: VirtualMachine) -> Message:
     """Return why the guest cannot be asked to shut down, or NOTHING."""
     if machine.power is not Power.RUNNING:
         return say("not-running")
-    return NOTHING if machine.guest_shutdown else say("no-shutdown-component")
+    return say("no-shutdown-component") if machine.guest_shutdown is False else NOTHING

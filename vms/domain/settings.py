@@ -66,6 +66,8 @@ def _boot_order(text: str) -> tuple[BootDevice, ...]:
     return tuple(BootDevice(part.lower()) for part in _list(text)) or (BootDevice.DISK,)
 
 
+MAY_BE_UNKNOWN = ("memory_mb", "cpus", "dvd", "boot_order", "start_action", "stop_action", "secure_boot")
+
 READERS: Mapping[str, Callable[[str], Any]] = {
     "memory_mb": _number(1), "cpus": _number(1), "dirty_mb_s": _number(0), "monitor_heartbeat": _is_on,
     "monitor_applications": _is_on, "monitored_services": _list, "protected_network": str, "guest_shutdown": _is_on,
@@ -99,6 +101,12 @@ def refusal(state: State, command: Command) -> Message:
     return next(filter(None, _refusals(state, machine, command, wanted)), NOTHING)
 
 
+def unknown_settings(machine: VirtualMachine) -> tuple[str, ...]:
+    """Return the fields with settings that have not been read from the machine's node."""
+    missing = tuple(name for name in MAY_BE_UNKNOWN if getattr(machine, name) is None)
+    return missing if machine.is_hardware_known else (*missing, "memory_min_mb", "memory_max_mb", "protected_network")
+
+
 def _is_valid(name: str, text: str) -> bool:
     try:
         READERS[name](text)
@@ -113,7 +121,7 @@ def _refusals(
     fields = {name: value for name, value in wanted.items() if name != "priority"}
     changed = replace(machine, **fields)
     if {"memory_mb", "memory_min_mb", "memory_max_mb"} & fields.keys():
-        yield from memory_refusals(changed.memory_mb, changed.memory_min_mb, changed.memory_max_mb)
+        yield from memory_refusals(changed.known_memory_mb, changed.memory_min_mb, changed.memory_max_mb)
     if changed.name != machine.name:
         if not changed.name.strip():
             yield say("name-missing")

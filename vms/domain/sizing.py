@@ -22,7 +22,7 @@ class NodeRoom:
 
     node: str
     name: str
-    memory_mb: int
+    memory_mb: int  # 0: it is unknown, or its use is
     before_mb: int
     after_mb: int
     refusal: Message
@@ -57,10 +57,11 @@ def fit(state: State, role: Role, node: str = "") -> Fit:
     refusal = refusals.get(target, NOTHING) if node else ranking.reason
     rooms = []
     for member in capacity.nodes:
-        used = member.memory_mb - capacity.free_mb(member)
-        added = role.memory_mb if member.id == target and not refusal else 0
+        used = capacity.bookings.memory_mb[member.id]
+        added = role.known_memory_mb if member.id == target and not refusal else 0
         reason = refusals.get(member.id, NOTHING)
-        rooms.append(NodeRoom(member.id, member.name, member.memory_mb, used, used + added, reason))
+        all_mb = member.memory.all_mb if member.memory else 0
+        rooms.append(NodeRoom(member.id, member.name, all_mb, used, used + added, reason))
     running = replace(role, state=RoleState.ONLINE, owner=target, target="")
     afterwards = without.with_changes([(key_of(role), running)])
     stranded = max((len(loss.stranded) for loss in losses(afterwards)), default=0) if target and not refusal else 0
@@ -75,15 +76,15 @@ def shared_volumes(state: State) -> tuple[Disk, ...]:
 
 
 def free_mb(volume: Disk) -> int:
-    """Return the free space of a volume; 0 if its size is unknown."""
-    return max(0, volume.capacity_mb - volume.used_mb)
+    """Return the free space of a volume; 0 if it is unknown."""
+    return volume.space.free_mb if volume.space else 0
 
 
 def volume_refusal(volume: Disk | None, size_mb: int) -> Message:
     """Return why a disk of that size does not fit on the volume, or NOTHING. An unknown size refuses nothing."""
     if volume is None:
         return say("no-shared-volume")
-    if volume.capacity_mb and size_mb > free_mb(volume):
+    if volume.space and size_mb > free_mb(volume):
         return say("volume-too-small", disk=volume.id, needed_mb=size_mb, free_mb=free_mb(volume))
     return NOTHING
 

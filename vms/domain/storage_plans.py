@@ -62,7 +62,7 @@ def evacuation_plan(state: State, volume: str, target: str = "") -> tuple[Storag
         else:
             move = MoveStorage(machine.role, chosen.id, tuple(disk.id for disk in disks))
             reason = not_in_version(state, move) or sizing.volume_refusal(chosen, size_mb)
-        if chosen and not reason:
+        if chosen and chosen.used_mb is not None and not reason:
             volumes[chosen.id] = replace(chosen, used_mb=chosen.used_mb + used_mb)
         goes_to = chosen.id if chosen and not reason else ""
         moves.append(StorageMove(machine, tuple(disk.id for disk in disks), size_mb, used_mb, goes_to, reason))

@@ -66,6 +66,9 @@ def connected_everywhere(state: State, at: datetime) -> Findings:
         if missing := [node for node in nodes if switch not in switches[node.id]]:
             finding = say("found-switch-missing", switch=switch, nodes=listed(missing), roles=listed(machines))
             yield failed(finding, (*missing, *_roles(state, machines)))
+    if silent := [node for node in in_service(full_nodes(state)) if node.id not in switches]:
+        yield unknown(say("found-value-not-reported", nodes=listed(silent)), silent)
+    yield from _not_read(state, (vm for vm in state.all(VirtualMachine) if not vm.is_hardware_known))
 
 
 def migrations_connect(state: State, at: datetime) -> Findings:
@@ -106,11 +109,12 @@ def files_shared(state: State, at: datetime) -> Findings:
     machines = state.all(VirtualMachine)
     if found := [machine for machine in machines if any(disk.path and not disk.volume for disk in machine.disks)]:
         yield warning(say("found-local-disks", roles=listed(found), count=len(found)), _roles(state, found))
-    with_medium = [machine for machine in machines if machine.dvd and paths]
-    if found := [machine for machine in with_medium if not machine.dvd.casefold().startswith(paths)]:
+    if found := [vm for vm in machines if vm.dvd and paths and not vm.dvd.casefold().startswith(paths)]:
         yield warning(say("found-local-media", roles=listed(found), count=len(found)), _roles(state, found))
     if not any(machine.disks for machine in machines):
         yield unknown(say("found-no-disk-files"))
+    else:
+        yield from _not_read(state, (vm for vm in machines if not vm.is_hardware_known or vm.dvd is None))
 
 
 def no_old_checkpoints(state: State, at: datetime) -> Findings:
@@ -120,13 +124,16 @@ def no_old_checkpoints(state: State, at: datetime) -> Findings:
     if old := [vm for vm in machines if any((checkpoint.created_at or at) < limit for checkpoint in vm.checkpoints)]:
         figures = {"count": len(old), "days": OLD_CHECKPOINT.days}
         yield warning(say("found-old-checkpoints", roles=listed(old), **figures), _roles(state, old))
+    yield from _not_read(state, (vm for vm in machines if not vm.is_hardware_known))
 
 
 def can_shut_down(state: State, at: datetime) -> Findings:
     """Find running machines that cannot carry out their offline action."""
     running = [vm for vm in state.all(VirtualMachine) if vm.power is Power.RUNNING]
-    if found := [vm for vm in running if vm.offline_action in SHUTDOWNS and not vm.guest_shutdown]:
+    shutting_down = [vm for vm in running if vm.offline_action in SHUTDOWNS]
+    if found := [vm for vm in shutting_down if vm.guest_shutdown is False]:
         yield warning(say("found-no-shutdown", roles=listed(found), count=len(found)), _roles(state, found))
+    yield from _not_read(state, (vm for vm in shutting_down if vm.guest_shutdown is None))
 
 
 def guests_respond(state: State, at: datetime) -> Findings:
@@ -137,12 +144,19 @@ def guests_respond(state: State, at: datetime) -> Findings:
         yield warning(finding, _roles(state, found))
     if found := [vm for vm in monitored if vm.heartbeat is Heartbeat.APPLICATION_CRITICAL]:
         yield warning(say("found-critical-applications", roles=listed(found), count=len(found)), _roles(state, found))
+    yield from _not_read(state, (vm for vm in state.all(VirtualMachine) if vm.power is Power.UNKNOWN))
 
 
 def all_clustered(state: State, at: datetime) -> Findings:
     """Find machines on the nodes that are no roles, and stop with their node."""
     if found := [machine for machine in state.all(UnclusteredMachine) if machine.config]:
         yield warning(say("found-unclustered-machines", machines=listed(found), count=len(found)))
+
+
+def _not_read(state: State, machines: Iterable[VirtualMachine]) -> Findings:
+    """Yield that the test has no result for these machines."""
+    if found := list(machines):
+        yield unknown(say("found-machines-not-read", roles=listed(found)), _roles(state, found))
 
 
 def _roles(state: State, machines: Iterable[VirtualMachine]) -> list[Role]:

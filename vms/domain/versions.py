@@ -4,9 +4,10 @@ from collections.abc import Iterator, Mapping
 
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.profiles import Profile, simulated_version
+from clusters.domain.profiles import Profile
 from clusters.domain.state import State
 from clusters.domain.versions import Rule, priority_refusal, role_priority_refusal
+from clusters.domain.windows_versions import windows_version
 from vms.domain.commands import CreateMachine, MoveStorage, SetMachine
 from vms.domain.hardware import Firmware, SecureBoot
 from vms.domain.items import Power, VirtualMachine
@@ -64,7 +65,7 @@ def secure_boot_of(profile: Profile, machine: VirtualMachine) -> SecureBoot:
 
 def secure_boot_choices(state: State, machine: VirtualMachine) -> tuple[SecureBoot, ...]:
     """Return how the machine can start in this version. Its present setting stays possible."""
-    profile = simulated_version(state.cluster)
+    profile = windows_version(state.cluster)
     with_templates = profile is None or profile.secure_boot_templates
     offered = {SecureBoot.OFF, SecureBoot.WINDOWS, machine.secure_boot}
     offered |= {SecureBoot.UEFI_AUTHORITY, SecureBoot.SHIELDED} if with_templates else set()

@@ -46,7 +46,7 @@ def _has_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
     return volume in volumes_of(machine) or volume in _places(state, (machine.dvd, *machine.files))
 
 
-def _places(state: State, paths: Collection[str]) -> Iterator[str]:
+def _places(state: State, paths: Collection[str | None]) -> Iterator[str]:
     """Return the volumes that contain these files. Windows ignores the case of letters."""
     for path in filter(None, paths):
         for disk in state.all(Disk):

@@ -73,7 +73,7 @@ def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
         tuple(_details(form, plan, wanted, names)),
         tuple(_stopped_line(slug, role, names) for role in plan.stopped[:MAX_LINES]) if plan.votes.quorum else (),
         max(0, len(plan.stopped) - MAX_LINES) if plan.votes.quorum else 0,
-        tuple(_meter(memory) for memory in plan.memory if memory.node.memory_mb),
+        tuple(_meter(memory) for memory in plan.memory if memory.node.memory),
         tuple(_next_loss(slug, next_loss) for next_loss in plan.next_losses),
         _("All roles can restart after the loss of any other node.") if plan.votes.quorum else "",
     )
@@ -113,7 +113,7 @@ def _stopped_line(slug: str, stopped: Stopped, names: Mapping[str, str]) -> Stop
 
 def _meter(memory: NodeMemory) -> Meter:
     node = memory.node
-    now, planned = percent(memory.now_mb, node.memory_mb), percent(memory.planned_mb, node.memory_mb)
+    now, planned = (percent(used_mb, node.memory_mb or 0) for used_mb in (memory.now_mb, memory.planned_mb))
     if memory.is_lost:
         return Meter(node.name, _("failed"), 0, leaving=now)
     text = f"{now} %" if now == planned else f"{now} → {planned} %"

@@ -182,7 +182,7 @@ def _bars(fit: Fit, names: Mapping[str, str]) -> Iterator[NodeBar]:
 def _room(state: State, command: CreateMachine) -> str:
     """Return how much space the volume has for the disk."""
     volume = state.find(Disk, command.volume) or next(iter(sizing.shared_volumes(state)), None)
-    if volume is None or not volume.capacity_mb or command.source is DiskSource.EXISTING:
+    if volume is None or volume.space is None or command.source is DiskSource.EXISTING:
         return ""
     figures = {
         "volume": volume.name,

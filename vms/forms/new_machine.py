@@ -245,7 +245,7 @@ def _volumes(volumes: Iterable[Disk]) -> Choices:
     choices = []
     for volume in volumes:
         figures = {"name": volume.name, "size": values.size(sizing.free_mb(volume))}
-        choices.append((volume.id, _("%(name)s, %(size)s free") % figures if volume.capacity_mb else volume.name))
+        choices.append((volume.id, _("%(name)s, %(size)s free") % figures if volume.space else volume.name))
     return choices
 
 

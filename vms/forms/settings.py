@@ -71,7 +71,7 @@ def _text(flag: bool) -> str:
 
 def _boot_order(vm: VirtualMachine, role: Role) -> str:
     """Return all devices, first those that the machine tries, as the page shows them."""
-    return ",".join(dict.fromkeys((*vm.boot_order, *BootDevice)))
+    return ",".join(dict.fromkeys((*(vm.boot_order or ()), *BootDevice)))
 
 
 SETTINGS = (
@@ -80,7 +80,7 @@ SETTINGS = (
     Setting("minimum", "memory_min_mb", lazy("Minimum"), lambda vm, role: str(vm.memory_min_mb), _memory),
     Setting("maximum", "memory_max_mb", lazy("Maximum"), lambda vm, role: str(vm.memory_max_mb), _memory),
     Setting("cpus", "cpus", lazy("Processors"), lambda vm, role: str(vm.cpus)),
-    Setting("dvd", "dvd", lazy("DVD drive"), lambda vm, role: vm.dvd, lambda text: text or _("Empty")),
+    Setting("dvd", "dvd", lazy("DVD drive"), lambda vm, role: vm.dvd or "", lambda text: text or _("Empty")),
     Setting(
         "boot", "boot_order", lazy("Boot order"), _boot_order,
         lambda text: ", ".join(str(BOOT_DEVICES[BootDevice(part)]) for part in text.split(",") if part),
@@ -106,15 +106,15 @@ SETTINGS = (
         lambda text: values.word(OFFLINE_ACTIONS, int(text)),
     ),
     Setting(
-        "start_action", "start_action", lazy("Automatic start action"), lambda vm, role: vm.start_action.value,
+        "start_action", "start_action", lazy("Automatic start action"), lambda vm, role: vm.start_action or "",
         lambda text: str(START_ACTIONS[StartAction(text)]),
     ),
     Setting(
-        "stop_action", "stop_action", lazy("Automatic stop action"), lambda vm, role: vm.stop_action.value,
+        "stop_action", "stop_action", lazy("Automatic stop action"), lambda vm, role: vm.stop_action or "",
         lambda text: str(STOP_ACTIONS[StopAction(text)]),
     ),
     Setting(
-        "secure_boot", "secure_boot", lazy("Secure Boot"), lambda vm, role: vm.secure_boot.value,
+        "secure_boot", "secure_boot", lazy("Secure Boot"), lambda vm, role: vm.secure_boot or "",
         lambda text: str(SECURE_BOOT[SecureBoot(text)]),
     ),
     Setting("tags", "tags", lazy("Tags"), lambda vm, role: ",".join(vm.tags), lambda text: text.replace(",", ", ")),
@@ -160,7 +160,8 @@ class MachineSettingsForm(forms.Form):
         for name, choices in {
             "dvd": {**media, "": _("Empty"), **({vm.dvd: vm.dvd} if vm.dvd and vm.dvd not in media else {})},
             "priority": {
-                str(priority): str(values.PRIORITIES[priority]) for priority in known_priorities(state, role.priority)
+                str(priority): values.word(values.PRIORITIES, priority)
+                for priority in known_priorities(state, role.priority)
             },
             "protected_network": {"": _("None"), **networks, vm.protected_network: vm.protected_network or _("None")},
             "secure_boot": {kind.value: str(SECURE_BOOT[kind]) for kind in secure_boot_choices(state, vm)},

@@ -42,7 +42,9 @@ def sections(form: MachineSettingsForm) -> tuple[Sections, ...]:
     )
     priority = values.word(values.PRIORITIES, role.priority)
     offline = values.word(OFFLINE_ACTIONS, int(vm.offline_action))
-    stop = Section("host-heading", "power", _("Automatic start and stop"), str(STOP_ACTIONS[vm.stop_action]))
+    stop = Section(
+        "host-heading", "power", _("Automatic start and stop"), values.word(STOP_ACTIONS, vm.stop_action or "")
+    )
     management = (
         Section("cluster-heading", "server-2", _("Cluster"), f"{priority}, {offline}"),
         *(() if form.has_definition_file else (stop,)),

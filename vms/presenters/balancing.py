@@ -109,7 +109,7 @@ def _answer(state: State, use: ProcessorUse) -> str:
         return _("The cluster moves virtual machines away from overloaded nodes itself.")
     if not state.cluster.has_quorum:
         return _("Moves are recommended only while the cluster has quorum.")
-    is_known = use.nodes or any(node.memory_mb for node in state.nodes())
+    is_known = use.nodes or any(node.memory for node in state.nodes())
     return "" if is_known else _("The memory and processor use of the nodes is unknown.")
 
 
@@ -118,7 +118,7 @@ def _processor_use(cluster: Cluster, state: State, now: datetime) -> ProcessorUs
     machines = ((machine, used.get(Key("role", machine.id))) for machine in state.all(VirtualMachine))
     return ProcessorUse(
         {key.id: share for key, share in used.items() if key.kind == Node.kind},
-        {machine.id: share * machine.cpus for machine, share in machines if share is not None},
+        {machine.id: share * machine.cpus for machine, share in machines if share is not None and machine.cpus},
     )
 
 

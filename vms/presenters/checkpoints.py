@@ -54,6 +54,7 @@ class Checkpoints:
     summary: str
     oldest_at: datetime | None
     create_href: str
+    is_known: bool
 
 
 def present_checkpoints(subject: Subject) -> Checkpoints:
@@ -70,6 +71,7 @@ def present_checkpoints(subject: Subject) -> Checkpoints:
         _summary(vm.checkpoints),
         oldest if oldest and now and now - oldest > OLD else None,
         address(action, subject.slug, [Key("role", subject.id)]),
+        vm.is_hardware_known,
     )
 
 
@@ -107,7 +109,8 @@ def _line(
     subject: Subject, vm: VirtualMachine, checkpoint: Checkpoint, branches: tuple[str, ...], now: datetime | None
 ) -> CheckpointLine:
     if checkpoint is NOW:
-        content = _("running") if vm.power in (Power.RUNNING, Power.PAUSED) else _("off")
+        otherwise = _("unknown") if vm.power is Power.UNKNOWN else _("off")
+        content = _("running") if vm.power in (Power.RUNNING, Power.PAUSED) else otherwise
         return CheckpointLine(_("Now"), branches, len(branches) + 1, is_now=True, content=content)
     apply_href, rename_href, delete_href = (
         f"{reverse('checkpoint', args=[subject.slug, name, subject.id])}?{urlencode({'checkpoint': checkpoint.id})}"
@@ -119,7 +122,7 @@ def _line(
         len(branches) + 1,
         created_at=checkpoint.created_at,
         is_old=bool(now and checkpoint.created_at and now - checkpoint.created_at > OLD),
-        content=_("Disks and memory") if checkpoint.has_memory else _("Disks"),
+        content=_content(checkpoint),
         size=values.size(checkpoint.size_mb) if checkpoint.size_mb else "",
         apply_href=apply_href,
         rename_href=rename_href,
@@ -127,10 +130,18 @@ def _line(
     )
 
 
+def _content(checkpoint: Checkpoint) -> str:
+    if checkpoint.has_memory is None:
+        return _("Disks, possibly memory")
+    return _("Disks and memory") if checkpoint.has_memory else _("Disks")
+
+
 def _summary(checkpoints: Sequence[Checkpoint]) -> str:
     count, size = len(checkpoints), sum(checkpoint.size_mb or 0 for checkpoint in checkpoints)
     text = ngettext("%(count)s checkpoint", "%(count)s checkpoints", count) % {"count": count}
-    return _("%(checkpoints)s, together %(size)s") % {"checkpoints": text, "size": values.size(size)} if size else text
+    if not size or any(checkpoint.has_memory is None for checkpoint in checkpoints):
+        return text
+    return _("%(checkpoints)s, together %(size)s") % {"checkpoints": text, "size": values.size(size)}
 
 
 def _is_machine(subject: Subject) -> bool:

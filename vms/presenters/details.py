@@ -11,7 +11,6 @@ from clusters.domain.actions import registry
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.states import DiskUse, RoleType
-from clusters.domain.traits import Trait
 from clusters.presenters.actions.links import address, properties_address
 from clusters.presenters.details.details import Subject, TabSpec, add_tabs
 from clusters.presenters.details.places import selected
@@ -27,6 +26,7 @@ from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import drift_text, sentence
 from vms.domain.items import GuestService, Heartbeat, OfflineAction, Power, VirtualMachine
 from vms.domain.offline import DEFAULT, choices
+from vms.presenters.guest_facts import guest_facts
 from vms.presenters.machine_facts import hardware_facts, pending_notes
 from vms.presenters.repair_words import corrections
 from vms.presenters.summary import MachineSummary
@@ -66,8 +66,7 @@ def machine_facts(subject: Subject) -> Facts:
         health.append(Fact(_("Up since"), at=vm.started_at))
     if vm.guest_os:
         health.append(Fact(_("Guest"), vm.guest_os))
-    if Trait.SIMULATED in subject.state.cluster.traits:
-        health += [Fact(_("Computer name"), vm.id), *_integration_services(vm)]  # the name that it was created with
+    health += guest_facts(subject.state.cluster, vm)
     policy = (*policy_facts(subject), _offline_action(vm))
     columns = ((*why_facts(subject), *policy), (*health, *_hardware(subject, vm)))
     key, role = Key("role", subject.id), subject.item
@@ -80,6 +79,8 @@ def _heartbeat(vm: VirtualMachine) -> str:
     """Return the heartbeat. A running machine without one is not monitored."""
     if vm.heartbeat is Heartbeat.NONE and vm.power is Power.RUNNING:
         return _("not monitored")
+    if vm.heartbeat is Heartbeat.NONE and vm.power is Power.UNKNOWN:
+        return _("unknown")
     return values.word(HEARTBEATS, vm.heartbeat)
 
 
@@ -88,24 +89,16 @@ def _offline_action(vm: VirtualMachine) -> Fact:
     return Fact(_("Offline action"), action, hint=_("only for Move and Take offline"), setting="action")
 
 
-def _integration_services(vm: VirtualMachine) -> tuple[Fact, ...]:
-    """Return whether the guest responds to its host. That is only known while the machine is running."""
-    if vm.power is not Power.RUNNING:
-        return ()
-    is_silent = vm.heartbeat in (Heartbeat.NO_CONTACT, Heartbeat.LOST)
-    text = _("not installed") if not vm.guest_shutdown else _("not responding") if is_silent else _("OK")
-    return (Fact(_("Integration services"), text),)
-
-
 def _hardware(subject: Subject, vm: VirtualMachine) -> tuple[Fact, ...]:
     disk = subject.state.find(Disk, vm.disk)
     shared = disk is not None and disk.use == DiskUse.SHARED_VOLUME
+    processors = _("unknown") if vm.cpus is None else _("%(count)s virtual") % {"count": vm.cpus}
     facts = [
         Fact(_("Memory"), values.memory(vm.memory_mb), setting="memory_mb"),
-        Fact(_("Processors"), _("%(count)s virtual") % {"count": vm.cpus}, setting="cpus"),
+        Fact(_("Processors"), processors, setting="cpus"),
     ]
     if disk is not None:
-        free = _("%(free)s free") % {"free": values.size(max(0, disk.capacity_mb - disk.used_mb))}
+        free = _("%(free)s free") % {"free": values.size(disk.space.free_mb)} if disk.space else ""
         ownership = _("keeps its owner node") if shared else _("moves with the virtual machine")
         facts += [
             Fact(_("Volume"), disk.name, selected("storage", subject.slug, disk.id), hint=free),
@@ -118,7 +111,8 @@ def _hardware(subject: Subject, vm: VirtualMachine) -> tuple[Fact, ...]:
 
 
 def _notes(subject: Subject, vm: VirtualMachine) -> tuple[Note, ...]:
-    notes = [*pending_notes(vm)]
+    notes = [Note(sentence(warning, subject.names), "", "warn") for warning in vm.warnings]
+    notes += [*(Note("", sentence(remark, subject.names)) for remark in vm.remarks), *pending_notes(vm)]
     if changes := drift_text(subject.item, subject.names):
         text = _("A later move may fail until the configuration is refreshed.")
         # Without a dialog, because the note already says what the cluster will adopt.

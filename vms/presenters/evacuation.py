@@ -7,6 +7,7 @@ from django.utils.translation import ngettext
 
 from clusters.domain.items import Disk
 from clusters.domain.state import State
+from clusters.domain.utilization import Utilization
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
@@ -56,7 +57,7 @@ def present_evacuation(state: State, disk: Disk, target: str) -> EvacuationPlan:
     return EvacuationPlan(
         _answer(len(lines), staying),
         lines,
-        tuple(_meter(volume, added_mb[volume.id]) for volume in volumes if volume.capacity_mb),
+        tuple(_meter(volume.name, volume.space, added_mb[volume.id]) for volume in volumes if volume.space),
         (best, *((volume.id, volume.name) for volume in volumes)),
         target,
     )
@@ -72,8 +73,8 @@ def _answer(machines: int, staying: int) -> str:
     return text % {"count": staying}
 
 
-def _meter(disk: Disk, added_mb: int) -> Meter:
-    after_mb = disk.used_mb + added_mb
-    text = _("%(free)s free") % {"free": values.size(max(0, disk.capacity_mb - after_mb))}
-    used = percent(disk.used_mb, disk.capacity_mb)
-    return Meter(disk.name, text, used, max(0, percent(after_mb, disk.capacity_mb) - used))
+def _meter(name: str, space: Utilization, added_mb: int) -> Meter:
+    after_mb = space.used_mb + added_mb
+    text = _("%(free)s free") % {"free": values.size(max(0, space.all_mb - after_mb))}
+    used = percent(space.used_mb, space.all_mb)
+    return Meter(name, text, used, max(0, percent(after_mb, space.all_mb) - used))

@@ -4,12 +4,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words.fields import FIELDS, VALUES, text_from
-from vms.domain.hardware import BootDevice, Firmware, GuestSystem, SecureBoot
+from vms.domain.hardware import BootDevice, Firmware, GuestSystem, SecureBoot, VlanMode
 from vms.domain.items import StartAction, StopAction
 
 FIRMWARE = {Firmware.UNKNOWN: lazy("Unknown"), Firmware.BIOS: lazy("BIOS"), Firmware.UEFI: lazy("UEFI")}
 SYSTEMS = {GuestSystem.OTHER: lazy("Linux or another one"), GuestSystem.WINDOWS: lazy("Windows")}
 BOOT_DEVICES = {BootDevice.DISK: lazy("Disk"), BootDevice.DVD: lazy("DVD drive"), BootDevice.NETWORK: lazy("Network")}
+VLAN_MODES = {VlanMode.TRUNK: lazy("Trunk"), VlanMode.PRIVATE: lazy("Private VLAN")}
 SECURE_BOOT = {
     SecureBoot.OFF: lazy("Off"), SecureBoot.ON: lazy("On"), SecureBoot.WINDOWS: lazy("On, for Microsoft Windows"),
     SecureBoot.UEFI_AUTHORITY: lazy("On, for Linux (Microsoft UEFI Certificate Authority)"),
@@ -36,7 +37,10 @@ FIELDS |= {
     "boot_order": lazy("boot order"), "dvd": lazy("DVD drive"), "notes": lazy("notes"), "tags": lazy("tags"),
     "pending": lazy("settings for the next start"), "repairs": lazy("corrections that it needs"),
     "has_tpm": lazy("TPM"), "secure_boot": lazy("Secure Boot"), "start_action": lazy("automatic start action"),
-    "stop_action": lazy("automatic stop action"),
+    "stop_action": lazy("automatic stop action"), "computer_name": lazy("computer name"),
+    "start_delay_s": lazy("automatic start delay (s)"), "processor_compatibility": lazy("processor compatibility"),
+    "integration_services": lazy("integration services"), "is_hardware_known": lazy("hardware was read"),
+    "warnings": lazy("warnings"),
 }  # fmt: skip
 
 

@@ -58,6 +58,7 @@ REFUSALS = {
     "no-saved-state": lazy("The virtual machine has no saved state."),
     "turn-off-first": lazy("The virtual machine is running. Shut it down or turn it off first."),
     "no-checkpoints": lazy("The virtual machine has no checkpoints."),
+    "machine-not-read": lazy("The details of the virtual machine have not been read from its node yet."),
     "no-other-volume": lazy("No other Cluster Shared Volume is online."),
     "no-machines-on-volume": lazy("No virtual machine has files on this volume."),
 }

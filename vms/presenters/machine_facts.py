@@ -6,28 +6,45 @@ from django.utils.translation import gettext as _
 
 from clusters.presenters.lists.facts import Fact, Note
 from clusters.presenters.words import values
+from clusters.presenters.words.durations import duration
 from clusters.presenters.words.fields import field_word, value_word
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import VirtualMachine
-from vms.presenters.hardware import vlan_text
+from vms.presenters.hardware import VLAN_MODES, vlan_text
 
 
 def hardware_facts(vm: VirtualMachine) -> Iterator[Fact]:
     """Yield disks, network adapters and notes, as far as the machine has them."""
+    if not vm.is_hardware_known:
+        yield Fact(_("Disks and networks"), _("unknown"), hint=_("not read from the node yet"))
     if vm.disks:
         disks = (f"{disk.name} {values.size(disk.size_mb)}" if disk.size_mb else disk.name for disk in vm.disks)
         yield Fact(_("Disks"), ", ".join(disks))
     if vm.adapters:
         networks = ", ".join(map(_network, vm.adapters))
         yield Fact(_("Networks"), networks)
+    yield from _hyper_v_facts(vm)
     if vm.created_at:
         yield Fact(_("Created"), at=vm.created_at)
     if vm.notes:
         yield Fact(_("Notes"), vm.notes, long=True)
 
 
+def _hyper_v_facts(vm: VirtualMachine) -> Iterator[Fact]:
+    """Yield the options that only real Hyper-V hosts report."""
+    if vm.has_tpm is not None:
+        yield Fact(_("TPM"), _("On") if vm.has_tpm else _("Off"))
+    if vm.processor_compatibility is not None:
+        hint = _("can migrate to nodes with other processor versions") if vm.processor_compatibility else ""
+        yield Fact(_("Processor compatibility"), _("On") if vm.processor_compatibility else _("Off"), hint=hint)
+    if vm.start_delay_s:
+        yield Fact(_("Automatic start delay"), duration(vm.start_delay_s))
+
+
 def _network(adapter: NetworkAdapter) -> str:
     switch = adapter.switch or _("Not connected")
+    if adapter.vlan_mode:
+        return f"{switch} ({VLAN_MODES[adapter.vlan_mode]})"
     return f"{switch} ({vlan_text(adapter.vlan)})" if adapter.vlan else switch
 
 

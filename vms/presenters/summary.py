@@ -12,6 +12,7 @@ from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import Facts, Meter, Table, TableRow, percent
 from clusters.presenters.words import values
 from vms.domain.items import VirtualMachine
+from vms.presenters.hardware import VLAN_MODES
 
 MAX_MOVES = 5
 
@@ -54,7 +55,7 @@ class MachineSummary:
             (
                 Cell(_("Network adapter %(number)s") % {"number": number}, "name"),
                 Cell(adapter.switch or _("Not connected")),
-                Cell(str(adapter.vlan or "–")),
+                Cell(str(VLAN_MODES.get(adapter.vlan_mode) or adapter.vlan or "–")),
                 Cell(adapter.mac or "–"),
             )
             for number, adapter in enumerate(self.machine.adapters, start=1)

@@ -64,6 +64,7 @@ add({
         "The DVD drives of %(count)s virtual machines contain files that are on no shared volume: %(roles)s.",
         "count",
     ),
+    "found-machines-not-read": lazy("This has not been read from the nodes yet for %(roles)s."),
     "found-no-disk-files": lazy("The nodes do not report the disk files of the virtual machines."),
     "found-old-checkpoints": ngettext_lazy(
         "%(count)s virtual machine has a checkpoint that is older than %(days)s days: %(roles)s.",

@@ -17,7 +17,9 @@ from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
 from vms.domain.items import VirtualMachine
+from vms.domain.settings import unknown_settings
 from vms.forms.hardware_rows import adapter_rows, boot_rows, disk_rows
+from vms.forms.known_settings import known_settings
 from vms.forms.settings import SEEN, MachineSettingsForm
 from vms.forms.settings_changes import command, fields_with_messages, present_changes
 from vms.forms.settings_sections import sections
@@ -28,6 +30,9 @@ from vms.presenters.hardware import FIRMWARE, SECURE_BOOT
 @cluster_page
 def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     """Show the settings (GET), or request the changes (POST)."""
+    vm, role = _machine(visit, key)
+    if unknown_settings(vm):
+        return _show_known(request, visit, vm, role)
     if request.method != "POST":
         return _show(request, visit, _form(visit, key))
     visit.require_operator()
@@ -59,17 +64,35 @@ def changes(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     return render(request, "vms/changesupdate.html", context)
 
 
-def _form(visit: Visit, key: str, data: QueryDict | None = None) -> MachineSettingsForm:
-    """Return the form of a machine. Raises Http404."""
+def _machine(visit: Visit, key: str) -> tuple[VirtualMachine, Role]:
+    """Return a machine and its role. Raises Http404."""
     vm, role = visit.state.find(VirtualMachine, key), visit.state.find(Role, key)
     if vm is None or role is None:
+        raise Http404
+    return vm, role
+
+
+def _form(visit: Visit, key: str, data: QueryDict | None = None) -> MachineSettingsForm:
+    """Return the form of a machine. Raises Http404, also if there is no form because settings are unknown."""
+    vm, role = _machine(visit, key)
+    if unknown_settings(vm):
         raise Http404
     return MachineSettingsForm(visit.state, vm, role, data)
 
 
+def _crumbs(visit: Visit, vm: VirtualMachine) -> tuple[Crumb, ...]:
+    machine = Crumb(vm.name, reverse("role", args=[visit.cluster.slug, vm.id]))
+    return Crumb(_("Roles"), reverse("roles", args=[visit.cluster.slug])), machine, Crumb(_("Settings"))
+
+
+def _show_known(request: UserRequest, visit: Visit, vm: VirtualMachine, role: Role) -> HttpResponse:
+    """Show the settings without a form, whose fields would have to invent values."""
+    context = {"vm": vm, "settings": known_settings(vm, role)}
+    status = 409 if request.method == "POST" else 200
+    return render_page(request, visit, "vms/knownsettings.html", _crumbs(visit, vm), context, status)
+
+
 def _show(request: UserRequest, visit: Visit, form: MachineSettingsForm, status: int = 200) -> HttpResponse:
-    machine = Crumb(form.vm.name, reverse("role", args=[visit.cluster.slug, form.vm.id]))
-    crumbs = Crumb(_("Roles"), reverse("roles", args=[visit.cluster.slug])), machine, Crumb(_("Settings"))
     context = {
         "form": form,
         "vm": form.vm,
@@ -80,14 +103,14 @@ def _show(request: UserRequest, visit: Visit, form: MachineSettingsForm, status:
         "boot": boot_rows(form),
         "sections": sections(form),
         "firmware": FIRMWARE[form.vm.firmware],
-        "secure_boot": SECURE_BOOT[form.vm.secure_boot],
+        "secure_boot": SECURE_BOOT[form.vm.secure_boot] if form.vm.secure_boot else "",
         # A value that was reported as changed by somebody else may now be replaced.
         "seen": [(SEEN + name, form.stored[name] if name in form.errors else text) for name, text in form.seen.items()],
         "changes": present_changes(form) if form.is_bound else None,
         "token": uuid4().hex,
         "may_change": visit.tier >= Tier.OPERATOR,
     }
-    return render_page(request, visit, "vms/settings.html", crumbs, context, status)
+    return render_page(request, visit, "vms/settings.html", _crumbs(visit, form.vm), context, status)
 
 
 page_views.register("machine-settings", page_views.only_strip, framed=False)

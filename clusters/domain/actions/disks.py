@@ -29,7 +29,7 @@ def _disk_allows(refusal: Callable[[State, Disk], Message]) -> Check:
 
 
 def has_replacement(state: State, disk: Disk) -> Message:
-    return NOTHING if disk_changes.replacements(state, disk) else say("no-replacement", size_mb=disk.capacity_mb)
+    return NOTHING if disk_changes.replacements(state, disk) else say("no-replacement", size_mb=disk.capacity_mb or 0)
 
 
 def has_other_place(state: State, disk: Disk) -> Message:

@@ -15,7 +15,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskUse, RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.windows_versions import is_windows
 
 ROLE = kinds("role")
 ADDED_BY_NAME = tuple(kind for kind in commands.NewResource if kind is not commands.NewResource.DISK)
@@ -30,7 +30,7 @@ def is_configurable(state: State, key: Key) -> bool:
 
 def is_renamable(state: State, key: Key) -> bool:
     """Return whether the role has a name of its own. In Pacemaker, the name is the id of a resource."""
-    return Trait.SIMULATED in state.cluster.traits and is_configurable(state, key)
+    return is_windows(state.cluster) and is_configurable(state, key)
 
 
 def is_file_server(state: State, key: Key) -> bool:

@@ -113,7 +113,8 @@ def is_healthy(rule: str, item: Item | None, state: State) -> bool:
         case Network():
             return is_network_healthy(item)
         case Disk():
-            return item.state is not DiskState.UNKNOWN
+            may_be_full = rule == RuleCode.VOLUME_FULL and None in (item.used_mb, item.capacity_mb)
+            return item.state is not DiskState.UNKNOWN and not may_be_full
         case Role() if rule == RuleCode.DRIFT:
             return True
         case Role():
@@ -163,9 +164,9 @@ def _volume_problems(disk: Disk, state: State, full: int) -> Iterator[Problem]:
         yield _problem(RuleCode.VOLUME_FAILED, disk, disk.information or say("incident-volume-failed"))
     elif disk.state is DiskState.REDIRECTED and (nodes := _redirected_nodes(disk, state)):
         yield _problem(RuleCode.VOLUME_REDIRECTED, disk, say("incident-volume-redirected", nodes=", ".join(nodes)))
-    if not disk.capacity_mb:
+    if (space := disk.space) is None:
         return
-    percent = disk.used_mb * FULL // disk.capacity_mb
+    percent = space.used_mb * FULL // space.all_mb
     if percent >= full:
         level = IncidentLevel.CRITICAL if percent >= (full + FULL) / 2 else IncidentLevel.WARNING
         yield _problem(RuleCode.VOLUME_FULL, disk, say("incident-volume-full", percent=percent), level)

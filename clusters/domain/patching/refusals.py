@@ -13,10 +13,10 @@ from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.placement import Capacity, best
-from clusters.domain.profiles import simulated_version
 from clusters.domain.quorum import MEMBER_STATES, survives_without
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
+from clusters.domain.windows_versions import windows_version
 
 NO_DRAIN = "drain-not-in-version"
 
@@ -61,7 +61,7 @@ def against_start(state: State, nodes: Collection[str]) -> Message:
 
 def version_without_drain(state: State) -> str:
     """Return the name of the cluster's version if it cannot drain nodes, as Windows Server 2008 R2, otherwise ""."""
-    version = simulated_version(state.cluster)
+    version = windows_version(state.cluster)
     return version.label if version and not version.drain else ""
 
 
@@ -91,7 +91,7 @@ def stranded_roles(
     capacity.stop_accepting(node, say("node-down"))
     stranded = []
     for checked in (*leaving, node):
-        for role in sorted(state.roles_on(checked), key=lambda role: -role.memory_mb):
+        for role in sorted(state.roles_on(checked), key=lambda role: -role.known_memory_mb):
             if role.state is not RoleState.ONLINE:
                 continue
             if target := best(role, capacity, {node, *leaving}):

@@ -5,7 +5,7 @@ from datetime import datetime
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import say
 from clusters.domain.name_lists import listed
-from clusters.domain.profiles import number, simulated_version
+from clusters.domain.profiles import number
 from clusters.domain.state import State
 from clusters.domain.states import ResourceState, RoleType
 from clusters.domain.traits import Trait
@@ -15,9 +15,11 @@ from clusters.domain.validation.definition import (
     ValidationTest,
     failed,
     has_trait,
+    on_windows,
     unknown,
     warning,
 )
+from clusters.domain.windows_versions import windows_version
 
 HEARTBEATS = "SameSubnetDelay", "SameSubnetThreshold"
 LEVEL = "ClusterFunctionalLevel"
@@ -60,7 +62,7 @@ def options_allow_roles(state: State, at: datetime) -> Findings:
 
 def patient_heartbeats(state: State, at: datetime) -> Findings:
     """Compare the time after which a node counts as failed with the default of the version."""
-    version, properties = simulated_version(state.cluster), state.cluster.properties
+    version, properties = windows_version(state.cluster), state.cluster.properties
     if version is None:
         return
     tolerated_ms, usual_ms = (
@@ -74,7 +76,7 @@ def patient_heartbeats(state: State, at: datetime) -> Findings:
 
 def latest_level(state: State, at: datetime) -> Findings:
     """Find out whether the cluster still works like an older version after an upgrade of its nodes."""
-    version = simulated_version(state.cluster)
+    version = windows_version(state.cluster)
     latest = number(version.properties, LEVEL, 0) if version else 0
     level = number(state.cluster.properties, LEVEL, latest)
     if level < latest:
@@ -91,7 +93,7 @@ TESTS = (
     ),
     ValidationTest("fencing", Category.CONFIGURATION, fencing_works, has_trait(Trait.FENCING)),
     ValidationTest("cluster-options", Category.CONFIGURATION, options_allow_roles, has_trait(Trait.MAINTENANCE)),
-    ValidationTest("heartbeats", Category.CONFIGURATION, patient_heartbeats, has_trait(Trait.SIMULATED)),
+    ValidationTest("heartbeats", Category.CONFIGURATION, patient_heartbeats, on_windows),
     ValidationTest(
         "functional-level", Category.CONFIGURATION, latest_level,
         lambda state: LEVEL in dict(state.cluster.properties),

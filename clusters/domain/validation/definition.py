@@ -15,6 +15,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
+from clusters.domain.windows_versions import is_windows
 
 MAX_OBJECTS = 100  # with links
 WITHOUT_CLUSTER_SERVICES = frozenset({"node-is-guest", "node-is-remote"})
@@ -60,6 +61,11 @@ Search = Callable[[State, datetime], Findings]
 def everywhere(state: State) -> bool:
     """The test has a meaning for every cluster."""
     return True
+
+
+def on_windows(state: State) -> bool:
+    """Return whether the cluster is a Windows cluster, real or simulated."""
+    return is_windows(state.cluster)
 
 
 def has_trait(trait: Trait) -> Callable[[State], bool]:

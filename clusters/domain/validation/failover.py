@@ -11,11 +11,12 @@ from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import MoveDisk
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
+from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
-from clusters.domain.traits import Trait
 from clusters.domain.validation.definition import Category, Finding, Findings, Result
+from clusters.domain.windows_versions import is_windows
 
 NAME = "disk-failover"
 CATEGORY = Category.STORAGE
@@ -76,10 +77,11 @@ class Failover:
 
 def movable_disks(state: State) -> tuple[Disk, ...]:
     """Return the disks that can be tested, by name."""
-    if Trait.SIMULATED not in state.cluster.traits:
+    if not is_windows(state.cluster):
         return ()
-    context, check = ActionContext(state), ACTIONS["move-disk"].check
-    disks = (disk for disk in state.all(Disk) if not check(context, Key(Disk.kind, disk.id)))
+    context, check, refusals = ActionContext(state), ACTIONS["move-disk"].check, Refusals(state)
+    keys = {disk: Key(Disk.kind, disk.id) for disk in state.all(Disk)}
+    disks = (disk for disk, key in keys.items() if not (check(context, key) or refusals.reason(MoveDisk, key)))
     return tuple(sorted(disks, key=lambda disk: disk.name))
 
 

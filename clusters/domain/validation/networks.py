@@ -11,15 +11,14 @@ from clusters.domain.name_lists import listed
 from clusters.domain.networks import without_migration_network
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState, NetworkUse
-from clusters.domain.traits import Trait
 from clusters.domain.validation.definition import (
     Category,
     Findings,
     ValidationTest,
     failed,
     full_nodes,
-    has_trait,
     in_service,
+    on_windows,
     unknown,
     warning,
 )
@@ -147,6 +146,6 @@ TESTS = (
     ValidationTest("network-addresses", Category.NETWORKS, unique_addresses),
     ValidationTest("network-subnets", Category.NETWORKS, fitting_subnets),
     # Pacemaker's resource agents choose the address of a migration themselves.
-    ValidationTest("migration-networks", Category.NETWORKS, migration_network, has_trait(Trait.SIMULATED)),
-    ValidationTest("migration-speed", Category.NETWORKS, fast_migrations, has_trait(Trait.SIMULATED)),
+    ValidationTest("migration-networks", Category.NETWORKS, migration_network, on_windows),
+    ValidationTest("migration-speed", Category.NETWORKS, fast_migrations, on_windows),
 )

@@ -38,7 +38,7 @@ def equal_models(state: State, at: datetime) -> Findings:
 def equal_processors(state: State, at: datetime) -> Findings:
     return _equal(
         state,
-        lambda node: node.cpus,
+        lambda node: node.cpus or 0,
         lambda nodes, count, value, usual: say(
             "found-other-processors", nodes=nodes, count=count, value=value, usual=usual
         ),
@@ -48,7 +48,7 @@ def equal_processors(state: State, at: datetime) -> Findings:
 def equal_memory(state: State, at: datetime) -> Findings:
     return _equal(
         state,
-        lambda node: node.memory_mb,
+        lambda node: node.memory_mb or 0,
         lambda nodes, count, value, usual: say(
             "found-other-memory", nodes=nodes, count=count, value=value, usual=usual
         ),

@@ -6,7 +6,6 @@ from clusters.domain import quorum
 from clusters.domain.items import Disk, Witness
 from clusters.domain.messages import say
 from clusters.domain.name_lists import listed
-from clusters.domain.profiles import simulated_version
 from clusters.domain.quorum_settings import expected_votes, recommended_settings
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, QuorumModel, WitnessKind, WitnessState
@@ -19,6 +18,7 @@ from clusters.domain.validation.definition import (
     unknown,
     warning,
 )
+from clusters.domain.windows_versions import windows_version
 
 LEAST_WITNESS_MB = 512
 
@@ -41,9 +41,9 @@ def fitting_witness(state: State, at: datetime) -> Findings:
         yield failed(say("found-disk-only"))
     elif witness is None and voters % 2 == 0:
         yield warning(say("found-even-votes-without-witness", count=voters))
-    elif witness is None and simulated_version(cluster) and cluster.dynamic_quorum:
+    elif witness is None and windows_version(cluster) and cluster.dynamic_quorum:
         yield warning(say("found-no-witness"))
-    elif witness and not cluster.dynamic_quorum and simulated_version(cluster) and voters % 2:
+    elif witness and not cluster.dynamic_quorum and windows_version(cluster) and voters % 2:
         yield warning(say("found-witness-makes-votes-even", count=voters))
 
 
@@ -58,7 +58,7 @@ def working_witness(state: State, at: datetime) -> Findings:
     elif witness.state is WitnessState.UNKNOWN:
         yield unknown(say("found-witness-unknown"))
     disk = state.find(Disk, witness.disk) if witness.type is WitnessKind.DISK else None
-    if disk and 0 < disk.capacity_mb < LEAST_WITNESS_MB:
+    if disk and disk.capacity_mb and disk.capacity_mb < LEAST_WITNESS_MB:
         yield warning(say("found-witness-disk-small", disk=disk.name, least_mb=LEAST_WITNESS_MB), (disk,))
     if disk and disk.use is DiskUse.SHARED_VOLUME:
         yield failed(say("found-witness-on-volume", disk=disk.name), (disk,))
@@ -68,7 +68,7 @@ def all_vote(state: State, at: datetime) -> Findings:
     """Find nodes whose vote was removed, and votes that are not adjusted."""
     if found := [node for node in full_nodes(state) if not node.assigned_vote]:
         yield warning(say("found-nodes-without-vote", nodes=listed(found), count=len(found)), found)
-    version = simulated_version(state.cluster)
+    version = windows_version(state.cluster)
     if version and version.dynamic_quorum and not state.cluster.dynamic_quorum:
         yield warning(say("found-static-votes"))
 
@@ -82,7 +82,7 @@ def survives_failures(state: State, at: datetime) -> Findings:
     survives = cluster.survives
     if not survives:
         yield failed(say("found-no-failure-survived"))
-    elif simulated_version(cluster):
+    elif windows_version(cluster):
         possible = quorum.survives(expected_votes(state, recommended_settings(state)))
         if possible > survives:
             yield warning(say("found-fewer-failures-survived", count=survives, possible=possible))

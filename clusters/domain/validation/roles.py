@@ -17,7 +17,7 @@ from clusters.domain.bookings import Bookings
 from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.name_lists import listed
-from clusters.domain.node_losses import losses
+from clusters.domain.node_losses import losses, without_memory
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleState
 from clusters.domain.validation.definition import (
@@ -64,7 +64,7 @@ def existing_preferred_owners(state: State, at: datetime) -> Findings:
 
 def room_after_loss(state: State, at: datetime) -> Findings:
     """Find roles that no other node could take if their node failed."""
-    if missing := [node for node in in_service(state.nodes()) if not node.memory_mb]:
+    if missing := without_memory(state):
         yield unknown(say("found-value-not-reported", nodes=listed(missing)), missing)
         return
     stranded = {loss.node: loss.stranded for loss in losses(state) if loss.stranded}

@@ -82,7 +82,7 @@ def enough_space(state: State, at: datetime) -> Findings:
     """Find shared volumes that are almost full."""
     by_message: dict[str, list[Disk]] = defaultdict(list)
     for volume in _volumes(state):
-        used = 100 * volume.used_mb / volume.capacity_mb if volume.capacity_mb else None
+        used = volume.space.percent if volume.space else None
         kind = "unknown" if used is None else "full" if used >= FULL_PERCENT else "almost"
         if used is None or used > ALMOST_FULL_PERCENT:
             by_message[kind].append(volume)

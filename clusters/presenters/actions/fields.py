@@ -13,7 +13,6 @@ from clusters.domain.state import State
 from clusters.domain.versions import not_in_version
 from clusters.presenters.actions.current_values import KNOWN, current
 from clusters.presenters.actions.targets import Option, node_options
-from clusters.presenters.lists.facts import percent
 from clusters.presenters.words.actions import CHOICES, QUESTIONS, choice_label, question_label
 from clusters.presenters.words.sentences import sentence
 
@@ -115,7 +114,7 @@ def _other_resources(state: State, key: Key, selected: tuple[str, ...]) -> tuple
 
 def _owner_hint(node: Node, role: Role) -> str:
     """Return how full the node is, and whether the role is there now."""
-    used = percent(node.memory_used_mb, node.memory_mb) if node.memory_mb else None
+    used = round(node.memory.percent) if node.memory else None
     texts = [] if used is None else [_("%(percent)s %% of memory in use") % {"percent": used}]
     return " · ".join([*texts, *([_("current owner")] if node.id == role.owner else [])])
 

@@ -67,8 +67,9 @@ def node_options(
             refused.append(_refused(candidate.node, taken, names))
         else:
             first = not fits and not best
-            hint = _hint(_best(ranking) if first else _("Fits"), candidate, taken, names)
-            fits.append(_candidate(candidate, nodes[candidate.node], role.memory_mb, first, hint))
+            verdict = _("Possible") if candidate.free_after_mb is None else _best(ranking) if first else _("Fits")
+            hint = _hint(verdict, candidate, taken, names)
+            fits.append(_candidate(candidate, nodes[candidate.node], role.known_memory_mb, first, hint))
     # The current owner node is omitted.
     elsewhere = (refusal for refusal in ranking.refusals if refusal.node != role.owner)
     refused += [_refused(refusal.node, refusal.reason, names) for refusal in elsewhere]
@@ -82,7 +83,8 @@ def _refused(node: str, reason: Message, names: dict[str, str]) -> Option:
 def _best(ranking: placement.Ranking) -> str:
     """Return why the first node is the best one."""
     first, *others = ranking.candidates
-    has_most = bool(others) and not first.notes and all(other.free_after_mb < first.free_after_mb for other in others)
+    most, free = first.free_after_mb or 0, [other.free_after_mb for other in others]
+    has_most = bool(others) and not first.notes and all(amount is not None and amount < most for amount in free)
     return _("Best: most free memory after the move") if has_most else _("Best")
 
 
@@ -93,6 +95,8 @@ def _hint(verdict: str, candidate: placement.Candidate, taken: Message, names: d
 
 
 def _candidate(candidate: placement.Candidate, node: Node, needed: int, first: bool, hint: str) -> Option:
+    if candidate.free_after_mb is None or node.memory_mb is None:
+        return Option(candidate.node, node.name, hint, "", first)
     used = node.memory_mb - candidate.free_after_mb
     used_percent, added_percent = percent(used, node.memory_mb), percent(needed, node.memory_mb)
     figures = {"percent": used_percent, "free": values.memory(candidate.free_after_mb)}

@@ -54,7 +54,7 @@ def present_answers(cluster: Cluster, ids: Sequence[str], tier: Tier) -> Answers
         return None
     keys, names = [Key(Role.kind, role.id) for role in roles], names_of(state)
     what = roles[0].name if len(roles) == 1 else counts.count_text("roles", len(roles))
-    memory_mb = sum(role.memory_mb for role in roles)
+    memory_mb = _memory_of(roles)
     size = f" ({values.memory(memory_mb)})" if memory_mb else ""
     entry = next((found for found in registry.menu(state, keys, tier) if found.action.letter == MOVE_LETTER), None)
     if entry is None:
@@ -78,14 +78,19 @@ def _answer(option: Option, dialog: str, is_first: bool) -> Answer:
     return Answer(option.value, option.hint, option.detail, href, is_best=is_first and bool(href))
 
 
+def _memory_of(roles: Sequence[Role]) -> int | None:
+    """Return the memory of all these roles; None if that of one is unknown."""
+    return None if any(role.memory_mb is None for role in roles) else sum(role.known_memory_mb for role in roles)
+
+
 def _with_room(answer: Answer, state: State, roles: Sequence[Role]) -> Answer:
     """Return the answer with the memory that several roles need together."""
     node = state.find(Node, answer.node)
-    if not answer.href or node is None or not node.memory_mb:
+    needed = _memory_of([role for role in roles if role.owner != answer.node])
+    if not answer.href or node is None or node.memory is None or needed is None:
         return answer
-    needed = sum(role.memory_mb for role in roles if role.owner != node.id)
-    free = node.memory_mb - node.memory_used_mb
-    figures = {"needed": values.memory(needed), "free": values.memory(max(0, free))}
+    free = node.memory.free_mb
+    figures = {"needed": values.memory(needed), "free": values.memory(free)}
     text = _("Not all of them fit") if needed > free else _("All of them fit")
     detail = _("%(needed)s needed, %(free)s free") % figures
     return Answer(answer.node, text, detail, answer.href)

@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.failover_load import FailoverLoad
 from clusters.domain.items import Node
 from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.utilization import Utilization
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import values
 
@@ -22,26 +23,26 @@ class Gauge:
 
 
 def memory_gauge(node: Node, load: FailoverLoad | None, source: str, brief: bool) -> Gauge | None:
-    """Return the memory in use, in gigabytes or `brief` in percent; None if it is unknown. `source` is the name
-    of the node whose failure would add the load.
+    """Return the memory in use, in gigabytes or `brief` in percent; None if it is not reported. `source` is the
+    name of the node whose failure would add the load.
 
     The figures of a node that does not respond are the last known ones, in brackets.
     """
-    if not node.memory_mb:
-        return None
-    used = percent(node.memory_used_mb, node.memory_mb)
-    text = values.percentage(used) if brief else _gigabytes(node)
+    if (memory := node.memory) is None:
+        return Gauge(Meter(_("Memory"), _("unknown"), 0)) if node.is_memory_unknown else None
+    used = round(memory.percent)
+    text = values.percentage(used) if brief else _gigabytes(memory)
     shown = text if node.state in IN_SERVICE else f"({text})"
     if load is None:
         return Gauge(Meter(_("Memory"), shown, used))
     added = {"amount": values.memory(load.memory_mb), "node": source}
     hint = _("About %(amount)s more if %(node)s fails") % added
-    return Gauge(Meter(_("Memory"), shown, used, percent(load.memory_mb, node.memory_mb)), hint)
+    return Gauge(Meter(_("Memory"), shown, used, percent(load.memory_mb, memory.all_mb)), hint)
 
 
-def _gigabytes(node: Node) -> str:
+def _gigabytes(memory: Utilization) -> str:
     """Return the memory in use with one unit, because cards are narrow."""
-    if node.memory_mb < MB_IN_GB:
-        return values.memory_in_use(node.memory_used_mb, node.memory_mb)
-    figures = {"used": f"{node.memory_used_mb / MB_IN_GB:.0f}", "all": f"{node.memory_mb / MB_IN_GB:.0f}"}
+    if memory.all_mb < MB_IN_GB:
+        return values.memory_in_use(memory.used_mb, memory.all_mb)
+    figures = {"used": f"{memory.used_mb / MB_IN_GB:.0f}", "all": f"{memory.all_mb / MB_IN_GB:.0f}"}
     return _("%(used)s of %(all)s GB") % figures

@@ -97,7 +97,7 @@ def _text(board: BoardFacts, role: Role, mark: StateMark, reason: str, is_arrivi
     return reason or mark.word
 
 
-def _gigabytes(megabytes: int) -> str:
+def _gigabytes(megabytes: int | None) -> str:
     """Return the amount without its unit, because tiles are narrow; "" if it is unknown."""
     if not megabytes:
         return ""

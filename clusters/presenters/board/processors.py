@@ -60,10 +60,11 @@ def _gauge(
     if node.id not in use:
         return Gauge(Meter(_("Processor"), _("unknown"), 0))
     used = round(100 * use[node.id])
-    if load is None or load.source not in use or not node.cpus:
+    source_cpus = nodes[load.source].cpus if load and load.source in use else None
+    if load is None or not source_cpus or not node.cpus:
         return Gauge(Meter(_("Processor"), values.percentage(used), used))
     # The processor load of a failed node arrives with its roles.
-    added = round(100 * use[load.source] * nodes[load.source].cpus * load.share / node.cpus)
+    added = round(100 * use[load.source] * source_cpus * load.share / node.cpus)
     hint = _("About %(amount)s more if %(node)s fails") % {
         "amount": values.percentage(added),
         "node": names.get(load.source, load.source),

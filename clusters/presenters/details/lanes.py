@@ -54,7 +54,7 @@ def lanes(item: Role | Node, latest: Reading, means: Sequence[Reading], missing:
         )
     if _is_known(memory):
         present = now(_memory, latest.memory_mb, _assigned(item))
-        yield _limited(_("Memory"), present, memory, item.memory_mb, _memory)
+        yield _limited(_("Memory"), present, memory, item.memory_mb or 0, _memory)
     if _is_known(read):
         present = now(storage_rate, latest.read_mb_s, _storage_hint(latest))
         lane = _rates(_("Storage"), present, (read, written), LOW_STORAGE, storage_rate)
@@ -112,6 +112,8 @@ def _processors(item: Role | Node) -> str:
 
 
 def _assigned(item: Role | Node) -> str:
+    if item.memory_mb is None:
+        return ""
     amount = {"amount": values.memory(item.memory_mb)}
     return _("needed, %(amount)s assigned") % amount if isinstance(item, Role) else _("in use, of %(amount)s") % amount
 

@@ -28,10 +28,10 @@ def role_counts(state: State, node: str) -> str:
 def failover_facts(state: State, node: Node, names: Names) -> Iterator[Fact]:
     """Yield the memory in use after the failure of the other node whose roles need the most; nothing if none of them
     would come here."""
-    if load := failover_loads(state.nodes()).get(node.id):
-        label, used_mb = _("If another node fails"), node.memory_used_mb + load.memory_mb
+    if (load := failover_loads(state.nodes()).get(node.id)) and (memory := node.memory):
+        label, used_mb = _("If another node fails"), memory.used_mb + load.memory_mb
         source = {"amount": values.memory(load.memory_mb), "node": names.get(load.source, load.source)}
-        if used_mb > node.memory_mb:
+        if used_mb > memory.all_mb:
             mark = StateMark("warn", "warn", _("Not enough memory"))
             yield Fact(label, mark=mark, hint=_("for %(amount)s from %(node)s") % source)
         else:
@@ -48,7 +48,7 @@ def vote_text(node: Node) -> str:
 
 def hardware_text(node: Node) -> str:
     """Return model, processors and memory, as far as they are known."""
-    processors = ngettext("%(count)s processor", "%(count)s processors", node.cpus) % {"count": node.cpus}
+    processors = ngettext("%(count)s processor", "%(count)s processors", node.cpus or 0) % {"count": node.cpus}
     memory = values.memory(node.memory_mb)
     return ", ".join(filter(None, (node.hardware, processors if node.cpus else "", memory if node.memory_mb else "")))
 

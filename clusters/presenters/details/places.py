@@ -30,7 +30,7 @@ from clusters.presenters.details.tables import FACTS, TABLE, FieldFact, facts_ta
 from clusters.presenters.details.usage import usage_address
 from clusters.presenters.incidents.notes import incident_notes
 from clusters.presenters.lists.definition import Cell, Column
-from clusters.presenters.lists.facts import Fact, Facts, Meter, Note, Table, TableRow, percent
+from clusters.presenters.lists.facts import Fact, Facts, Meter, Note, Table, TableRow
 from clusters.presenters.lists.kinds import disk_space
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.words import states, values
@@ -67,11 +67,11 @@ def node_facts(subject: Subject, is_explained: bool = False) -> Facts:
         right.append(Fact(_("Site"), node.site, setting="site"))
     right += [Fact(_("Note"), sentence(remark, subject.names)) for remark in node.remarks]
     used = values.memory_in_use(node.memory_used_mb, node.memory_mb)
-    meter = Meter(_("Assigned Memory"), used, percent(node.memory_used_mb, node.memory_mb))
+    meter = Meter(_("Assigned Memory"), used, round(node.memory.percent) if node.memory else 0)
     key, notes = Key("node", node.id), _node_notes(subject, node, is_explained)
     addresses = readings_address(subject.slug, key), usage_address(subject.slug, key)
     settings = properties_address(subject.slug, [key])
-    return Facts((tuple(left), tuple(right)), notes, (meter,) if node.memory_mb else (), *addresses, settings)
+    return Facts((tuple(left), tuple(right)), notes, () if node.memory_mb == 0 else (meter,), *addresses, settings)
 
 
 def node_summary(subject: Subject) -> NodeSummary:
@@ -184,6 +184,7 @@ def disk_facts(subject: Subject) -> Facts:
     shared = disk.use == DiskUse.SHARED_VOLUME
     owner = Fact(_("Coordinator") if shared else _("Owner Node"), subject.names.get(disk.owner, disk.owner) or "–")
     access_text = _shared_access(subject) if shared else _("only the owner node can read and write")
+    space = Meter(_("Space"), disk_space(disk), round(disk.space.percent) if disk.space else 0)
     return Facts(
         (
             (owner, Fact(_("Assigned To"), values.word(values.DISK_USES, disk.use)), Fact(_("Access"), access_text)),
@@ -194,7 +195,7 @@ def disk_facts(subject: Subject) -> Facts:
             ),
         ),
         _disk_notes(subject, disk),
-        (Meter(_("Space"), disk_space(disk), percent(disk.used_mb, disk.capacity_mb)),) if disk.capacity_mb else (),
+        () if disk.capacity_mb == 0 else (space,),
     )
 
 

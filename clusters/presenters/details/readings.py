@@ -83,7 +83,8 @@ def readings(cluster: Cluster, key: Key, now: datetime) -> Readings | None:
     cpu, used = [minute.cpu for minute in last_hour.means], [minute.memory_mb for minute in last_hour.means]
     processor = _curve(_("CPU Usage, last hour"), latest.cpu, cpu, 100, values.percentage, without_value)
     label = _("Memory Demand, last hour") if isinstance(item, Role) else _("Memory in use, last hour")
-    memory = _curve(label, latest.memory_mb, used, item.memory_mb, values.memory, without_value)
+    all_mb = item.memory_mb or max(filter(None, used), default=0)
+    memory = _curve(label, latest.memory_mb, used, all_mb, values.memory, without_value)
     old = last_hour.at if last_hour.at and is_old(last_hour.at, now) else None
     return Readings((processor, memory), () if old else _facts(item, latest), old)
 

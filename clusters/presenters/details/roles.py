@@ -134,15 +134,15 @@ def role_meters(subject: Subject) -> tuple[Meter, ...]:
     """Return the memory of the owner node, with this role's share."""
     role: Role = subject.item
     node = subject.state.find(Node, role.owner)
-    if node is None or not node.memory_mb or not role.memory_mb:
+    if node is None or (memory := node.memory) is None or not role.memory_mb:
         return ()
-    share = percent(min(role.memory_mb, node.memory_used_mb), node.memory_mb)
+    share = percent(min(role.memory_mb, memory.used_mb), memory.all_mb)
     text = _("%(used)s of %(all)s assigned, %(own)s to this role") % {
-        "used": values.memory(node.memory_used_mb), "all": values.memory(node.memory_mb),
+        "used": values.memory(memory.used_mb), "all": values.memory(memory.all_mb),
         "own": values.memory(role.memory_mb),
     }  # fmt: skip
     label = _("Memory of %(node)s") % {"node": node.name}
-    return (Meter(label, text, percent(node.memory_used_mb, node.memory_mb) - share, share),)
+    return (Meter(label, text, percent(memory.used_mb, memory.all_mb) - share, share),)
 
 
 def resources(subject: Subject) -> Table:
@@ -201,9 +201,7 @@ def possible_nodes(subject: Subject) -> Table:
     rows = [
         TableRow((
             Cell(subject.names.get(fit.node, fit.node), "name"),
-            Cell(mark=states.StateMark("running", "calm", _(
-                "current owner"
-            ) if fit.node == role.owner else _("fits"))),
+            Cell(mark=_fit_mark(role, fit)),
             Cell(" · ".join(sentence(note, subject.names) for note in fit.notes), "info"),
             Cell(_free(fit.free_after_mb, nodes[fit.node].memory_mb), "num"),
             Cell(str(role_counts[fit.node]), "num"),
@@ -232,7 +230,17 @@ def has_reasons(subject: Subject) -> bool:
     return bool(subject.item.placement_reasons)
 
 
-def _free(free: int, whole: int) -> str:
+def _fit_mark(role: Role, fit: placement.Candidate) -> states.StateMark:
+    if fit.node == role.owner:
+        return states.StateMark("running", "calm", _("current owner"))
+    if fit.free_after_mb is None:
+        return states.StateMark("unknown", "unk", _("may fit"))
+    return states.StateMark("running", "calm", _("fits"))
+
+
+def _free(free: int | None, whole: int | None) -> str:
+    if free is None:
+        return _("unknown")
     return _("%(free)s of %(all)s") % {"free": values.memory(free), "all": values.memory(whole)}
 
 

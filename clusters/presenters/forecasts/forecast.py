@@ -32,6 +32,7 @@ SUMMED_UP = frozenset({"forecast-roles-move", "forecast-takes"})
 """Findings that the summary contains already."""
 
 PLANNERS: dict[str, Promise] = {"simulator": lazy("simulator"), "pacemaker": lazy("Pacemaker's scheduler")}
+"""What calculates the forecasts of a backend. For clusters that cannot, such as those of Windows, the console does."""
 
 EFFECTS: dict[str, tuple[str, str, Promise]] = {
     RoleEffect.STOPS: ("warn", "warn", pgettext_lazy("forecast", "Stops")),
@@ -115,7 +116,7 @@ def present_forecast(cluster: Cluster, inquiry: Inquiry, now: datetime) -> Forec
     forecast = inquiries.shown_forecast(inquiry, now)
     if forecast is None:
         return ForecastPanel(inquiry.key, cluster.slug)
-    planner = values.word(PLANNERS, cluster.backend)
+    planner = str(PLANNERS.get(cluster.backend, ""))
     is_drain = subject.node and not subject.lost
     reasons_address = partial(_reasons_address, cluster.slug, inquiry.key) if is_drain else _no_address
     outcomes = present_outcomes(forecast, names_of(state_of(cluster)), subject, reasons_address)

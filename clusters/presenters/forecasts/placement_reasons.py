@@ -71,7 +71,10 @@ def _room_before(state: State, forecast: Forecast, outcome: Outcome) -> Capacity
 
 def _possible(candidate: Candidate, outcome: Outcome, names: Names) -> NodeReason:
     name, notes = names.get(candidate.node, candidate.node), [sentence(note, names) for note in candidate.notes]
-    free = _("%(free)s free afterwards") % {"free": values.memory(candidate.free_after_mb)} if outcome.memory_mb else ""
+    is_known = candidate.free_after_mb is not None
+    figures = {"free": values.memory(candidate.free_after_mb)}
+    free = _("%(free)s free afterwards") % figures if outcome.memory_mb and is_known else ""
+    verdict = _("Would fit") if is_known else _("Possible")
     selected = candidate.node == outcome.target != outcome.source
-    text = " · ".join(part for part in (_("Chosen") if selected else _("Would fit"), *notes, free) if part)
+    text = " · ".join(part for part in (_("Chosen") if selected else verdict, *notes, free) if part)
     return NodeReason(StateMark("good" if selected else "running", "good" if selected else "calm", name), text)

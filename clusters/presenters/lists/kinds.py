@@ -46,15 +46,22 @@ def _owner(item: Any, names: Names) -> str:
 
 
 def _disk_use(disk: items.Disk, names: Names) -> str:
-    return disk.role if disk.use == "role" and disk.role else values.word(values.DISK_USES, disk.use)
+    return (
+        names.get(disk.role, disk.role) if disk.use == "role" and disk.role else values.word(values.DISK_USES, disk.use)
+    )
 
 
 def disk_space(disk: items.Disk) -> str:
     """Return how much of the disk is free."""
-    if not disk.capacity_mb:  # not every cluster reports it
-        return "–"
-    figures = {"free": values.size(max(0, disk.capacity_mb - disk.used_mb)), "all": values.size(disk.capacity_mb)}
+    size = values.size(disk.capacity_mb)
+    if disk.space is None:
+        return _("%(all)s, use unknown") % {"all": size} if disk.capacity_mb else size
+    figures = {"free": values.size(disk.space.free_mb), "all": size}
     return _("%(free)s free of %(all)s") % figures
+
+
+def _processors(node: items.Node, names: Names) -> str:
+    return _("unknown") if node.cpus is None else str(node.cpus or "–")
 
 
 def _processor_use(node: items.Node, names: Names) -> Cell:
@@ -151,7 +158,7 @@ _NODE_COLUMNS = (
     _status(states.node_mark),
     Column("assigned", lazy("Assigned Vote"), lambda node, names: str(node.assigned_vote), _by("assigned_vote"), "num"),
     Column("vote", lazy("Current Vote"), lambda node, names: str(node.current_vote), _by("current_vote"), "num"),
-    Column("cpus", lazy("Processors"), lambda node, names: str(node.cpus or "–"), _by("-cpus"), "num"),
+    Column("cpus", lazy("Processors"), _processors, _by("-cpus"), "num"),
     Column(
         "memory",
         lazy("Assigned Memory"),

@@ -125,7 +125,7 @@ def _part(kind: str, field: str, nodes: Nodes) -> Callable[[Any], Any]:
         return lambda item: state_place(kind, state_code(kind, item))
     if field.startswith("-"):
         number = attrgetter(field.removeprefix("-"))
-        return lambda item: -number(item)
+        return lambda item: -(number(item) or 0)  # unknown amounts come last
     value = attrgetter(field)
     if field == "id":
         return value

@@ -196,7 +196,7 @@ def _slow_networks(state: State, chosen: tuple[str, ...]) -> Iterator[str]:
     """Yield a warning for each selected network that is much slower than another one."""
     networks = [network for network in state.all(Network) if network.id in chosen and network.speed_mbit]
     fastest = max((network.speed_mbit for network in networks), default=0)
-    machines = (role.memory_mb for role in state.all(Role) if role.type is RoleType.VIRTUAL_MACHINE)
+    machines = (role.known_memory_mb for role in state.all(Role) if role.type is RoleType.VIRTUAL_MACHINE)
     memory_mb = max(machines, default=0)
     text = _(
         "%(network)s is slow for live migration. A virtual machine with %(memory)s needs about %(slow)s there "

@@ -6,8 +6,9 @@ from dataclasses import dataclass
 from clusters.domain.commands import AddNode
 from clusters.domain.items import Network
 from clusters.domain.new_nodes import Result, findings, next_name, usual_hardware
-from clusters.domain.profiles import PROFILES, simulated_version
+from clusters.domain.profiles import PROFILES
 from clusters.domain.state import State
+from clusters.domain.windows_versions import windows_version
 from clusters.models import Cluster
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -58,7 +59,7 @@ def proposed_node(cluster: Cluster, state: State, name: str) -> AddNode:
 
 def present_new_node(cluster: Cluster, state: State, entered: AddNode, memory: str) -> NewNode:
     """Return the page with the entered values."""
-    version = simulated_version(state.cluster)
+    version = windows_version(state.cluster)
     selected = entered.version or (version.name if version else "")
     networks = sorted(state.all(Network), key=lambda network: network.name)
     evicted = cluster.nodes.filter(gone=True).order_by("-seq").values_list("key", "name")[:MAX_EVICTED]

@@ -125,7 +125,7 @@ def _planned(
     roles = state.roles_on(node.id)
     count = len(roles)
     text = ngettext("%(count)s role", "%(count)s roles", count) % {"count": count}
-    if used := sum(role.memory_mb for role in roles):
+    if not node.is_memory_unknown and (used := sum(role.known_memory_mb for role in roles)):
         text = _("%(roles)s, %(memory)s") % {"roles": text, "memory": memory(used)}
     problem = refusal(state, node.id, bookings=bookings)
     return PlannedNode(node.id, node.name, node_mark(node), text, sentence(problem, names), is_selected, patched_at)

@@ -13,7 +13,6 @@ from clusters.domain import quorum
 from clusters.domain.commands import SetWitness
 from clusters.domain.commands.quorum import present_settings
 from clusters.domain.items import Disk
-from clusters.domain.profiles import simulated_version
 from clusters.domain.quorum import Ballot
 from clusters.domain.quorum_settings import (
     change_refusal,
@@ -24,6 +23,8 @@ from clusters.domain.quorum_settings import (
 )
 from clusters.domain.state import State
 from clusters.domain.states import QuorumModel, WitnessKind
+from clusters.domain.traits import Trait
+from clusters.domain.windows_versions import windows_version
 from clusters.presenters.pages.quorum_changes import Change, changes_between, notes_while_applied
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
@@ -87,6 +88,7 @@ class QuorumPage:
     disks: tuple[Disk, ...]
     has_dynamic_quorum: bool
     version: str
+    is_simulated: bool
     headline: str
     detail: str
     changes: tuple[Change, ...]
@@ -103,7 +105,7 @@ class QuorumPage:
 
 def present_quorum(state: State, entered: SetWitness) -> QuorumPage:
     """Return the page with these settings entered."""
-    now, profile = present_settings(state), simulated_version(state.cluster)
+    now, profile = present_settings(state), windows_version(state.cluster)
     is_static = profile is not None and not profile.dynamic_quorum
     kinds = profile.witnesses if profile else (WitnessKind.NONE,)
     wrong = change_refusal(state, entered)
@@ -119,6 +121,7 @@ def present_quorum(state: State, entered: SetWitness) -> QuorumPage:
         disks=witness_disks(state),
         has_dynamic_quorum=not is_static,
         version=profile.label if profile else "",
+        is_simulated=Trait.SIMULATED in state.cluster.traits,
         headline=headline,
         detail=detail,
         # An impossible combination has no consequences.

@@ -34,7 +34,7 @@ def changes_between(
     """Return each setting and each consequence, now and with the entered settings."""
     settings, ballots = (now, entered), (before, after)
     places = [_place(state, setting) for setting in settings]
-    yield _change(_("Witness"), map(_witness, settings, places), is_setting=True)
+    yield _change(_("Witness"), (witness_text(state, setting) for setting in settings), is_setting=True)
     yield _change(_("Voting nodes"), (_voters(state, setting) for setting in settings), is_setting=True)
     if now.dynamic or entered.dynamic:
         yield _change(
@@ -80,7 +80,9 @@ def _place(state: State, settings: SetWitness) -> str:
     return ""
 
 
-def _witness(settings: SetWitness, place: str) -> str:
+def witness_text(state: State, settings: SetWitness) -> str:
+    """Return the type of the witness, and where it is."""
+    place = _place(state, settings)
     if settings.type == WitnessKind.DISK and place:
         return place
     named = settings.share or settings.account

@@ -7,11 +7,17 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.commands import CLUSTER, SetWitness
-from clusters.domain.items import ClusterInfo
+from clusters.domain.commands.quorum import present_settings
+from clusters.domain.items import ClusterInfo, Witness
 from clusters.domain.limits import Refusals
 from clusters.domain.state import State
+from clusters.domain.states import WitnessKind
+from clusters.domain.windows_versions import is_windows
+from clusters.presenters.pages.quorum_changes import witness_text
+from clusters.presenters.words.fields import value_word
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.values import QUORUM_MODELS, word
 
 SWITCHES: dict[str, Promise] = {
     "quorum.two_node": lazy("With two nodes, one node is enough for quorum. Fencing decides which node continues."),
@@ -57,17 +63,42 @@ class ShownQuorum:
 
 
 def present_options(state: State) -> ShownQuorum:
+    """Return the present settings, and the votes if they are known."""
+    info = state.cluster
+    options = _windows_options(state) if is_windows(info) else _corosync_options(info)
+    reason = sentence(Refusals(state).reason(SetWitness, CLUSTER), names_of(state))
+    return ShownQuorum(None if info.has_quorum is None else info, tuple(options), reason)
+
+
+def _windows_options(state: State) -> list[Option]:
+    now, witness = present_settings(state), state.find(Witness, "witness")
+    voters = [node.name for node in state.nodes() if node.assigned_vote and not now.disk_only]
+    model = word(QUORUM_MODELS, state.cluster.quorum_model)
+    options = [
+        Option(_("Quorum model"), model, ""),
+        Option(_("Witness"), witness_text(state, now), _("The witness decides if the nodes split into two halves.")),
+        Option(_("Voting nodes"), ", ".join(voters) or _("None"), ""),
+        Option(
+            _("Dynamic quorum"),
+            _("On") if now.dynamic else _("Off"),
+            _("The cluster counts the votes again after a failure, so that it can continue with fewer nodes."),
+        ),
+    ]
+    if witness and witness.type is not WitnessKind.NONE:
+        options.insert(2, Option(_("Witness status"), value_word(witness.kind, "state", witness.state), ""))
+    return options
+
+
+def _corosync_options(info: ClusterInfo) -> list[Option]:
     """Return the known options, those that are on first."""
-    info = state.find(ClusterInfo, "self")
-    values = dict(info.properties) if info else {}
+    values = dict(info.properties)
     switches = sorted((name for name in SWITCHES if name in values), key=lambda name: values[name] not in ("1", "yes"))
     options = [
         Option(_label(name), _("On") if values[name] in ("1", "yes") else _("Off"), str(SWITCHES[name]))
         for name in switches
     ]
     options += [Option(_label(name), values[name], str(text)) for name, text in VALUES.items() if name in values]
-    reason = sentence(Refusals(state).reason(SetWitness, CLUSTER), names_of(state))
-    return ShownQuorum(info, tuple(options), reason)
+    return options
 
 
 def _label(name: str) -> str:

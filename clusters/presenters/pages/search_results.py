@@ -180,7 +180,7 @@ def _node(cluster: Cluster, node: Node) -> Hit:
 
 def _disk(cluster: Cluster, disk: Disk) -> Hit:
     where = selected("storage", cluster.slug, disk.id)
-    free = _("%(free)s free") % {"free": values.size(max(0, disk.capacity_mb - disk.used_mb))}
+    free = _("%(free)s free") % {"free": values.size(disk.space.free_mb)} if disk.space else ""
     return Hit(disk.name, "database", states.mark(states.DISK, disk.state), cluster.name, where, free)
 
 

@@ -45,18 +45,14 @@ def memory_after_loss(nodes: Iterable[Node]) -> tuple[Node, int] | None:
     """Return the node whose failure would leave the least memory, and how much of the rest would be in use, in percent;
     None if memory is unknown or only one node is up."""
     up = [node for node in nodes if node.state in ("up", "paused")]
-    if len(up) < 2 or not all(node.memory_mb for node in up):
+    known = [(node, memory) for node in up if (memory := node.memory)]
+    if len(up) < 2 or len(known) < len(up):
         return None
     # This is the node with the most memory. Of a paused node, only the used memory counts.
-    worst = max(up, key=lambda node: node.memory_used_mb + _free(node))
-    available = sum(node.memory_mb for node in up if not node.paused and node is not worst)
-    used = sum(node.memory_used_mb for node in up)
+    worst, _memory = max(known, key=lambda pair: pair[1].used_mb + (0 if pair[0].paused else pair[1].free_mb))
+    available = sum(memory.all_mb for node, memory in known if not node.paused and node is not worst)
+    used = sum(memory.used_mb for _node, memory in known)
     return worst, round(100 * used / available) if available else 100
-
-
-def _free(node: Node) -> int:
-    """Return the free memory of the node for roles of other nodes."""
-    return 0 if node.paused else max(0, node.memory_mb - node.memory_used_mb)
 
 
 def forget(cluster_id: int) -> None:

@@ -10,6 +10,7 @@ from django.utils.translation import ngettext
 
 from clusters.domain.items import Role
 from clusters.domain.states import INTERNAL_ROLES
+from clusters.domain.windows_versions import windows_version
 from clusters.models import Cluster, Transition
 from clusters.presenters.current_state import cached_until_any_change, cached_until_change, state_of
 from clusters.presenters.lists.facts import StateLink
@@ -114,6 +115,8 @@ def _description(summary: Summary) -> str:
     profile = summary.profile
     if summary.simulated and profile:
         profile = _("%(profile)s profile") % {"profile": profile.replace("R2", " R2")}
+    elif summary.info and (version := windows_version(summary.info)):
+        profile = version.label
     return " · ".join(part for part in (profile, kind, summary.description) if part)
 
 

@@ -57,8 +57,8 @@ def present_capacity(clusters: Sequence[Cluster], settings: WallSettings) -> tup
 def _meters(cluster: Cluster, masked: bool) -> tuple[Meter | None, Meter | None]:
     state, names, is_old = state_of(cluster), Names(cluster, masked), summarize(cluster).contact.old
     loss = memory_after_loss(state.nodes())
-    volumes = [disk for disk in state.all(Disk) if disk.capacity_mb]
-    fullest = max(volumes, key=lambda disk: disk.used_mb / disk.capacity_mb, default=None)
+    volumes = {disk: space.percent for disk in state.all(Disk) if (space := disk.space)}
+    fullest = max(volumes, key=volumes.__getitem__, default=None)
     memory = volume = None
     if loss:
         label = _("%(cluster)s, 1 more node lost") % {"cluster": names.of_cluster}
@@ -67,7 +67,7 @@ def _meters(cluster: Cluster, masked: bool) -> tuple[Meter | None, Meter | None]
         memory = Meter(label, loss[1], MEMORY_LIMIT, is_over, is_old)
     if fullest:
         label = _("%(volume)s full") % {"volume": names.of_object("disk", fullest.id, fullest.name)}
-        used = round(100 * fullest.used_mb / fullest.capacity_mb)
+        used = round(volumes[fullest])
         volume = Meter(label, used, VOLUME_LIMIT, used >= VOLUME_LIMIT, is_old)
     return memory, volume
 

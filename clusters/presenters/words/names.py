@@ -1,11 +1,15 @@
 """Names of the objects that others refer to by their id."""
 
 from collections.abc import Mapping
+from typing import Any
 
 from django.utils.translation import gettext as _
 
 from clusters.domain import items
+from clusters.domain.affinity import AffinityRule
+from clusters.domain.keys import Key
 from clusters.domain.state import State
+from clusters.domain.traits import Trait
 from clusters.models import Operation
 from clusters.presenters.words.actions import action_label
 
@@ -13,11 +17,29 @@ Names = Mapping[str, str]
 """Names of nodes, disks and networks by their id."""
 
 
+LOOKED_UP = tuple(kind.kind for kind in (items.Role, items.Resource, items.Interface, items.GroupSet, AffinityRule))
+
+
+class _WindowsNames(dict[str, str]):
+    """Names in a cluster whose ids are GUIDs. `get` also finds roles and the like, of which there are too many to copy
+    for each page."""
+
+    def __init__(self, names: Names, state: State) -> None:
+        super().__init__(names)
+        self._state = state
+
+    def get(self, identity: str, default: Any = None, /) -> Any:
+        if identity in self:
+            return self[identity]
+        found = (self._state.get(Key(kind, identity)) for kind in LOOKED_UP)
+        return next((item.name for item in found if item), default)
+
+
 def names_of(state: State) -> dict[str, str]:
-    """Return the names of the cluster's nodes, disks and networks by their id."""
+    """Return the names of the cluster's nodes, disks and networks by their id. Read them with `get`."""
     named = {item.id: item.name for kind in (items.Disk, items.Network) for item in state.all(kind)}
     named.update((node.id, node.name) for node in state.all(items.Node))
-    return named
+    return _WindowsNames(named, state) if Trait.WINDOWS in state.cluster.traits else named
 
 
 def subject_name(operation: Operation, names: Names) -> str:

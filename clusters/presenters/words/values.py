@@ -105,8 +105,10 @@ def word(table: Mapping[Any, Promise], value: str | int) -> str:
     return str(value) if found is None else str(found)
 
 
-def memory(megabytes: int) -> str:
+def memory(megabytes: int | None) -> str:
     """Return an amount of memory with its unit, in whole gigabytes from 1 GB."""
+    if megabytes is None:
+        return _("unknown")
     if not megabytes:
         return "–"
     if megabytes < 1024:
@@ -119,10 +121,12 @@ def exact_memory(megabytes: int) -> str:
     return _("%(figure)s GB") % {"figure": number_format(megabytes / 1024, 0 if megabytes % 1024 == 0 else 1)}
 
 
-def memory_in_use(used_mb: int, all_mb: int) -> str:
+def memory_in_use(used_mb: int | None, all_mb: int | None) -> str:
     """Return the memory in use of a node, and all of it."""
     if not all_mb:
-        return "–"
+        return memory(all_mb)
+    if used_mb is None:
+        return _("%(all)s, use unknown") % {"all": memory(all_mb)}
     return _("%(used)s of %(all)s") % {"used": memory(used_mb) if used_mb else exact_memory(0), "all": memory(all_mb)}
 
 
@@ -138,8 +142,8 @@ def speed(megabits: int) -> str:
     return _("%(figure)s Gbit/s") % {"figure": number_format(megabits / 1000, 0 if megabits % 1000 == 0 else 1)}
 
 
-def size(megabytes: int) -> str:
+def size(megabytes: int | None) -> str:
     """Return the size of a volume."""
-    if megabytes >= 1024 * 1024:
+    if megabytes and megabytes >= 1024 * 1024:
         return _("%(figure)s TB") % {"figure": number_format(megabytes / 1024 / 1024, 1)}
     return memory(megabytes)

@@ -223,7 +223,7 @@ def with_machines(
             )
             items[Key("vm", role.id)] = vm
             if vm.power not in (Power.OFF, Power.SAVED):
-                used[role.owner] = used.get(role.owner, 0) + vm.memory_mb
+                used[role.owner] = used.get(role.owner, 0) + vm.known_memory_mb
     for node in state.all(Node):
         cpus, memory_mb = sizes.get(node.id, (0, 0))
         items[Key("node", node.id)] = replace(node, cpus=cpus, memory_mb=memory_mb, memory_used_mb=used.get(node.id, 0))

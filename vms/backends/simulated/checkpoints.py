@@ -111,7 +111,7 @@ def grow(engine: Engine, role: str) -> None:
 def _add(engine: Engine, role: str, key: str, label: str, *, with_memory: bool) -> None:
     machine = machine_of(engine, role)
     has_memory = with_memory and machine.power is not Power.OFF
-    size_mb = machine.memory_mb if has_memory else 4
+    size_mb = machine.known_memory_mb if has_memory else 4
     name = label or f"{machine.name} {engine.local_time():%Y-%m-%d %H:%M}"
     identity = blake2s(key.encode(), digest_size=8).hexdigest()
     new = Checkpoint(identity, name, machine.checkpoint, engine.moment(), has_memory, size_mb)

@@ -38,7 +38,8 @@ def take_space(engine: Engine, volume: str, size_mb: int) -> None:
     """Use space on a volume; a negative size releases it."""
     disk = engine.facts.find(Disk, volume)
     if disk is not None and size_mb:
-        engine.change(disk, used_mb=min(max(disk.used_mb + size_mb, 0), disk.capacity_mb or disk.used_mb + size_mb))
+        used_mb = (disk.used_mb or 0) + size_mb
+        engine.change(disk, used_mb=min(max(used_mb, 0), disk.capacity_mb or used_mb))
 
 
 def keep_file(engine: Engine, machine: str, disk: VirtualDisk) -> None:

@@ -40,5 +40,5 @@ def _follow_host(engine: Engine, outside: UnclusteredMachine, memo: str) -> None
         engine.change(outside, machine=replace(machine, power=power))
 
 
-def _starts(action: StartAction, did_run: bool) -> bool:
+def _starts(action: StartAction | None, did_run: bool) -> bool:
     return action is StartAction.ALWAYS or (action is StartAction.IF_IT_RAN and did_run)

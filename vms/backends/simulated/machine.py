@@ -98,7 +98,7 @@ class Machine:
 
 def memory_ms(vm: VirtualMachine) -> int:
     """Return the time to save or restore the machine's memory."""
-    return vm.memory_mb * 1000 // STORAGE_MB_S
+    return vm.known_memory_mb * 1000 // STORAGE_MB_S
 
 
 def _duration(engine: Engine, vm: VirtualMachine, action: OfflineAction) -> int:

@@ -117,6 +117,6 @@ def _too_large(engine: Engine, command: SetMachine) -> Message:
     role = engine.facts.role(command.role)
     node = engine.facts.node(role.owner)
     kept_mb = free_memory.reserved_mb(engine, role, node.id)
-    more, free = memory_mb - role.memory_mb, node.memory_mb - node.memory_used_mb - kept_mb
+    more, free = memory_mb - role.known_memory_mb, (node.memory.free_mb if node.memory else 0) - kept_mb
     runs = role.state not in INACTIVE
     return say("not-enough-memory", needed_mb=more, free_mb=max(free, 0)) if runs and more > max(free, 0) else NOTHING

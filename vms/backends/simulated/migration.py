@@ -50,13 +50,13 @@ class MachineMigration:
         disk = engine.facts.find(Disk, vm.disk)
         shared = disk is None or disk.use is DiskUse.SHARED_VOLUME
         if at is None or at.name == "setup":
-            plan = migration.plan(vm.memory_mb, vm.dirty_mb_s, mb_s, shared)
-            setup = Stage("setup", SETUP_MS - elapsed_ms, 10 * elapsed_ms // SETUP_MS, 10, 0, vm.memory_mb)
+            plan = migration.plan(vm.known_memory_mb, vm.dirty_mb_s, mb_s, shared)
+            setup = Stage("setup", SETUP_MS - elapsed_ms, 10 * elapsed_ms // SETUP_MS, 10, 0, vm.known_memory_mb)
             return [setup, *_copying(plan, 10)]
         share = elapsed_ms / at.ms if at.ms else 1.0
         written_mb = at.written_mb + round(vm.dirty_mb_s * elapsed_ms / 1000)
         copied = migration.Copied(at.round - 1, round(at.left_mb * (1 - share)), written_mb)
-        plan = migration.plan(vm.memory_mb, vm.dirty_mb_s, mb_s, shared, copied)
+        plan = migration.plan(vm.known_memory_mb, vm.dirty_mb_s, mb_s, shared, copied)
         return _copying(plan, round(at.begin + (at.end - at.begin) * share), copied)
 
     def refusal(self, engine: Engine, role: Role, target: str) -> Message:

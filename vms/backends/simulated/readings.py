@@ -47,14 +47,15 @@ class Moment:
 
 def _use(vm: VirtualMachine, own: int, now: Moment, hung_since: datetime | None) -> RoleUsage:
     share, rates = _memory(vm, own, Moment(hung_since) if hung_since else now), IDLE
+    cpus = vm.cpus or 1
     if vm.power in PAUSED:
         cpu = 0.0
     elif hung_since is not None:
         cpu = 1.0 if noise(own, 1) < BUSY_HANGS else 0.0
     else:
         cpu = _cpu(own, now)
-        rates = _rates(own, cpu * vm.cpus, now.seconds)
-    return RoleUsage(vm.role, vm.owner, cpu * vm.cpus, Reading(percent(cpu), int(share * vm.memory_mb), *rates))
+        rates = _rates(own, cpu * cpus, now.seconds)
+    return RoleUsage(vm.role, vm.owner, cpu * cpus, Reading(percent(cpu), int(share * vm.known_memory_mb), *rates))
 
 
 def _cpu(own: int, now: Moment) -> float:

@@ -15,7 +15,7 @@ from clusters.domain.commands import AddDisk, AssignDisk, RemoveDisk
 from clusters.domain.items import Disk, Resource
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.unclustered_disks import UnclusteredDisk
+from clusters.domain.unclustered_disks import UnclusteredDisk, unclustered
 
 
 @handles(AddDisk)
@@ -48,7 +48,7 @@ def remove(engine: Engine, key: str, command: RemoveDisk) -> None:
         engine.remove(Key(disk.kind, disk.id))
         for note in volumes.NOTES:
             engine.memo.pop(f"{note}:{disk.id}", None)
-        spare = UnclusteredDisk(disk.id, disk.name, disk.number, disk.capacity_mb, disk.used_mb, disk.file_system)
+        spare = unclustered(disk, disk.id, disk.name)
         engine.put(spare)
         volumes.refresh_unclustered(engine, spare)
     engine.finish(key)

@@ -167,7 +167,7 @@ def _nodes(
         total = totals[node.id]
         own = BASE_CPU * (0.5 + wave(seed(cluster, node.id), seconds, 180)) / 100
         cpu = percent(total.processors / node.cpus + own) if node.cpus else None
-        in_use = total.memory_mb + int(node.memory_mb * BASE_MEMORY)
+        in_use = total.memory_mb + int((node.memory_mb or 0) * BASE_MEMORY)
         memory_mb = min(in_use, node.memory_mb) if node.memory_mb else in_use
         storage = total.read_mb_s, total.written_mb_s, total.requests_s
         yield node.id, Reading(cpu, memory_mb, *storage, total.received_mb_s, total.sent_mb_s)

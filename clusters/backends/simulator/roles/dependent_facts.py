@@ -21,7 +21,7 @@ def _update_used_memory(engine: Engine, old: dict[str, int], new: dict[str, int]
     for node_id in sorted({*old, *new}):
         node = engine.facts.find(Node, node_id)
         if node is not None:
-            used = node.memory_used_mb + new.get(node_id, 0) - old.get(node_id, 0)
+            used = (node.memory_used_mb or 0) + new.get(node_id, 0) - old.get(node_id, 0)
             engine.change(node, memory_used_mb=used)
 
 
@@ -34,4 +34,4 @@ def _move_disks(engine: Engine, role: Role) -> None:
 
 def _memory_by_node(role: Role) -> dict[str, int]:
     nodes = set() if role.state in INACTIVE else {role.owner, role.target} - {""}
-    return dict.fromkeys(nodes, role.memory_mb)
+    return dict.fromkeys(nodes, role.known_memory_mb)

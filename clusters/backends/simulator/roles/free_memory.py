@@ -55,19 +55,21 @@ def will_fit(engine: Engine, role: Role, capacity: Capacity) -> bool:
     """Return whether a node will have enough memory for the role when the roles that are leaving it have left."""
     return any(
         placement.refusal(role, node.id, capacity).code == "not-enough-memory"
-        and capacity.free_for(role, node) + _coming_mb(engine, node.id) >= role.memory_mb
+        and capacity.free_for(role, node) + _coming_mb(engine, node.id) >= role.known_memory_mb
         for node in capacity.nodes
     )
 
 
 def _coming_mb(engine: Engine, node: str) -> int:
     """Return the memory of the node that becomes free soon, without what is kept for roles that wait for it."""
-    leaving = sum(role.memory_mb for role in _leaving(engine) if role.owner == node)
+    leaving = sum(role.known_memory_mb for role in _leaving(engine) if role.owner == node)
     waiting = [engine.facts.role(role) for role, kept_on in engine.reserved.items() if kept_on == node]
-    return leaving - sum(
-        min(role.memory_mb, sum(other.memory_mb for other in stopping_for(engine, role.id) if other.owner == node))
-        for role in waiting
-    )
+    return leaving - sum(min(role.known_memory_mb, _preempted_mb(engine, role, node)) for role in waiting)
+
+
+def _preempted_mb(engine: Engine, role: Role, node: str) -> int:
+    """Return the memory of the roles that are stopping on the node to make room for this one."""
+    return sum(other.known_memory_mb for other in stopping_for(engine, role.id) if other.owner == node)
 
 
 def _leaving(engine: Engine) -> Iterator[Role]:
@@ -84,5 +86,5 @@ def _leaving(engine: Engine) -> Iterator[Role]:
 
 def _reservation(engine: Engine, role: Role, node: str) -> Reservation:
     # The memory of preempted roles that are still stopping is only for this role, so less has to be reserved.
-    coming_mb = sum(other.memory_mb for other in stopping_for(engine, role.id) if other.owner == node)
-    return Reservation(role.id, role.priority, node, max(role.memory_mb - coming_mb, 0))
+    coming_mb = _preempted_mb(engine, role, node)
+    return Reservation(role.id, role.priority, node, max(role.known_memory_mb - coming_mb, 0))

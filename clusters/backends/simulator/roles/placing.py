@@ -103,8 +103,9 @@ def reconsider(engine: Engine) -> None:
 def has_memory(engine: Engine, role: Role, node: str) -> bool:
     """Return whether the node has enough free memory for a role that is offline."""
     host = engine.facts.node(node)
-    needed = role.memory_mb if role.state in INACTIVE else 0
-    return host.memory_used_mb + needed + free_memory.reserved_mb(engine, role, node) <= host.memory_mb
+    needed = role.known_memory_mb if role.state in INACTIVE else 0
+    used = (host.memory_used_mb or 0) + free_memory.reserved_mb(engine, role, node)
+    return host.memory_mb is None or used + needed <= host.memory_mb
 
 
 def count_failover(engine: Engine, role: Role) -> None:

@@ -86,7 +86,7 @@ def _add_node(engine: Engine, line: Line) -> list[Command]:
     usual = usual_hardware(engine.facts)
     return [
         commands.AddNode(
-            name, line.count("cpus", usual.cpus), line.size("memory", str(usual.memory_mb)),
+            name, line.count("cpus", usual.cpus or 1), line.size("memory", str(usual.memory_mb)),
             line.values.get("hardware", usual.hardware), line.values.get("site", ""), line.values.get("version", ""),
             tuple(filter(None, line.values.get("without", "").split(","))), line.switch("storage", True),
         )

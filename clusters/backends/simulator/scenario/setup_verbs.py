@@ -23,7 +23,7 @@ def node(engine: Engine, line: Line) -> None:
     for name in line.words:
         before = engine.facts.find(Node, name) or Node(name, name, memory_mb=65536, cpus=16, hardware="standard")
         changed = Node(
-            name, name, cpus=line.count("cpus", before.cpus, minimum=1),
+            name, name, cpus=line.count("cpus", before.cpus or 1, minimum=1),
             memory_mb=line.size("memory", f"{before.memory_mb}"),
             hardware=line.values.get("hardware", before.hardware), site=line.values.get("site", before.site),
             assigned_vote=line.count("vote", before.assigned_vote, maximum=1),

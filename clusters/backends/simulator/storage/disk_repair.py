@@ -15,7 +15,7 @@ from clusters.domain.items import ActiveFault, Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import DiskState, DiskUse, RoleState
-from clusters.domain.unclustered_disks import UnclusteredDisk
+from clusters.domain.unclustered_disks import UnclusteredDisk, unclustered
 
 OF_DISKS = frozenset({FaultType.VOLUME.value, FaultType.STORAGE_PATH.value})
 
@@ -33,7 +33,7 @@ def repair(engine: Engine, key: str, command: RepairDisk) -> None:
         engine.remove(Key(new.kind, new.id))
         _move_faults(engine, disk.id, old)
         _move_faults(engine, new.id, disk.id)
-        engine.put(UnclusteredDisk(old, old, disk.number, disk.capacity_mb, disk.used_mb, disk.file_system))
+        engine.put(unclustered(disk, old, old))
         _take_offline(engine, key, engine.change(disk, capacity_mb=new.capacity_mb, number=new.number))
         volumes.refresh(engine)
     engine.finish(key)

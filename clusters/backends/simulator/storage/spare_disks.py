@@ -11,7 +11,7 @@ SIZES_GB = (500, 2000)
 def add_spare_disks(engine: Engine) -> None:
     """Add some disks. The last one is as large as the largest disk of the cluster, so that it can replace any."""
     disks = engine.facts.all(Disk)
-    largest = max((disk.capacity_mb for disk in disks), default=0)
+    largest = max((disk.capacity_mb or 0 for disk in disks), default=0)
     first = max((disk.number for disk in disks), default=0) + 1
     for number, size_mb in enumerate((*(size * GB for size in SIZES_GB), max(largest, 4000 * GB)), start=first):
         name = f"Cluster Disk {number}"  # as Windows names new disks

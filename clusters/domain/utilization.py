@@ -1,0 +1,24 @@
+"""How much of the memory of a node, or of the space of a disk, is in use."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class Utilization:
+    """Two known amounts. `all_mb` is never 0."""
+
+    used_mb: int
+    all_mb: int
+
+    @property
+    def free_mb(self) -> int:
+        return max(0, self.all_mb - self.used_mb)
+
+    @property
+    def percent(self) -> float:
+        return 100 * self.used_mb / self.all_mb
+
+
+def utilization(used_mb: int | None, all_mb: int | None) -> Utilization | None:
+    """Return both amounts; None if one of them is unknown."""
+    return Utilization(used_mb, all_mb) if all_mb and used_mb is not None else None

@@ -1,0 +1,44 @@
+"""Facts that the guest of a Hyper-V machine reports: its name, its addresses, and its integration services."""
+
+from collections.abc import Iterator
+
+from django.utils.translation import gettext as _
+
+from clusters.domain.items import ClusterInfo
+from clusters.domain.legible import legible
+from clusters.domain.traits import Trait
+from clusters.domain.windows_versions import is_windows
+from clusters.presenters.lists.facts import Fact
+from vms.domain.items import Heartbeat, Power, VirtualMachine
+
+MAX_ADDRESSES = 8
+
+
+def guest_facts(info: ClusterInfo, vm: VirtualMachine) -> Iterator[Fact]:
+    """Yield what the guest has reported."""
+    # A simulated guest keeps the name that its machine was created with.
+    if name := vm.id if Trait.SIMULATED in info.traits else vm.computer_name:
+        yield Fact(_("Computer name"), legible(name))
+    if addresses := [legible(address) for adapter in vm.adapters for address in adapter.addresses]:
+        more = ["…"] if len(addresses) > MAX_ADDRESSES else []
+        yield Fact(_("IP addresses"), ", ".join([*addresses[:MAX_ADDRESSES], *more]), long=True)
+    if is_windows(info) and vm.power is Power.RUNNING:
+        yield Fact(_("Integration services"), _integration_state(vm), hint=_disabled_services(vm))
+
+
+def _integration_state(vm: VirtualMachine) -> str:
+    """Return whether the running guest responds to its host."""
+    services = [service for service in vm.integration_services if service.is_enabled]
+    silent = [legible(service.name) for service in services if service.is_working is False]
+    if vm.guest_shutdown is False and not any(service.is_working for service in services):
+        return _("not installed")
+    if vm.heartbeat in (Heartbeat.NO_CONTACT, Heartbeat.LOST):
+        return _("not responding")
+    if silent:
+        return _("not responding: %(services)s") % {"services": ", ".join(silent)}
+    return _("unknown") if vm.guest_shutdown is None else _("OK")
+
+
+def _disabled_services(vm: VirtualMachine) -> str:
+    disabled = [legible(service.name) for service in vm.integration_services if not service.is_enabled]
+    return _("disabled: %(services)s") % {"services": ", ".join(disabled)} if disabled else ""
