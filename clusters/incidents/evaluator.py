@@ -18,7 +18,7 @@ from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, c
 from clusters.domain.incidents.incident import Identity, Incident, Problem
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.state import State
-from clusters.incidents import history, records
+from clusters.incidents import history, records, restarts
 from clusters.incidents.history import KINDS, Moment
 from clusters.incidents.reported import Reports
 from clusters.incidents.unobserved import with_unobserved_failures
@@ -125,9 +125,11 @@ class Evaluator:
             return
         moments = history.moments(self.cluster_id, self._state, self._seq, snapshot)
         first = next(moments, replace(now, state=self._state))
+        failures = restarts.failures_after(self.cluster_id, self._seq, snapshot.seq)
         yield from with_unobserved_failures(
             self.cluster_id, self._seq, self._state, self._known, chain((first,), moments)
         )
+        yield from restarts.unnoticed_restarts(failures, now, self._known)
 
     def _save(self, changed: Sequence[Incident], now: datetime) -> int:
         """Store these incidents under the cluster's next number, and return it."""

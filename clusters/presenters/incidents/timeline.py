@@ -8,7 +8,10 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.items import Resource
+from clusters.domain.log import Level
 from clusters.models import Cluster, LogEntry
+from clusters.presenters.current_state import state_of
 from clusters.presenters.words.events import event_text
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.states import LEVEL, mark
@@ -38,6 +41,11 @@ def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happ
     subject = incident.subject
     failed = [role.id for role in incident.roles if role.state is not Outcome.RESTARTED][:MAX_ROLES]
     about = Q(subject_kind=subject.kind, subject=subject.id) | Q(subject_kind="role", subject__in=failed)
+    roles = {*failed, subject.id} if subject.kind == "role" else {*failed}
+    resources = [resource.id for resource in state_of(cluster).all(Resource) if resource.role in roles]
+    if subject.kind == "disk":
+        resources.append(subject.id)  # the resource of a disk has the same id
+    about |= Q(subject_kind="resource", subject__in=resources, level__gte=Level.WARNING)
     if subject.kind == "node":
         about |= Q(node=subject.id)
     period = Q(at__gte=incident.began_at - MARGIN)

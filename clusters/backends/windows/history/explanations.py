@@ -1,7 +1,8 @@
 """Transitions that wait for their cause."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
+from typing import Protocol, TypeVar
 
 from clusters.backends.windows.history.journal import Journal
 from clusters.domain.log import Cause, ChangeReason, Transition
@@ -16,6 +17,21 @@ NOTICED_WITHIN = timedelta(minutes=1)
 """The console sees a change at most so long after its event, also if it has to connect to another node first."""
 SAME_MOMENT = timedelta(seconds=10)
 """Two reads, or two clocks, put the same moment at most so far apart."""
+
+
+class Dated(Protocol):
+    @property
+    def at(self) -> datetime: ...
+
+
+K = TypeVar("K")
+T = TypeVar("T", bound=Dated)
+
+
+def without_old(lists: dict[K, list[T]], now: datetime) -> dict[K, list[T]]:
+    """Return the lists with what is still kept at this time."""
+    recent = {key: [item for item in items if now - item.at < KEPT] for key, items in lists.items()}
+    return {key: items for key, items in recent.items() if items}
 
 
 def with_reason(transition: Transition, reason: ChangeReason) -> Transition:

@@ -9,7 +9,15 @@ from datetime import datetime
 
 from clusters.backends.windows.history.episodes import PLANNED_MOVES, Episode
 from clusters.backends.windows.history.evidence import RoleEvidence
-from clusters.backends.windows.history.explanations import KEPT, OUTSIDE, SAME_MOMENT, UNKNOWN, explain_all, with_reason
+from clusters.backends.windows.history.explanations import (
+    KEPT,
+    OUTSIDE,
+    SAME_MOMENT,
+    UNKNOWN,
+    explain_all,
+    with_reason,
+    without_old,
+)
 from clusters.backends.windows.history.journal import Journal
 from clusters.domain.items import Node, Role
 from clusters.domain.log import Cause, ChangeReason, Transition
@@ -81,7 +89,7 @@ class RoleCauses:
             for role, episodes in self._episodes.items()
             if episodes[-1].changed_at > since or (not episodes[-1].is_over and state.find(Role, role))
         }
-        self._unused = {role: kept for role, old in self._unused.items() if (kept := [e for e in old if e.at > since])}
+        self._unused = without_old(self._unused, now)
 
     def _episode(self, before: Role, after: Role, at: datetime) -> Episode:
         episodes = self._episodes.setdefault(after.id, [])

@@ -4,12 +4,12 @@ from datetime import datetime
 
 from clusters.backends.windows.history.evidence import StateEvidence
 from clusters.backends.windows.history.explanations import (
-    KEPT,
     NOTICED_WITHIN,
     OUTSIDE,
     SAME_MOMENT,
     UNKNOWN,
     with_reason,
+    without_old,
 )
 from clusters.backends.windows.history.journal import Journal
 from clusters.domain.items import Item, Node
@@ -51,9 +51,7 @@ class StateCauses:
         self._journal.explain(with_reason(nearest, evidence.reason))
 
     def forget(self, now: datetime) -> None:
-        since = now - KEPT
-        self._waiting = {key: kept for key, old in self._waiting.items() if (kept := [t for t in old if t.at > since])}
-        self._unused = {key: kept for key, old in self._unused.items() if (kept := [e for e in old if e.at > since])}
+        self._waiting, self._unused = without_old(self._waiting, now), without_old(self._unused, now)
 
 
 def _explains(evidence: StateEvidence, transition: Transition) -> bool:
