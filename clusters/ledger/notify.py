@@ -65,7 +65,7 @@ def account_changed(account: Account) -> None:
 
 
 def role_opened(cluster_id: int, role: str) -> None:
-    """Make the controller read the details of this role. If this is lost, they stay unknown until it is opened again."""
+    """Make the controller read the details of this role. If this is lost, the next visitor causes it."""
     async_to_sync(_send)(CONTROLLERS, {"type": "opened", "cluster": cluster_id, "role": role})
 
 

@@ -1,7 +1,5 @@
 """The details of an object that a user opens."""
 
-from collections.abc import Mapping
-
 from clusters.domain.items import Role
 from clusters.domain.traits import Trait
 from clusters.ledger import notify
@@ -11,10 +9,10 @@ from clusters.presenters.details.details import Details, details
 
 
 def opened_details(
-    cluster: Cluster, kind: str, identity: str, tab: str, options: Mapping[str, str] | None = None
+    cluster: Cluster, kind: str, identity: str, tab: str, options: dict[str, str] | None = None
 ) -> Details | None:
     """Return the details. A Windows cluster then reads what takes too long for all machines; the page follows live."""
-    found = details(cluster, kind, identity, tab, options or {})
+    found = details(cluster, kind, identity, tab, options)
     if found and kind == Role.kind and Trait.WINDOWS in state_of(cluster).cluster.traits:
         notify.role_opened(cluster.pk, identity)
     return found

@@ -1,7 +1,7 @@
 """Reads the options of a Windows cluster.
 
-    {"user": "CONTOSO\\\\console", "credential": "password", "authentication": "ntlm", "transport": "https", "port": 5986,
-     "endpoint": "WsfcConsole", "authority": "-----BEGIN CERTIFICATE-----…",
+    {"user": "CONTOSO\\\\console", "credential": "password", "authentication": "ntlm", "transport": "https",
+     "port": 5986, "endpoint": "WsfcConsole", "authority": "-----BEGIN CERTIFICATE-----…",
      "nodes": {"N1": {"host": "n1.contoso.com", "port": 5986, "fingerprint": "9f86d0…"}, …}}
 
 "credential" is the name of the stored password. With an empty "endpoint", the module is sent into an ordinary session.

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from clusters.backends.windows.options import Address
 from clusters.backends.windows.reads import Read
 from clusters.backends.windows.remoting.account import Account
-from clusters.backends.windows.remoting.errors import Lost, Unexpected
+from clusters.backends.windows.remoting.errors import Lost, ServiceStopped, Unexpected
 from clusters.backends.windows.remoting.session import Session, wait_until_closed
 from clusters.backends.windows.tables import Tables
 
@@ -54,11 +54,11 @@ class SessionPool:
     async def read(self, address: Address, read: Read, limit_s: float, line: str = "") -> Tables:
         """Return the tables of a read. Raises RemotingError."""
         began = time.monotonic()
-        if self._find_idle(address, line):
+        while self._find_idle(address, line):
             try:
                 return await self._read(address, read, limit_s, line)
-            except (Lost, Unexpected):
-                if self._find_idle(address, line) or time.monotonic() - began > self.patience_s:
+            except (Lost, Unexpected) as error:
+                if isinstance(error, ServiceStopped) or time.monotonic() - began > self.patience_s:
                     raise  # otherwise Windows may have ended the session while it was idle
         return await self._read(address, read, limit_s, line)
 
@@ -86,7 +86,9 @@ class SessionPool:
         newest = {use.line: session for session, use in self._idle.items() if session.address == self.kept}
         usable = [session for session in self._idle if not session.is_lost]
         oldest = time.monotonic() - IDLE_S
-        recent = [session for session in usable if session not in newest.values() and self._idle[session].since > oldest]
+        recent = [
+            session for session in usable if session not in newest.values() and self._idle[session].since > oldest
+        ]
         needed = {*recent[-MAX_IDLE:], *(session for session in newest.values() if not session.is_lost)}
         self._ending = [closed for closed in self._ending if not closed.done()]
         for session in [session for session in self._idle if session not in needed]:

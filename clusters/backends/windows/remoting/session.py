@@ -76,7 +76,11 @@ class Session:
 
     async def follow(self, *steps: Step, received: Received, silence_s: float) -> None:
         """Run an endless pipeline until it fails or the session is closed. `received` runs in the event loop."""
-        forward = partial(asyncio.get_running_loop().call_soon_threadsafe, received)
+        loop = asyncio.get_running_loop()
+
+        def forward(output: Any) -> None:
+            loop.call_soon_threadsafe(received, output)
+
         await self._do(partial(self._runspace.run, steps, silence_s, forward), None)
 
     def end(self) -> Future[None]:

@@ -1,0 +1,41 @@
+"""The console's side of a connection to servers of the lab."""
+
+import asyncio
+from contextlib import suppress
+
+from clusters.backends.base import Refused
+from clusters.backends.windows.options import parse_options
+from clusters.backends.windows.remoting.account import Account
+from clusters.domain.messages import say
+
+PATIENCE_S = 120  # only failing tests wait that long
+
+
+class StoredPassword:
+    """Behaves like the console's credentials: a refused password is withheld until one is saved."""
+
+    def __init__(self, password):
+        self.save(password)
+
+    def save(self, password):
+        self.password, self.is_refused = password, False
+
+    async def read(self, name):
+        if self.is_refused:
+            raise Refused(say("password-blocked"))
+        return self.password
+
+    async def mark_refused(self, name, password):
+        self.is_refused = self.is_refused or password == self.password
+
+    def account(self, options):
+        return Account(parse_options(options), self.read, self.mark_refused)
+
+
+async def until(condition):
+    """Return the first true result of a condition that other threads fulfil."""
+    async with asyncio.timeout(PATIENCE_S):
+        while not (result := condition()):
+            with suppress(TimeoutError):
+                await asyncio.wait_for(asyncio.Event().wait(), 0.01)
+        return result
