@@ -115,4 +115,23 @@ POWERSHELL = {
     "windows-reply-unreadable": lazy("The console cannot read a reply of %(node)s: %(reason)s"),
 }
 
-add(CONNECTION | CERTIFICATES | ACCOUNT | POWERSHELL)
+OBSERVING = {
+    "windows-read-only": lazy(
+        "The console only observes Windows clusters. Make changes in Failover Cluster Manager or PowerShell."
+    ),
+    "windows-first-read": lazy("The first read of the cluster is still in progress."),
+    "windows-all-read": lazy("The cluster and all its running nodes were read."),
+    "windows-no-node-responds": lazy("No node of the cluster responds. Check the network and the servers."),
+    "windows-no-node-usable": lazy("The cluster cannot be read from any node. %(why)s"),
+    "windows-node-in-other-cluster": lazy(
+        "%(node)s is a member of another cluster. Correct or remove its address on the Connection page."
+    ),
+    "windows-node-without-address": lazy("The console has no address for %(node)s. Add one on the Connection page."),
+    "windows-read-incomplete": lazy("%(node)s could not read everything: %(reason)s"),
+    "windows-storage-outdated": lazy("The data of disks and volumes may be outdated. %(why)s"),
+    "windows-machines-outdated": lazy("The data of virtual machines may be outdated. %(why)s"),
+    "windows-settings-outdated": lazy("Some settings of the cluster and its roles may be outdated. %(why)s"),
+    "windows-node-outdated": lazy("The events of %(node)s and the details of its machines may be outdated. %(why)s"),
+}
+
+add(CONNECTION | CERTIFICATES | ACCOUNT | POWERSHELL | OBSERVING)

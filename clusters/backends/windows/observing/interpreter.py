@@ -1,0 +1,115 @@
+"""Turns replies into the state and the history of a cluster, in a thread: a large cluster takes a second."""
+
+import asyncio
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+
+from clusters.backends.windows.history.history import History
+from clusters.backends.windows.history.journal import Report
+from clusters.backends.windows.mirror import Mirror, Snapshot
+from clusters.backends.windows.observing.notifications import Names
+from clusters.backends.windows.reads import Part, Planned, Read, Reply
+from clusters.backends.windows.tables import Malformed, rows_of
+
+
+@dataclass(frozen=True, slots=True)
+class Missed:
+    """A read that has failed."""
+
+    read: Read
+
+
+@dataclass(frozen=True, slots=True)
+class Stopped:
+    """The Cluster service runs on no node."""
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """What follows from some replies. `malformed` are those that could not be used, with the reason."""
+
+    planned: Sequence[Planned]
+    malformed: Sequence[tuple[Read, str]]
+    has_news: bool
+
+
+class Interpreter:
+    """`snapshot` is None until the cluster was read once."""
+
+    def __init__(self, mirror: Mirror, history: History, done: Callable[[Result], None]) -> None:
+        self.snapshot: Snapshot | None = None
+        self.names = Names()
+        self._mirror = mirror
+        self._history = history
+        self._done = done
+        self._inbox: list[Reply | Missed | Stopped] = []
+        self._arrived = asyncio.Event()
+        self._lock = asyncio.Lock()
+        self._has_cluster = False
+
+    @property
+    def is_busy(self) -> bool:
+        return bool(self._inbox) or self._lock.locked()
+
+    def add(self, news: Reply | Missed | Stopped) -> None:
+        self._inbox.append(news)
+        self._arrived.set()
+
+    async def run(self) -> None:
+        while True:
+            await self._arrived.wait()
+            async with self._lock:
+                self._arrived.clear()
+                batch, self._inbox = self._inbox, []
+                result = await asyncio.to_thread(self._interpret, batch)
+            self._done(result)
+
+    async def report(self, cursor: str, at: datetime) -> tuple[Snapshot, Report]:
+        """Return the state, and the changes and events after the cursor that led to it."""
+        async with self._lock:
+            assert self.snapshot is not None
+            return self.snapshot, self._history.report(cursor, at)
+
+    async def log_reads(self, node: str) -> Sequence[Read]:
+        async with self._lock:
+            return self._history.reads(node)
+
+    async def detail_reads(self, role: str) -> Sequence[Read]:
+        async with self._lock:
+            return self._mirror.details(role)
+
+    def _interpret(self, batch: Sequence[Reply | Missed | Stopped]) -> Result:
+        planned: list[Planned] = []
+        malformed = []
+        for news in batch:
+            try:
+                planned += self._take(news)
+            except Malformed as error:
+                assert isinstance(news, Reply)
+                malformed.append((news.read, str(error)))
+        if not self._has_cluster:
+            return Result(planned, malformed, has_news=False)
+        before, read = self.snapshot, self._mirror.snapshot()
+        state = self._history.complete(read.state)
+        planned += self._history.see(state, datetime.now(UTC))
+        self.snapshot = replace(read, state=state)
+        has_events = any(isinstance(news, Reply) and rows_of(news.tables, "log") for news in batch)
+        return Result(planned, malformed, has_news=has_events or before is None or before.state is not state)
+
+    def _take(self, news: Reply | Missed | Stopped) -> Sequence[Planned]:
+        match news:
+            case Stopped():
+                self._mirror.stop()
+                self._has_cluster = True
+                return ()
+            case Missed(read) if read.part is Part.LOG:
+                self._history.miss(read)
+                return ()
+            case Missed(read):
+                return self._mirror.miss(read)
+        assert isinstance(news, Reply)
+        planned = () if news.read.part is Part.LOG else self._mirror.take(news)
+        self._has_cluster = self._has_cluster or news.read.part is Part.CLUSTER
+        self.names.take(news)
+        return (*planned, *self._history.take(news))

@@ -1,0 +1,173 @@
+"""Observes one Windows cluster in the background, and has its latest state at any time."""
+
+import asyncio
+import time
+from collections.abc import Callable
+
+from clusters.backends.base import MAIN_SOURCE, Source
+from clusters.backends.windows.history.history import History
+from clusters.backends.windows.mirror import Mirror
+from clusters.backends.windows.observing.interpreter import Interpreter, Result, Stopped
+from clusters.backends.windows.observing.reader import Reader
+from clusters.backends.windows.observing.timing import Timing
+from clusters.backends.windows.observing.watch import Watch
+from clusters.backends.windows.reads import Part, Planned, Read
+from clusters.backends.windows.remoting.account import Account
+from clusters.backends.windows.remoting.causes import shortened
+from clusters.backends.windows.remoting.pool import SessionPool
+from clusters.backends.windows.tables import Table
+from clusters.domain.items import Node
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.states import NodeState
+
+OF_THE_CLUSTER = (Part.CLUSTER, Part.STORAGE, Part.MACHINES, Part.ROLES)
+OF_EACH_NODE = (Part.HOST, Part.LOG, Part.LOAD)
+POLLING_FACTOR = 4  # without notifications, the pause between complete reads is so many times as long as one
+
+
+class Observer:
+    """`wake` is called when there is something new to observe."""
+
+    def __init__(
+        self, account: Account, timing: Timing, mirror: Mirror, history: History, wake: Callable[[], None]
+    ) -> None:
+        self.interpreter = Interpreter(mirror, history, self._interpreted)
+        self._timing = timing
+        self._wake = wake
+        self._pool = SessionPool(account, timing.patience_s)
+        self._reader = Reader(account.settings, timing, self._pool, self.interpreter, self._searched, wake)
+        self._tasks = asyncio.TaskGroup()
+        self._watch: Watch | None = None
+        self._watching: asyncio.Task[None] | None = None
+        self._nodes: tuple[Node, ...] = ()
+        self._failure = NOTHING
+        self._reader.lanes.plan(Read(Part.CLUSTER))
+
+    @property
+    def node(self) -> str:
+        """The node from which the cluster is read, or ""."""
+        return self._reader.choice.current.name if self._reader.choice.current else ""
+
+    @property
+    def is_notified(self) -> bool:
+        return self._watch is not None and self._watch.is_live
+
+    @property
+    def failure(self) -> Message:
+        """Why the cluster cannot be read, or NOTHING."""
+        silence_s = time.monotonic() - self._reader.freshness.sign_of_life
+        expected_s = self._timing.unreachable_s + (self._poll_s() if self.node and not self.is_notified else 0)
+        is_gone = silence_s > expected_s and not self._pool.is_receiving()
+        return self._failure or (self._reader.choice.reason() if is_gone else NOTHING)
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether everything that is needed now was read and interpreted."""
+        return self._reader.lanes.is_idle(self._timing.collect_s) and not self.interpreter.is_busy
+
+    def sources(self, every_s: float) -> tuple[Source, ...]:
+        main = Source(MAIN_SOURCE, self._reader.freshness.seen_at, every_s=every_s, pushed=self.is_notified)
+        return main, *self._reader.status.sources()
+
+    async def run(self) -> None:
+        """Observe until cancelled, then end all sessions."""
+        try:
+            async with self._tasks:
+                self._tasks.create_task(self.interpreter.run())
+                self._tasks.create_task(self._reader.lanes.run())
+        finally:
+            await self._pool.close()
+
+    def read_everything(self) -> None:
+        """Read the cluster and all its nodes now, also those that have failed lately."""
+        self._reader.lanes.timetable.end_pauses()
+        self._plan(*OF_THE_CLUSTER)
+        for node in self._nodes:
+            self._plan(*OF_EACH_NODE, node=node.name)
+
+    async def read_details(self, role: str) -> None:
+        self._reader.plan(map(Planned, await self.interpreter.detail_reads(role)))
+
+    def _plan(self, *parts: Part, node: str = "", after_s: float = 0.0) -> None:
+        self._reader.plan(Planned(Read(part, node), after_s) for part in parts)
+
+    def _poll_s(self) -> float:
+        return max(self._timing.poll_s, POLLING_FACTOR * self._reader.choice.took_s)
+
+    def _searched(self, began: float) -> None:
+        """Follow the node that has returned the complete read, or note that there is none."""
+        choice, before = self._reader.choice, self._failure
+        is_stopped = choice.is_service_stopped([node.name for node in self._nodes])
+        self._failure = NOTHING if choice.current or is_stopped else choice.reason()
+        if is_stopped:
+            self.interpreter.add(Stopped())
+            self._reader.freshness.confirm(Part.CLUSTER, began)
+        if choice.current != (self._watch.address if self._watch else None):
+            self._change_node()
+        if not self.is_notified:
+            self._plan(Part.CLUSTER, after_s=self._poll_s())
+        if self._failure != before:
+            self._wake()
+
+    def _change_node(self) -> None:
+        if self._watching:
+            self._watching.cancel()
+        self._watch = self._watching = None
+        self._reader.lanes.cancel_cluster_reads()
+        self._pool.end_unused()
+        if address := self._reader.choice.current:
+            self._watch = Watch(address, self._pool, self._timing, self._notified)
+            self._watching = self._tasks.create_task(self._follow(self._watch))
+            self._plan(Part.STORAGE, Part.MACHINES, Part.ROLES)
+
+    async def _follow(self, watch: Watch) -> None:
+        await watch.run()
+        self._watch = self._watching = None
+        self._reader.choice.avoid(watch.address)
+        self._reader.lanes.cancel_cluster_reads()
+        self._reader.lanes.resume(Read(Part.CLUSTER))
+
+    def _notified(self, table: Table) -> None:
+        freshness = self._reader.freshness
+        if table.name == "beat":
+            if not self.is_notified:  # changes since the last read were not announced
+                freshness.announce(Part.CLUSTER)
+                self._plan(Part.CLUSTER)
+                self._wake()
+            freshness.beat()
+            return
+        needed = self.interpreter.names.needed_after(table.rows())
+        for part in needed.parts | ({Part.GROUPS} if needed.groups else set()):
+            freshness.announce(part)
+            groups = tuple(needed.groups) if part is Part.GROUPS else ()
+            self._reader.plan([Planned(Read(part, groups=groups), self._timing.collect_s)])
+
+    def _interpreted(self, result: Result) -> None:
+        if self.interpreter.snapshot:
+            self._follow_nodes(self.interpreter.snapshot.state.all(Node))
+        self._reader.plan(result.planned)
+        for read, reason in result.malformed:
+            error = say("windows-reply-unreadable", node=read.node or self.node, reason=shortened(reason))
+            if read.part is Part.CLUSTER:
+                self._failure = error
+            self._reader.status.record(read, error)
+            if not read.node:
+                self._plan(Part.CLUSTER if read.part is Part.GROUPS else read.part, after_s=self._poll_s())
+        if result.has_news or result.malformed:
+            self._wake()
+
+    def _follow_nodes(self, nodes: tuple[Node, ...]) -> None:
+        """Begin to read nodes that have joined, and leave the current node if it is paused."""
+        reader, self._nodes = self._reader, nodes
+        running = [node.name for node in nodes if node.state in (NodeState.UP, NodeState.PAUSED)]
+        for name in running:
+            if name.casefold() not in reader.running_nodes:
+                reader.lanes.resume(Read(Part.HOST, name))
+                self._plan(*OF_EACH_NODE, node=name)
+        reader.running_nodes = frozenset(map(str.casefold, running))
+        reader.status.keep_nodes(running)
+        active = {node.name.casefold() for node in nodes if node.state is NodeState.UP}
+        if active != reader.choice.active:
+            reader.choice.active = active
+            if reader.choice.current and reader.choice.candidates()[0] != reader.choice.current:
+                self._plan(Part.CLUSTER)

@@ -1,0 +1,134 @@
+"""Carries out the reads of one cluster, passes their replies on, and plans each regular read again."""
+
+import time
+from collections import Counter
+from collections.abc import Callable, Iterable
+from datetime import UTC, datetime
+from itertools import count
+
+from clusters.backends.windows.observing.freshness import Freshness
+from clusters.backends.windows.observing.interpreter import Interpreter, Missed
+from clusters.backends.windows.observing.lanes import CLUSTER, Lanes
+from clusters.backends.windows.observing.node_choice import NodeChoice
+from clusters.backends.windows.observing.source_status import SourceStatus
+from clusters.backends.windows.observing.timetable import lane_of
+from clusters.backends.windows.observing.timing import DEFAULT_LIMIT_S, LIMITS_S, Timing
+from clusters.backends.windows.options import Settings
+from clusters.backends.windows.reads import Part, Planned, Read, Reply
+from clusters.backends.windows.remoting.errors import CallRefused, Lost, RemotingError
+from clusters.backends.windows.remoting.pool import SessionPool
+from clusters.domain.messages import say
+
+MAX_GROUPS = 200  # for more roles, a complete read is faster
+MAX_RECONNECT_S = 10.0
+REST_FACTORS = {Part.CLUSTER: 1, Part.STORAGE: 1, Part.MACHINES: 1, Part.ROLES: 10}
+"""After a read, its lane rests so many times as long: a flood of notifications must not keep the node busy."""
+CHANGED_GROUPS = Read(Part.GROUPS)
+"""In the timetable: the roles that have changed until it begins."""
+
+
+class Reader:
+    """`searched` is called after each complete read, also a failed one; `changed` if an error begins or ends."""
+
+    def __init__(
+        self, settings: Settings, timing: Timing, pool: SessionPool, interpreter: Interpreter,
+        searched: Callable[[float], None], changed: Callable[[], None],
+    ) -> None:  # fmt: skip
+        self.choice = NodeChoice(settings, pool)
+        self.lanes = Lanes(self._carry_out, lambda: self.choice.current is not None)
+        self.freshness = Freshness()
+        self.status = SourceStatus()
+        self.running_nodes: frozenset[str] = frozenset()  # in small letters; others are not read
+        self._settings = settings
+        self._timing = timing
+        self._pool = pool
+        self._interpreter = interpreter
+        self._searched = searched
+        self._changed = changed
+        self._groups: set[str] = set()
+        self._order = count(1)
+        self._failures = Counter[tuple[Part, str]]()
+
+    def plan(self, planned: Iterable[Planned]) -> None:
+        for entry in planned:
+            if entry.read.part is Part.GROUPS and entry.after_s <= self._timing.collect_s:
+                self._groups.update(entry.read.groups)
+                self.lanes.plan(CHANGED_GROUPS, entry.after_s)
+            else:
+                self.lanes.plan(entry.read, entry.after_s)
+
+    async def _carry_out(self, read: Read) -> None:
+        if read.part is Part.CLUSTER:
+            await self._read_cluster()
+        elif read == CHANGED_GROUPS:
+            await self._read_changed_groups()
+        elif read.node and read.node.casefold() not in self.running_nodes:
+            self._interpreter.add(Missed(read))
+        elif read.part is Part.LOG and not read.log:  # all logs of the node, each after its last known event
+            self.plan(map(Planned, await self._interpreter.log_reads(read.node)))
+            self.lanes.plan(read, self._timing.intervals_s[Part.LOG])
+        else:
+            await self._read(read)
+
+    async def _read_cluster(self) -> None:
+        read, order, began = Read(Part.CLUSTER), next(self._order), time.monotonic()
+        tables = await self.choice.read_cluster()
+        if tables is not None and self.choice.current:
+            self._accept(Reply(read, tables, order, datetime.now(UTC)), self.choice.current.name, began)
+        else:
+            self.lanes.pause(CLUSTER, self._timing.retry_after_s(self._count_failure(read), MAX_RECONNECT_S))
+            self.lanes.plan(read)
+        self._searched(began)
+
+    async def _read_changed_groups(self) -> None:
+        names, self._groups = self._groups, set()
+        if len(names) > MAX_GROUPS:
+            self.lanes.plan(Read(Part.CLUSTER))
+            self.lanes.plan(Read(Part.MACHINES))
+        elif names:
+            await self._read(Read(Part.GROUPS, groups=tuple(sorted(names))))
+
+    async def _read(self, read: Read) -> None:
+        address = self._settings.address(read.node) if read.node else self.choice.current
+        order, began = next(self._order), time.monotonic()
+        try:
+            if address is None:
+                raise Lost(say("windows-node-without-address", node=read.node))
+            line = "changes" if read.part is Part.GROUPS else ""
+            tables = await self._pool.read(address, read, LIMITS_S.get(read.part, DEFAULT_LIMIT_S), line)
+        except RemotingError as error:
+            self._fail(read, error)
+        else:
+            self._accept(Reply(read, tables, order, datetime.now(UTC)), address.name, began)
+
+    def _accept(self, reply: Reply, node: str, began: float) -> None:
+        read, took_s = reply.read, time.monotonic() - began
+        self._interpreter.add(reply)
+        self._failures.pop((read.part, read.node), None)
+        if not read.node:
+            self.freshness.confirm(read.part, began)
+        if read.part in REST_FACTORS:
+            # Time in which a node did not respond was no work for it.
+            took_s = self.choice.took_s if read.part is Part.CLUSTER else took_s
+            self.lanes.pause(lane_of(read), took_s * REST_FACTORS[read.part])
+        if not read.log and (interval_s := self._timing.interval_s(read.part, took_s)):
+            self.lanes.plan(read, interval_s)
+        if self.status.record_reply(read, reply.tables, node):
+            self._changed()
+
+    def _fail(self, read: Read, error: RemotingError) -> None:
+        self._interpreter.add(Missed(read))
+        retry_s = self._timing.retry_after_s(self._count_failure(read))
+        if read.part in self._timing.intervals_s:
+            self.lanes.plan(Read(read.part, read.node), retry_s)
+        if read.node and not isinstance(error, CallRefused):
+            self.lanes.pause(lane_of(read), retry_s)
+        if not read.node and (read.part is Part.GROUPS or isinstance(error, Lost)):
+            self.lanes.plan(Read(Part.CLUSTER))  # makes up for it, if necessary on another node
+        # A single failure is usual: a node that fails stops responding before the cluster notices it.
+        if self._failures[read.part, read.node] > 1 and self.status.record(read, error.message):
+            self._changed()
+
+    def _count_failure(self, read: Read) -> int:
+        self._failures[read.part, read.node] += 1
+        return self._failures[read.part, read.node]

@@ -1,0 +1,65 @@
+"""Which reads of a Windows cluster fail, and what is outdated because of that."""
+
+from collections.abc import Collection, Iterator
+from datetime import UTC, datetime
+
+from clusters.backends.base import Source
+from clusters.backends.windows.reads import Part, Read
+from clusters.backends.windows.remoting.causes import shortened
+from clusters.backends.windows.tables import Tables, incomplete_tables
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+
+SOURCES = {Part.STORAGE: "storage", Part.MACHINES: "machines", Part.ROLES: "roles", Part.CLUSTER: "settings"}
+OF_NODES = (Part.HOST, Part.LOCAL_MACHINES, Part.LOG)
+"""Other reads of a node fail in normal operation, for example when a machine has just moved away."""
+
+
+class SourceStatus:
+    """The sources beside the main one: parts of the cluster that are read separately, and what each node knows."""
+
+    def __init__(self) -> None:
+        self._seen_at: dict[str, datetime | None] = {}
+        self._errors: dict[str, dict[tuple[Part, str], Message]] = {}
+
+    def record_reply(self, read: Read, tables: Tables, node: str) -> bool:
+        """Note a reply of this node, and return whether an error has begun or ended."""
+        # A machine can leave its node during the read.
+        problems = {} if read.node else incomplete_tables(tables)
+        reason = shortened(next(iter(problems.values()), ""))
+        return self.record(read, say("windows-read-incomplete", node=node, reason=reason) if problems else NOTHING)
+
+    def record(self, read: Read, error: Message) -> bool:
+        """Note the end of a read, and return whether an error has begun or ended."""
+        name = _node_source(read.node) if read.node and read.part in OF_NODES else SOURCES.get(read.part)
+        if name is None:
+            return False
+        errors = self._errors.setdefault(name, {})
+        before, errors[read.part, read.log] = errors.get((read.part, read.log), NOTHING), error
+        self._seen_at[name] = self._seen_at.get(name) if error else datetime.now(UTC)
+        return before != error
+
+    def keep_nodes(self, nodes: Collection[str]) -> None:
+        """Forget all other nodes. The state itself shows that they are down."""
+        for name in self._errors.keys() - {*SOURCES.values(), *map(_node_source, nodes)}:
+            del self._errors[name], self._seen_at[name]
+
+    def sources(self) -> Iterator[Source]:
+        for name, errors in sorted(self._errors.items()):
+            error = next(filter(None, errors.values()), NOTHING)
+            yield Source(name, self._seen_at[name], _with_consequence(name, error) if error else NOTHING)
+
+
+def _node_source(node: str) -> str:
+    return f"node {node}"
+
+
+def _with_consequence(source: str, error: Message) -> Message:
+    why = to_parameter([error])
+    match source.partition(" "):
+        case "node", _, node:
+            return say("windows-node-outdated", node=node, why=why)
+        case "storage", _, _:
+            return say("windows-storage-outdated", why=why)
+        case "machines", _, _:
+            return say("windows-machines-outdated", why=why)
+    return say("windows-settings-outdated", why=why)
