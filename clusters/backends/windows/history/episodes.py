@@ -25,6 +25,7 @@ class Episode:
     began_at: datetime
     changed_at: datetime
     is_planned: bool = False  # the role had a status that only a move without a failure has
+    was_unknown: bool = False  # nobody could read its status, such as without quorum
     has_failed: bool = False  # the role is failed at its end
     is_over: bool = False
     reason: ChangeReason | None = None
@@ -44,6 +45,7 @@ class Episode:
     def follow(self, role: Role, at: datetime) -> None:
         self.owner, self.changed_at = role.owner, at
         self.is_planned |= role.status in PLANNED_MOVES
+        self.was_unknown |= role.state is RoleState.UNKNOWN
         self.has_failed, self.is_over = role.state is RoleState.FAILED, is_lasting(role)
 
     def is_explained_by(self, evidence: RoleEvidence) -> bool:

@@ -35,6 +35,8 @@ NODES_WITHOUT_QUORUM = 3  # each of them logs the loss, but some may be off
 
 def logs_of_episode(episode: Episode, role: Role) -> Iterator[Choice]:
     """Yield the logs of the nodes that a role left or reached."""
+    if episode.was_unknown and not episode.has_failed:
+        return  # this happens to all roles at once
     is_machine = role.type is RoleType.VIRTUAL_MACHINE
     if episode.reason is None or episode.has_failed:
         yield from ((episode.source, log) for log in CLUSTER_LOGS)

@@ -118,6 +118,12 @@ def test_one_other_node_is_asked_about_a_lost_node(cluster):
     assert cluster.causes(N1, "state") == ["cluster"]
 
 
+def test_no_node_is_asked_why_a_role_cannot_be_read(cluster):
+    cluster.change(WEB, state=RoleState.UNKNOWN, status="unknown")
+    cluster.change(WEB, **RUNNING)
+    assert not cluster.planned
+
+
 def test_a_failed_read_is_tried_once_more(cluster):
     cluster.change(N1, state=NodeState.DOWN)
     for expected in (1, 0):
