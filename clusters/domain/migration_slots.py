@@ -21,8 +21,9 @@ def max_per_node(info: ClusterInfo) -> int | None:
         # Pacemaker's setting. Without it, migrations only depend on the load of the nodes, which cannot be predicted.
         limit = number(info.properties, "migration-limit", 0)
         return limit if limit > 0 else None
-    here = number(info.properties, "MaximumParallelMigrations", profile.max_live_migrations)
     host = number(info.properties, "MaximumVirtualMachineMigrations", profile.max_live_migrations)
+    # Windows Server 2022 got this property with an update.
+    here = number(info.properties, "MaximumParallelMigrations", host)
     return migration_limit(profile, here, host)
 
 

@@ -8,6 +8,7 @@ from clusters.domain import placement
 from clusters.domain.items import Disk, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.node_losses import losses
+from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.placement import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, RoleState
@@ -26,6 +27,7 @@ class NodeRoom:
     before_mb: int
     after_mb: int
     refusal: Message
+    is_unknown: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,8 +44,8 @@ class Fit:
 
     @property
     def count(self) -> int:
-        """Return how many nodes can take the machine."""
-        return sum(not room.refusal for room in self.rooms)
+        """Return how many nodes can certainly take the machine."""
+        return sum(not room.refusal and not room.is_unknown for room in self.rooms)
 
 
 def fit(state: State, role: Role, node: str = "") -> Fit:
@@ -60,8 +62,9 @@ def fit(state: State, role: Role, node: str = "") -> Fit:
         used = capacity.bookings.memory_mb[member.id]
         added = role.known_memory_mb if member.id == target and not refusal else 0
         reason = refusals.get(member.id, NOTHING)
+        is_unknown = member.is_memory_unknown and member.state in IN_SERVICE
         all_mb = member.memory.all_mb if member.memory else 0
-        rooms.append(NodeRoom(member.id, member.name, all_mb, used, used + added, reason))
+        rooms.append(NodeRoom(member.id, member.name, all_mb, used, used + added, reason, is_unknown))
     running = replace(role, state=RoleState.ONLINE, owner=target, target="")
     afterwards = without.with_changes([(key_of(role), running)])
     stranded = max((len(loss.stranded) for loss in losses(afterwards)), default=0) if target and not refusal else 0

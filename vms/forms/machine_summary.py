@@ -151,6 +151,9 @@ def _answer(fit: Fit, names: Mapping[str, str]) -> tuple[str, str]:
     count = fit.count
     text = ngettext("Yes, on %(count)s node.", "Yes, on %(count)s nodes.", count)
     answer = _("Yes, on all %(count)s nodes.") if count == len(fit.rooms) > 1 else text
+    if unknown := [room.name for room in fit.rooms if room.is_unknown]:
+        detail = _("The free memory of %(nodes)s is unknown.") % {"nodes": ", ".join(unknown)}
+        return answer % {"count": count} if count else _("Unknown"), detail
     if not fit.stranded:
         return answer % {"count": count}, _("All roles can still restart after the loss of any one node.")
     detail = ngettext(
@@ -175,7 +178,7 @@ def _bars(fit: Fit, names: Mapping[str, str]) -> Iterator[NodeBar]:
     for room in fit.rooms:
         before, after = percent(room.before_mb, room.memory_mb), percent(room.after_mb, room.memory_mb)
         text = f"{before} %" if before == after else f"{before} → {after} %"
-        meter = Meter(room.name, text, before, after - before)
+        meter = Meter(room.name, _("unknown") if room.is_unknown else text, before, after - before)
         yield NodeBar(room.name, meter, before, after, sentence(room.refusal, names))
 
 

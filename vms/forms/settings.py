@@ -17,6 +17,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.connecting.addresses import parse_name
 from clusters.domain.items import Network, Role
+from clusters.domain.log import field_text
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
 from clusters.domain.versions import known_priorities, not_in_version
@@ -76,10 +77,10 @@ def _boot_order(vm: VirtualMachine, role: Role) -> str:
 
 SETTINGS = (
     Setting("name", "name", lazy("Name"), lambda vm, role: vm.name),
-    Setting("memory", "memory_mb", lazy("Memory"), lambda vm, role: str(vm.memory_mb), _memory),
+    Setting("memory", "memory_mb", lazy("Memory"), lambda vm, role: field_text(vm.memory_mb), _memory),
     Setting("minimum", "memory_min_mb", lazy("Minimum"), lambda vm, role: str(vm.memory_min_mb), _memory),
     Setting("maximum", "memory_max_mb", lazy("Maximum"), lambda vm, role: str(vm.memory_max_mb), _memory),
-    Setting("cpus", "cpus", lazy("Processors"), lambda vm, role: str(vm.cpus)),
+    Setting("cpus", "cpus", lazy("Processors"), lambda vm, role: field_text(vm.cpus)),
     Setting("dvd", "dvd", lazy("DVD drive"), lambda vm, role: vm.dvd or "", lambda text: text or _("Empty")),
     Setting(
         "boot", "boot_order", lazy("Boot order"), _boot_order,

@@ -77,7 +77,7 @@ def sheet(clusters: Iterable[Cluster]) -> Iterator[Sequence[str]]:
         state = state_of(cluster)
         for vm in sorted(state.all(VirtualMachine), key=lambda vm: vm.name):
             if role := state.find(Role, vm.role):
-                cells = (column.show(column.read(vm, role)) for column in COLUMNS)
+                cells = (column.show(text) if (text := column.read(vm, role)) else "" for column in COLUMNS)
                 yield [cluster.name, vm.name, *cells]
 
 

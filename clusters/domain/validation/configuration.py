@@ -65,6 +65,10 @@ def patient_heartbeats(state: State, at: datetime) -> Findings:
     version, properties = windows_version(state.cluster), state.cluster.properties
     if version is None:
         return
+    # A simulated cluster uses the default of a missing property.
+    if Trait.WINDOWS in state.cluster.traits and any(number(properties, name, 0) <= 0 for name in HEARTBEATS):
+        yield unknown(say("found-no-heartbeat-settings"))
+        return
     tolerated_ms, usual_ms = (
         number(values, HEARTBEATS[0], version.heartbeat_delay_ms)
         * number(values, HEARTBEATS[1], version.heartbeat_threshold)

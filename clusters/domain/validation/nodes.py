@@ -71,11 +71,11 @@ def _equal(state: State, value_of: Callable[[Node], Value], describe: Describe) 
 
 
 def equal_versions(state: State, at: datetime) -> Findings:
-    """Compare the versions. Pacemaker reports differences; a simulated cluster has one version by design."""
+    """Compare the versions. Real clusters report differences; a simulated one has one version by design."""
     codes = {remark.code: dict(remark.params) for remark in state.cluster.remarks}
     if not state.cluster.profile:
         yield unknown(say("found-no-version"))
-    if "cluster-versions-differ" in codes:
+    if codes.keys() & {"cluster-versions-differ", "windows-versions-differ"}:
         yield warning(say("found-other-versions"), state.nodes())
     if "node-version-unknown" in codes:
         yield unknown(say("found-version-not-reported", nodes=codes["node-version-unknown"].get("nodes", "")))

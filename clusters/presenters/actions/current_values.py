@@ -41,6 +41,11 @@ def _member_names(state: State, group: AffinityRule | GroupSet | None) -> tuple[
     return tuple(role.name for role in roles if role)
 
 
+def _provider_names(state: State, group: GroupSet | None) -> tuple[str, ...]:
+    providers = (state.find(GroupSet, provider) for provider in (group.providers if group else ()))
+    return tuple(provider.name for provider in providers if provider)
+
+
 def _property(info: ClusterInfo, name: str, value: str) -> str:
     text = f"{name}: {value or '–'}"
     return text if has_effect(info, name) else _("%(property)s (not simulated, no effect)") % {"property": text}
@@ -83,6 +88,7 @@ READS: dict[tuple[str, str], Read] = {
     ("set-possible-owners", "possible_owners"): lambda state, key: _possible(state, state.find(Resource, key.id)),
     ("set-affinity-rule", "members"): lambda state, key: _member_names(state, state.find(AffinityRule, key.id)),
     ("change-start-set", "members"): lambda state, key: _member_names(state, state.find(GroupSet, key.id)),
+    ("change-start-set", "providers"): lambda state, key: _provider_names(state, state.find(GroupSet, key.id)),
     ("rename-cluster", "cluster_name"): lambda state, key: state.cluster.name,
     ("rename-role", "role_name"): lambda state, key: getattr(state.get(key), "name", None),
     ("set-witness", "disk"): lambda state, key: next((witness.disk for witness in state.all(Witness)), None),

@@ -12,6 +12,7 @@ from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.move_methods import Method
 from clusters.domain.placement import Capacity
+from clusters.domain.profiles import number
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.models import Cluster
@@ -54,5 +55,4 @@ def _method_of(state: State) -> Callable[[Role], Method]:
 
 
 def _threshold(info: ClusterInfo | None) -> int:
-    value = dict(info.properties).get("MoveTypeThreshold", "") if info else ""
-    return int(value) if value.isdigit() else 0
+    return number(info.properties, "MoveTypeThreshold", 0) if info else 0

@@ -17,6 +17,7 @@ from clusters.domain.keys import Key
 from clusters.models import Cluster, LogEntry, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.definition import Chip
+from clusters.presenters.lists.event_objects import naming
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.role_counts import count_roles
 from clusters.presenters.lists.sorted_objects import SORTED_LISTS
@@ -60,7 +61,7 @@ def every(cluster: Cluster, spec: ListSpec) -> tuple[str, ...]:
 
 def stored(cluster: Cluster, spec: ListSpec) -> QuerySet[Any]:
     """Return all rows that match, in order, for a kind that is only in the database."""
-    words = [_word_condition(spec.kind, word) for word in spec.query.split()]
+    words = [_word_condition(cluster, spec.kind, word) for word in spec.query.split()]
     chips = reduce(or_, (Q(**{f"{chip.field}__in": chip.values}) for chip in spec.quick_filters), Q())
     table = _table(cluster, spec.kind)
     try:
@@ -72,11 +73,12 @@ def stored(cluster: Cluster, spec: ListSpec) -> QuerySet[Any]:
     return table.filter(*words, chips, conditions).order_by(*_order(spec))
 
 
-def _word_condition(kind: str, word: str) -> Q:
+def _word_condition(cluster: Cluster, kind: str, word: str) -> Q:
     """Match rows that display the word: in a column, as state, or in the description of an event."""
     # SQLite ignores case only for ASCII letters, so the word is used as typed: "één" would not find "Één".
     condition = reduce(or_, (Q(**{f"{field}__icontains": word}) for field in KINDS[kind].search))
     if kind == "event":
+        condition |= naming(state_of(cluster), word)
         return condition | Q(level__in=states_with(kind, word)) | Q(text="", code__in=events_with(word))
     return condition | Q(status__in=states_with(kind, word))
 

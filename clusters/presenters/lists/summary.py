@@ -17,6 +17,7 @@ from clusters.presenters.lists.issues import Issue, find_issues, severity
 from clusters.presenters.lists.quorum import QuorumWords, quorum_words
 from clusters.presenters.lists.role_counts import count_roles
 from clusters.presenters.words import states
+from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
@@ -117,7 +118,8 @@ def summarize(cluster: Cluster) -> Summary:
         mark=states.mark(states.CLUSTER, worst), info=info, quorum=quorum, nodes=state.nodes(), roles=roles.total,
         statuses=dict(roles.statuses), roles_on=roles.owners,
         disks=len(state.all(Disk)), networks=len(state.all(Network)), contact=contact, issues=issues.worst,
-        issue_count=issues.count, are_issues_seen=issues.are_seen, hint=sentence(info.hint) if info else "",
+        issue_count=issues.count, are_issues_seen=issues.are_seen,
+        hint=sentence(info.hint, names_of(state)) if info else "",
     )  # fmt: skip
 
 

@@ -115,7 +115,7 @@ add_tabs(
         lazy("Changes"),
         _changes,
         Column("at", lazy("When"), lambda change, names: Cell(at=change.at)),
-        Column("object", lazy("Object"), lambda change, names: change.key, css="name"),
+        Column("object", lazy("Object"), lambda change, names: names.get(change.key, change.key), css="name"),
         Column("property", lazy("Property"), lambda change, names: field_word(change.what)),
         Column("values", lazy("From → to"), _before_and_after),
         empty=lazy("No changes recorded yet."),

@@ -8,6 +8,7 @@ from clusters.domain import disk_changes
 from clusters.domain.state import State
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.presenters.words import values
+from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 
 
@@ -26,6 +27,7 @@ class NewDisk:
 
 def present_new_disks(state: State, selected: frozenset[str]) -> tuple[NewDisk, ...]:
     """Return all disks outside the cluster, by number."""
+    names = names_of(state)
     disks = sorted(state.all(UnclusteredDisk), key=lambda disk: (disk.number, disk.name))
     return tuple(
         NewDisk(
@@ -34,7 +36,7 @@ def present_new_disks(state: State, selected: frozenset[str]) -> tuple[NewDisk, 
             values.size(disk.capacity_mb),
             values.size(disk.used_mb) if disk.used_mb else _("empty"),
             disk.file_system,
-            sentence(disk_changes.addition_refusal(state, disk)),
+            sentence(disk_changes.addition_refusal(state, disk), names),
             disk.id in selected,
         )
         for disk in disks

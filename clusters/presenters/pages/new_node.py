@@ -53,7 +53,8 @@ def proposed_node(cluster: Cluster, state: State, name: str) -> AddNode:
     fields: Mapping[str, object] = {
         "cpus": usual.cpus, "memory_mb": usual.memory_mb, "hardware": usual.hardware, "site": usual.site,
     }  # fmt: skip
-    evicted = cluster.nodes.filter(gone=True, key=name).values(*fields).first() if name else None
+    known = cluster.nodes.filter(gone=True, key=name, cpus__isnull=False, memory_mb__isnull=False)
+    evicted = known.values(*fields).first() if name else None
     return AddNode(name or next_name(state), **(evicted or fields))
 
 

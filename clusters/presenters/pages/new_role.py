@@ -78,10 +78,9 @@ def present_new_role(
             for disk in new_roles.free_disks(state)
         ),
         nodes=tuple(
-            RoleChoice(
-                node.id, node.name, node.id == entered.node, sentence(placement.refusal(role, node.id, capacity))
-            )
+            RoleChoice(node.id, node.name, node.id == entered.node, sentence(refusal, names))
             for node in state.nodes()
+            for refusal in (placement.refusal(role, node.id, capacity),)
         ),
         priorities=tuple(
             RoleChoice(str(int(priority)), values.word(values.PRIORITIES, int(priority)), priority == entered.priority)

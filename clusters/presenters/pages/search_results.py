@@ -20,6 +20,7 @@ from clusters.domain.amounts import is_between
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.search_text import Match, match
+from clusters.domain.traits import Trait
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.details.places import selected
@@ -107,7 +108,8 @@ def best_matches(clusters: Sequence[Cluster], text: str, kinds: Container[str], 
 
 def event_hits(clusters: Sequence[Cluster], query: str, limit: int) -> list[Hit]:
     """Return the newest events with this ID, or the newest errors that contain all words."""
-    about = _event_id(query) or reduce(and_, map(_about, query.split()), Q(level__gte=ERROR))
+    named = [cluster for cluster in clusters if Trait.WINDOWS not in state_of(cluster).cluster.traits]
+    about = _event_id(query) or reduce(and_, (_about(word, named) for word in query.split()), Q(level__gte=ERROR))
     by_id = {cluster.pk: cluster for cluster in clusters}
     found = LogEntry.objects.filter(about, cluster__in=clusters).order_by("-at", "-id")[:limit]
     return [_event(by_id[entry.cluster_id], entry) for entry in found]
@@ -210,10 +212,10 @@ def _event_id(query: str) -> Q:
     return Q(code=int(query)) if is_between(query, 0, MAX_EVENT) else Q()
 
 
-def _about(word: str) -> Q:
-    """Match events about this object, or with this word in their description."""
+def _about(word: str, named: Sequence[Cluster]) -> Q:
+    """Match events with this word in their description, or about this object in clusters whose ids are names."""
     described = Q(text__icontains=word) | Q(text="", code__in=events_with(word))
-    return described | Q(subject__icontains=word) | Q(node__icontains=word)
+    return described | (Q(cluster__in=named) & (Q(subject__icontains=word) | Q(node__icontains=word)))
 
 
 def _event(cluster: Cluster, entry: LogEntry) -> Hit:

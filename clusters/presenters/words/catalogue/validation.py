@@ -29,6 +29,7 @@ NODES = {
     "found-no-version": lazy("The cluster does not report its version."),
     "found-other-versions": lazy("The nodes have different versions of the cluster software."),
     "found-version-not-reported": lazy("The version of %(nodes)s is unknown."),
+    "found-no-heartbeat-settings": lazy("The cluster does not report its heartbeat settings."),
     "found-no-nodes": lazy("The cluster reports no nodes."),
     "found-nodes-down": ngettext_lazy("%(nodes)s is down.", "%(nodes)s are down.", "count"),
     "found-nodes-joining": ngettext_lazy(
