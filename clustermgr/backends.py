@@ -25,6 +25,7 @@ from clusters.backends.simulator.scenario.encoding import MAX_BYTES, decoded
 from clusters.backends.simulator.scenario.language import ScenarioError, parse
 from clusters.backends.simulator.scenario.runner import Result, run
 from clusters.backends.unusable import Unusable
+from clusters.backends.windows.checks.access import WindowsAccess
 from clusters.backends.windows.endpoint.files import Endpoint, write_endpoint
 from clusters.connecting import credentials
 from clusters.domain import codec
@@ -121,7 +122,7 @@ class PacemakerAccess:
         return await check_nodes(options, secrets, further)
 
 
-CONNECTION_TESTS: dict[str, ConnectionTests] = {"pacemaker": PacemakerAccess()}
+CONNECTION_TESTS: dict[str, ConnectionTests] = {"pacemaker": PacemakerAccess(), "windows": WindowsAccess()}
 """By backend. Simulated clusters need no connection."""
 
 SAMPLES: dict[str, Callable[[datetime], Engine]] = {

@@ -31,6 +31,7 @@ COUNTS = {
     "pair": lazy("User name and address"),
     "address": lazy("Address only"),
     "name": lazy("User name only"),
+    "logon": lazy("Logon to a Windows node"),
 }
 
 INCIDENT_LEVELS = {2: lazy("Warning"), 3: lazy("Critical")}

@@ -77,6 +77,12 @@ def parse_address(text: str) -> dict[str, Any]:
     text = without_invisible(text)
     if text.lower() == LOCAL:
         return {}
+    host, port = split_address(text)
+    return {"host": host, **({"port": port} if port not in (None, SSH_PORT) else {})}
+
+
+def split_address(text: str) -> tuple[str, int | None]:
+    """Return the host, and the port if the text has one. Raises ValidationError."""
     if text.startswith("["):
         host, bracket, rest = text[1:].partition("]")
         colon, port = rest[:1], rest[1:]
@@ -87,7 +93,7 @@ def parse_address(text: str) -> dict[str, Any]:
     if not is_valid or (colon and not _is_port(port)):
         error = _("“%(text)s” is not a valid address. Enter host or host:port.")
         raise ValidationError(error % {"text": text[:MAX_SHOWN]})
-    return {"host": host, **({"port": int(port)} if colon and int(port) != SSH_PORT else {})}
+    return host, int(port) if colon else None
 
 
 def format_address(options: Mapping[str, Any]) -> str:

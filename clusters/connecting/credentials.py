@@ -159,9 +159,9 @@ def _decrypt(stored: Credential) -> str:
 
 
 def about_password(reason: Message) -> Message:
-    """Return the reason why a secret cannot be decrypted, in words that fit a password."""
+    """Return why a password cannot be decrypted. The messages of the keyring are about SSH keys."""
     if reason.code == "credential-key-lost":
-        return say("password-key-lost", **dict(reason.params))
+        return say("password-key-lost", key=dict(reason.params)["key"])
     return say("password-damaged") if reason.code == "credential-damaged" else reason
 
 

@@ -1,6 +1,7 @@
 """Drafts of clusters: what a user has entered in the wizard so far. They are stored in his session.
 
-Keys are encrypted immediately. Every change deletes the test results, so that they never belong to other addresses.
+Keys and passwords are encrypted immediately. Every change deletes the test results, so that they never belong to other
+addresses.
 """
 
 import base64
@@ -10,10 +11,12 @@ from typing import Any, Self
 from uuid import uuid4
 
 from django.contrib.sessions.backends.base import SessionBase
+from django.views.decorators.debug import sensitive_variables
 
 from clusters.backends.access_checks import JUMP, Finding, HostKey, Verdict
 from clusters.backends.ssh.keys import PrivateKey
 from clusters.connecting import keyring, registration
+from clusters.connecting.credentials import PASSWORD, Password, Secret
 from clusters.connecting.keyring import Encrypted
 from clusters.connecting.registration import Registration
 from clusters.domain import codec
@@ -41,17 +44,20 @@ class Draft:
     unseen: dict[str, Any] = field(default_factory=dict)  # by machine: why its host key could not be read
     found: dict[str, list[list[Any]]] = field(default_factory=dict)  # by machine: check, verdict, message
     changes: str = ""  # the cluster whose connection is changed; "" for a new one
+    contacts: dict[str, Any] = field(default_factory=dict)  # by Windows node: its `Contact`
+    membership: dict[str, Any] = field(default_factory=dict)  # the `Membership` of a Windows cluster
 
-    def keys(self) -> dict[str, PrivateKey]:
-        """Return the keys that were entered in the wizard, decrypted. Raises keyring.Unreadable."""
-        opened = {}
+    @sensitive_variables()
+    def keys(self) -> dict[str, Secret]:
+        """Return the keys and passwords that were entered in the wizard, decrypted. Raises keyring.Unreadable."""
+        opened: dict[str, Secret] = {}
         for name, (key_id, text) in self.sealed.items():
             secret = keyring.decrypt(Encrypted(key_id, base64.b64decode(text)), "draft", self.id, name)
-            opened[name] = PrivateKey(secret, *self.public[name])
+            opened[name] = Password(secret) if name == PASSWORD else PrivateKey(secret, *self.public[name])
         return opened
 
-    def with_key(self, name: str, key: PrivateKey) -> Self:
-        """Return the draft with one more key. Raises keyring.Unreadable."""
+    def with_key(self, name: str, key: Secret) -> Self:
+        """Return the draft with one more key or password. Raises keyring.Unreadable."""
         encrypted = keyring.encrypt(key.text, "draft", self.id, name)
         sealed = {**self.sealed, name: [encrypted.key_id, base64.b64encode(encrypted.ciphertext).decode()]}
         return replace(self, sealed=sealed, public={**self.public, name: [key.public, key.fingerprint]}, found={})
@@ -161,16 +167,13 @@ def create(session: SessionBase) -> Draft:
     return save(session, Draft(uuid4().hex))
 
 
-def create_from(session: SessionBase, cluster: Cluster) -> Draft:
-    """Start a draft to change the connection of a cluster."""
+def of_cluster(cluster: Cluster) -> Draft:
+    """Return a draft with the stored connection of a cluster."""
     public = {credential.name: [credential.public, credential.fingerprint] for credential in cluster.credentials.all()}
-    return save(
-        session,
-        Draft(
-            uuid4().hex, cluster.backend, cluster.slug, cluster.name, cluster.description,
-            options={"acts": True, **cluster.options},
-            public=public, changes=cluster.slug,
-        ),
+    return Draft(
+        uuid4().hex, cluster.backend, cluster.slug, cluster.name, cluster.description,
+        options={"acts": True, **cluster.options},
+        public=public, changes=cluster.slug,
     )  # fmt: skip
 
 

@@ -26,7 +26,7 @@ from clusters.domain.profiles import PROFILES
 from clusters.models import Cluster
 from clusters.presenters.words.sentences import sentence
 
-SIMULATOR, PACEMAKER = "simulator", "pacemaker"
+SIMULATOR, PACEMAKER, WINDOWS = "simulator", "pacemaker", "windows"
 ACCOUNT = r"^[A-Za-z0-9_][A-Za-z0-9_.@\\-]{0,63}$"
 
 
@@ -46,24 +46,34 @@ class AccountField(forms.RegexField):
 class StepForm(forms.Form):
     """A step of the wizard. `answers` fills the form from a draft, and `apply` changes the draft."""
 
-    def __init__(self, draft: Draft, data: Mapping[str, Any] | None = None) -> None:
+    stays = False
+    """Set by `apply` if the same step is shown again, because it has something new to show."""
+
+    def __init__(self, draft: Draft, data: Mapping[str, Any] | None = None, files: Any = None) -> None:
         self.draft = draft
-        super().__init__(data, initial=self.answers(draft), label_suffix="")
+        super().__init__(data, files, initial=self.answers(draft), label_suffix="")
 
     @staticmethod
     def answers(draft: Draft) -> dict[str, Any]:
         """Return the initial values of the fields."""
         return {}
 
+    def shown(self) -> dict[str, Any]:
+        """Return what the page shows besides the fields."""
+        return {}
+
     def apply(self) -> Draft:
-        """Return the draft with the answers of this step. Raises keyring.Unreadable."""
+        """Return the draft with the answers of this step. Raises keyring.Unreadable, BackendError, ValidationError.
+
+        After an error, `draft` has what is kept of the answers.
+        """
         raise NotImplementedError
 
 
 class KindForm(StepForm):
-    """The kind of the cluster: simulated or Pacemaker."""
+    """The kind of the cluster: simulated, Pacemaker or Windows."""
 
-    backend = forms.ChoiceField(choices=[(SIMULATOR, lazy("Simulated")), (PACEMAKER, lazy("Pacemaker"))])
+    backend = forms.ChoiceField(choices=[(name, name) for name in (SIMULATOR, PACEMAKER, WINDOWS)])
 
     @staticmethod
     def answers(draft: Draft) -> dict[str, Any]:
@@ -207,6 +217,7 @@ class KeyForm(StepForm):
             file = self.draft.options.get("key_file")
             return self.draft.with_options(agent=None, credential=None if file else credentials.KEY)
         assert self.key
+        self.stays = how == "generate"  # its public part must be installed first
         changed = self.draft.with_options(agent=None, key_file=None, credential=credentials.KEY)
         return changed.with_key(credentials.KEY, self.key)
 

@@ -19,6 +19,7 @@ from clusters.access import signin
 from clusters.backends.access_checks import JUMP
 from clusters.backends.base import BackendError
 from clusters.connecting import credentials, drafts, registration
+from clusters.connecting.forms import PACEMAKER, WINDOWS
 from clusters.connecting.time_zones import zones_with
 from clusters.domain.patching.command import MAX_LENGTH, InvalidCommand, arguments
 from clusters.domain.profiles import PROFILES
@@ -27,6 +28,7 @@ from clusters.operations import connections, services
 from clusters.presenters.current_state import state_of
 from clusters.presenters.pages import connection
 from clusters.presenters.words.sentences import sentence
+from clusters.views import windows_connection
 from clusters.views.adding import superuser_view
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.signin import password_error
@@ -44,6 +46,9 @@ def page(request: UserRequest, slug: str) -> HttpResponse:
 def test(request: UserRequest, slug: str) -> HttpResponse:
     """Test the stored connection."""
     cluster = get_object_or_404(Cluster, slug=slug)
+    if cluster.backend == WINDOWS:
+        found = windows_connection.test_results(cluster)
+        return render(request, windows_connection.FINDINGS, found) if request.htmx else _show(request, cluster, found)
     context: dict[str, object] = {"run": reverse("connection-tests", args=[slug]), "machines": (), "error": ""}
     try:
         results = async_to_sync(registration.tests)(cluster.backend, cluster.options, registration.secrets({}, cluster))
@@ -59,7 +64,10 @@ def test(request: UserRequest, slug: str) -> HttpResponse:
 @superuser_view
 def change(request: UserRequest, slug: str, step: str) -> HttpResponse:
     """Start the wizard at this step."""
-    drafts.create_from(request.session, get_object_or_404(Cluster, slug=slug))
+    cluster = get_object_or_404(Cluster, slug=slug)
+    drafts.save(
+        request.session, (windows_connection.draft_of if cluster.backend == WINDOWS else drafts.of_cluster)(cluster)
+    )
     return redirect("add-step", step)
 
 
@@ -69,6 +77,8 @@ def switch(request: UserRequest, slug: str) -> HttpResponse:
     """Enable or disable the cluster, or allow actions on it."""
     cluster = get_object_or_404(Cluster, slug=slug)
     if request.POST.get("acts") == "yes":
+        if cluster.backend == WINDOWS:  # the console can only read these
+            raise Http404
         registration.change(cluster, {**cluster.options, "acts": True}, {}, request.user)
     else:
         registration.set_enabled(cluster, request.POST.get("enabled") == "yes", request.user)
@@ -107,7 +117,7 @@ def time_zone(request: UserRequest, slug: str) -> HttpResponse:
 def patch_command(request: UserRequest, slug: str) -> HttpResponse:
     """Store the program that patches the drained nodes of this cluster. An empty text removes it."""
     cluster = get_object_or_404(Cluster, slug=slug)
-    if connections.is_simulated(cluster.backend):
+    if cluster.backend != PACEMAKER:
         raise Http404
     entered = request.POST.get("patch_command", "").strip()
     try:
@@ -124,7 +134,7 @@ def patch_command(request: UserRequest, slug: str) -> HttpResponse:
 def migration_transport(request: UserRequest, slug: str) -> HttpResponse:
     """Store how nodes connect to each other for live migrations. Without a choice, new machines do as existing ones."""
     cluster = get_object_or_404(Cluster, slug=slug)
-    if connections.is_simulated(cluster.backend):
+    if cluster.backend != PACEMAKER:
         raise Http404
     chosen = request.POST.get("migration_transport", "")
     if chosen in connection.transports():
@@ -174,14 +184,26 @@ def _missing_confirmation(request: UserRequest, cluster: Cluster) -> str:
 
 
 def _show(request: UserRequest, cluster: Cluster, extra: Mapping[str, object], status: int = 200) -> HttpResponse:
-    options = {**cluster.options, "nodes": registration.node_options(cluster.options)}
-    names = (JUMP, *options["nodes"])
-    stored = {credential.name: credential for credential in cluster.credentials.all()}
     context = {
         **_page_context(cluster, _("Connection")),
         "entered_name": cluster.name,
         "time_zones": zones_with(cluster.time_zone),
-        "hosts": connection.hosts(options, {}, {}, names),
+        "credential_error": sentence(credentials.first_error(cluster)),
+        "update_interval": connection.update_interval(tuple(cluster.sources.all())),
+        **(windows_connection.details(cluster) if cluster.backend == WINDOWS else _ssh_details(cluster)),
+        **_simulation_details(cluster),
+        "run": reverse("connection-tests", args=[cluster.slug]),
+        **extra,
+    }
+    return render(request, "reach/connection.html", context, status=status)
+
+
+def _ssh_details(cluster: Cluster) -> dict[str, object]:
+    """Return the settings of a cluster that is reached over SSH."""
+    options = {**cluster.options, "nodes": registration.node_options(cluster.options)}
+    stored = {credential.name: credential for credential in cluster.credentials.all()}
+    return {
+        "hosts": connection.hosts(options, {}, {}, (JUMP, *options["nodes"])),
         "unconfirmed_warning": connection.unconfirmed_warning(drafts.unconfirmed(cluster.options)),
         "account": options.get("user", ""),
         "known_hosts_file": options.get("known_hosts_file", ""),
@@ -194,7 +216,6 @@ def _show(request: UserRequest, cluster: Cluster, extra: Mapping[str, object], s
         "migration_transport": options.get("migration_transport", ""),
         "migration_transports": connection.transports().items(),
         "max_patch_command": MAX_LENGTH,
-        "credential_error": sentence(credentials.first_error(cluster)),
         "changes": (
             ("nodes", _("Change nodes")),
             ("key", _("Change credentials")),
@@ -202,12 +223,7 @@ def _show(request: UserRequest, cluster: Cluster, extra: Mapping[str, object], s
             ("host-keys", _("Confirm host keys")),
             ("finish", _("Change access")),
         ),
-        "update_interval": connection.update_interval(tuple(cluster.sources.all())),
-        **_simulation_details(cluster),
-        "run": reverse("connection-tests", args=[cluster.slug]),
-        **extra,
     }
-    return render(request, "reach/connection.html", context, status=status)
 
 
 def _simulation_details(cluster: Cluster) -> dict[str, object]:
@@ -227,6 +243,7 @@ def _page_context(cluster: Cluster, title: str) -> dict[str, object]:
         "title": title,
         # Simulated clusters have no connection. The page explains what disabling and removing mean for them.
         "has_connection": not connections.is_simulated(cluster.backend),
+        "is_windows": cluster.backend == WINDOWS,
         "themes": themes(),
         "crumbs": (
             Crumb(_("Clusters"), reverse("start")),

@@ -104,9 +104,9 @@ def test_an_impossible_size_is_refused(wizard: WizardClient, size: dict[str, str
     assert (answer.status_code, message in answer.content.decode()) == (422, True)
 
 
-def test_windows_clusters_are_shown_as_not_supported(wizard: WizardClient) -> None:
-    assert "does not support them yet" in wizard.get("").content.decode()
-    assert wizard.answer("", backend="windows").status_code == 422
+def test_only_known_types_of_clusters_can_be_chosen(wizard: WizardClient) -> None:
+    assert wizard.answer("", backend="vmware").status_code == 422
+    assert wizard.answer("", backend="windows")["Location"] == "/clusters/add/node/"
 
 
 # names and addresses

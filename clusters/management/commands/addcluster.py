@@ -1,11 +1,11 @@
 """Adds a cluster of any backend to the console, after testing the connection.
 
 The steps are those of the wizard: credentials, connection, host keys and tests. A private key is read from a file or
-from standard input, never from the command line. It is stored encrypted, or only its path is stored.
+from standard input, never from the command line. It is stored encrypted, or only its path is stored. The steps for
+Windows clusters are in `clusters.management.windows_steps`.
 """
 
 import asyncio
-import codecs
 import json
 import sys
 from argparse import ArgumentParser
@@ -21,20 +21,25 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from clustermgr import simulated_clusters
-from clustermgr.backends import BACKENDS
+from clustermgr.backends import BACKENDS, CONNECTION_TESTS
 from clusters.backends.access_checks import JUMP
 from clusters.backends.base import BackendError, Observation
 from clusters.backends.ssh import keys as sshkeys
 from clusters.backends.ssh.keys import NoKey, PrivateKey
-from clusters.connecting import credentials, keyring, registration
+from clusters.connecting import credentials, drafts, keyring, registration
 from clusters.connecting.addresses import parse_address, parse_name
+from clusters.connecting.credentials import Secret
 from clusters.connecting.drafts import Draft
+from clusters.connecting.forms import WINDOWS
 from clusters.connecting.registration import Registration
 from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.migration_transport import MigrationTransport
 from clusters.domain.patching.command import InvalidCommand, arguments
 from clusters.domain.states import RoleType
+from clusters.management import windows_options
+from clusters.management.text_files import text_of
+from clusters.management.windows_steps import WindowsSteps
 from clusters.models import Cluster
 from clusters.operations import connections
 from clusters.presenters.pages import connection
@@ -49,6 +54,7 @@ CONNECTION_DEFAULTS: Mapping[str, Any] = {
     "jump": "", "jump_key": "", "node": [], "acts": False, "unseen": False,
 }  # fmt: skip
 """Options that say how to connect, and their values when they are not given."""
+ALSO_FOR_WINDOWS = ("user", "node", "unseen")
 OPTIONS = (
     ("--host-key", "NAME=SHA256:…", "fingerprint that you compared on the machine; jump=… for the jump host"),
     ("--jump", "[USER@]HOST[:PORT]", "jump host for all connections"),
@@ -66,7 +72,7 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("slug", help="name in the URL: letters, digits and hyphens")
-        parser.add_argument("--backend", choices=sorted(BACKENDS), default="pacemaker")
+        parser.add_argument("--backend", choices=sorted({*BACKENDS, *CONNECTION_TESTS}), default="pacemaker")
         parser.add_argument("--name", default="", help="display name")
         parser.add_argument("--user", default="root", help="account on the nodes")
         login = parser.add_mutually_exclusive_group()
@@ -92,12 +98,46 @@ class Command(BaseCommand):
         parser.add_argument(
             "--check", action="store_true", help="only test the connection; without --node, that of a stored cluster"
         )
+        windows_options.add_arguments(parser)
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Test the connection, then store the cluster."""
+        if options["password"] is not None:
+            raise CommandError(_("Other users could see a password on the command line. Use --password-file."))
         if options["check"] and not options["node"]:
-            self._test(*_stored(options["slug"]))
-            return
+            self._test_stored(options)
+        elif options["backend"] == WINDOWS:
+            self._add_windows(options)
+        elif names := windows_options.given(options, windows_options.DEFAULTS):
+            raise CommandError(_("These options need --backend windows: %(names)s.") % {"names": ", ".join(names)})
+        else:
+            self._add_other(options)
+
+    def _test_stored(self, options: Mapping[str, Any]) -> None:
+        cluster = _stored(options["slug"])
+        if cluster.backend == WINDOWS:
+            WindowsSteps(self, options).test(drafts.of_cluster(cluster))
+        else:
+            self._test(cluster, {})
+
+    def _add_windows(self, options: Mapping[str, Any]) -> None:
+        if options["acts"]:
+            raise CommandError(_("The console can only read Windows clusters. Leave out --acts."))
+        for_others = {name: value for name, value in CONNECTION_DEFAULTS.items() if name not in ALSO_FOR_WINDOWS}
+        if names := windows_options.given(options, {**for_others, "option": []}):
+            raise CommandError(
+                _("These options are not for Windows clusters: %(names)s.") % {"names": ", ".join(names)}
+            )
+        if not options["check"]:
+            _require_valid(Cluster(slug=options["slug"], name=options["name"] or options["slug"], backend=WINDOWS))
+        plan = WindowsSteps(self, options).plan()
+        if not options["check"]:
+            _require_valid(Cluster(slug=plan.slug, name=plan.name, backend=WINDOWS))
+            if reason := registration.name_in_use(plan.name):
+                raise CommandError(sentence(reason))
+            self._add(plan)
+
+    def _add_other(self, options: dict[str, Any]) -> None:
         if options["backend"] == SIMULATOR:
             options |= self._simulation_options(options)
         plan = self._confirmed(_plan(options), dict(map(_pair, options["host_key"])), options["unseen"])
@@ -105,10 +145,7 @@ class Command(BaseCommand):
         if options["check"]:
             self._test(cluster, plan.keys)
             return
-        try:
-            cluster.full_clean()
-        except ValidationError as error:
-            raise CommandError("\n".join(error.messages)) from error
+        _require_valid(cluster)
         _require_sense(cluster)
         # A simulated cluster does not exist before it is stored.
         if not connections.is_simulated(cluster.backend):
@@ -125,7 +162,7 @@ class Command(BaseCommand):
             )
         kept = simulated_clusters.OPTIONS if is_sized else simulated_clusters.OPTIONS_OF_SAMPLES
         without_effect = [
-            *(f"--{name.replace('_', '-')}" for name, default in CONNECTION_DEFAULTS.items() if typed[name] != default),
+            *windows_options.given(typed, CONNECTION_DEFAULTS),
             *(f"--option {name}" for name in pairs if name not in kept),
         ]
         if without_effect:
@@ -141,7 +178,7 @@ class Command(BaseCommand):
         except keyring.Unreadable as unreadable:
             raise CommandError(sentence(unreadable.message)) from unreadable
         self.stdout.write(_("%(name)s was added.") % {"name": plan.name})
-        if plan.options.get("acts") is False:
+        if plan.options.get("acts") is False and plan.backend != WINDOWS:
             self.stdout.write(
                 _(
                     "The console has read-only access to this cluster. Allow actions on the Connection page, or use "
@@ -193,7 +230,7 @@ class Command(BaseCommand):
         keys = {"jump" if name == JUMP else name: draft.shown[name][2] for name in waiting if name in draft.shown}
         return text % {"words": " ".join(f"--host-key {name}={key}" for name, key in keys.items())}
 
-    def _test(self, cluster: Cluster, keys: Mapping[str, PrivateKey]) -> None:
+    def _test(self, cluster: Cluster, keys: Mapping[str, Secret]) -> None:
         """Run the tests and print the results. Raises CommandError if a test failed."""
         find_key = registration.secrets(keys, cluster if cluster.pk else None)
         try:
@@ -207,7 +244,7 @@ class Command(BaseCommand):
         if not registration.passed(findings):
             raise CommandError(_("Some tests failed. Fix the cause, then test again."))
 
-    def _observe(self, cluster: Cluster, keys: Mapping[str, PrivateKey], unseen: bool) -> None:
+    def _observe(self, cluster: Cluster, keys: Mapping[str, Secret], unseen: bool) -> None:
         """Observe the cluster and print what was found. Without `unseen`, raises CommandError if this fails."""
         try:
             seen = asyncio.run(_observation(cluster, keys))
@@ -223,6 +260,14 @@ class Command(BaseCommand):
         nodes = counts.count_text("nodes", len(seen.state.nodes()))
         figures = {"nodes": nodes, "machines": counts.count_text("machines", len(machines))}
         self.stdout.write(_("Found: %(nodes)s, %(machines)s.") % figures)
+
+
+def _require_valid(cluster: Cluster) -> None:
+    """Check name and slug. Raises CommandError."""
+    try:
+        cluster.full_clean()
+    except ValidationError as error:
+        raise CommandError("\n".join(error.messages)) from error
 
 
 def _require_sense(cluster: Cluster) -> None:
@@ -245,7 +290,7 @@ def _fields(cluster: Cluster) -> dict[str, str]:
     return {"profile": simulated_clusters.version(cluster.options).name} if is_sized else {}
 
 
-async def _observation(cluster: Cluster, keys: Mapping[str, PrivateKey]) -> Observation:
+async def _observation(cluster: Cluster, keys: Mapping[str, Secret]) -> Observation:
     backend = connections.connect(cluster, registration.secrets(keys))
     try:
         async with asyncio.timeout(MAX_SECONDS):
@@ -254,9 +299,9 @@ async def _observation(cluster: Cluster, keys: Mapping[str, PrivateKey]) -> Obse
         await backend.close()
 
 
-def _stored(slug: str) -> tuple[Cluster, Mapping[str, PrivateKey]]:
+def _stored(slug: str) -> Cluster:
     try:
-        return Cluster.objects.get(slug=slug), {}
+        return Cluster.objects.get(slug=slug)
     except Cluster.DoesNotExist as error:
         raise CommandError(_("There is no cluster named %(slug)s.") % {"slug": slug}) from error
 
@@ -302,19 +347,13 @@ def _require_transport(options: Mapping[str, Any]) -> None:
 def _key(file: str) -> PrivateKey:
     """Read a private key from a file or from standard input. Raises CommandError, which never contains the key."""
     try:
-        return sshkeys.read(sys.stdin.read() if file == "-" else _text(Path(file).expanduser().read_bytes()))
+        return sshkeys.read(sys.stdin.read() if file == "-" else text_of(Path(file).expanduser().read_bytes()))
     except NoKey as error:
         raise CommandError(sentence(error.message)) from error
     except OSError as error:
         raise CommandError(_("%(file)s cannot be read.") % {"file": file}) from error
     except UnicodeDecodeError as error:
         raise CommandError(_("%(file)s is not a text file, so it contains no SSH key.") % {"file": file}) from error
-
-
-def _text(raw: bytes) -> str:
-    """Return the text of a file, also in UTF-16, in which PowerShell saves text. Raises UnicodeDecodeError."""
-    is_utf16 = raw.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return raw.decode("utf-16" if is_utf16 else "utf-8-sig")
 
 
 def _pair(text: str) -> tuple[str, str]:

@@ -1,7 +1,7 @@
 """Writes a complete backup of the database, also while the console runs.
 
 The backup contains no sessions, because anyone who reads one could use it to sign in. It does not contain the keys of
-stored credentials either, because together they would decrypt every SSH key.
+stored credentials either, because together they would decrypt every SSH key and password.
 """
 
 from argparse import ArgumentParser
@@ -35,4 +35,6 @@ class Command(BaseCommand):
             self.stdout.write("Not included: the keys in CLUSTERMGR_CREDENTIAL_KEYS. Store them in another place.")
         elif Path(settings.CREDENTIAL_KEYS_FILE).exists():
             kept = settings.CREDENTIAL_KEYS_FILE
-            self.stdout.write(f"Not included: {kept}, which decrypts stored SSH keys. Copy that file to another place.")
+            self.stdout.write(
+                f"Not included: {kept}, which decrypts stored SSH keys and passwords. Copy it to another place."
+            )

@@ -35,7 +35,9 @@ class Command(BaseCommand):
         self.stdout.write("The backup is restored. Users, passwords and permissions are those of the backup.")
         if screens := Screen.objects.filter(revoked_at=None, access_until__gt=timezone.now()).count():
             self.stdout.write(f"Screens with access to status walls: {screens}. Check their list on the page Walls.")
-        self.stdout.write("To use stored SSH keys, also restore the credential keys (docs/operations.md, Credentials).")
+        self.stdout.write(
+            "To use stored SSH keys and passwords, also restore the credential keys (docs/operations.md, Credentials)."
+        )
 
     def _restore(self, backup: Path) -> None:
         is_sqlite = connection.vendor == "sqlite"

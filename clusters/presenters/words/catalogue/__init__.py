@@ -23,10 +23,11 @@ from clusters.presenters.words.catalogue import (
     validation_of_roles,
     versions,
     windows,
+    windows_checks,
 )
 
 __all__ = [
     "alerts", "causes", "consequences", "endings", "endpoint", "evidence", "faults", "incidents", "pacemaker",
     "patching", "reaching", "reasons", "refusals", "roles", "switching", "validation", "validation_of_roles",
-    "versions", "windows",
+    "versions", "windows", "windows_checks",
 ]  # fmt: skip

@@ -1,0 +1,1 @@
+"""Finds the members of a Windows cluster, and tests the connection to each of them."""

@@ -1,0 +1,1 @@
+"""How a Windows cluster is added and its connection changed, in the wizard and with `addcluster`."""
