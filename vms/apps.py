@@ -37,6 +37,7 @@ class VmsConfig(AppConfig):
             details,
             events,
             host_sentences,
+            hyperv_sentences,
             lifecycle_sentences,
             lifecycle_words,
             repair_words,

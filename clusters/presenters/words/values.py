@@ -43,6 +43,12 @@ ACCESS_REASONS: Words = {
     "UserRequest": lazy("Requested by a user"),
     "Maintenance": lazy("Maintenance mode"),
     "Offline": lazy("The disk is offline"),
+    "IncompatibleFileSystemFilter": lazy("Incompatible file system filter"),
+    "IncompatibleVolumeFilter": lazy("Incompatible volume filter"),
+    "FileSystemTiering": lazy("The volume has storage tiers"),
+    "BitLockerInitializing": lazy("BitLocker is being initialized"),
+    "StorageSpaceNotAttached": lazy("The storage space is not attached to this node"),
+    "VolumeReplicationEnabled": lazy("The volume is replicated"),
 }
 """Why a node does not use its direct path to a shared volume."""
 NETWORK_USES: Words = {

@@ -18,7 +18,7 @@ from clusters.backends.simulator.roles import status
 from clusters.backends.simulator.storage import volumes
 from clusters.backends.simulator.storage.spare_disks import number_disks
 from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Node, Resource, Role
-from clusters.domain.messages import NOTHING, say
+from clusters.domain.node_differences import hardware_hint
 from clusters.domain.profiles import PROFILES
 from clusters.domain.states import DiskUse, NetworkUse, ResourceState, WitnessKind
 from clusters.domain.traits import Trait
@@ -99,7 +99,4 @@ def complete(engine: Engine) -> Engine:
 
 def update_hint(engine: Engine) -> None:
     """Show a hint if the nodes differ; nothing is blocked (F24)."""
-    kinds = sorted({(node.hardware, node.memory_mb, node.cpus) for node in engine.facts.all(Node)})
-    models = sorted({hardware for hardware, _, _ in kinds})
-    hint = say("nodes-differ", kinds=len(kinds), hardware=", ".join(models)) if len(kinds) > 1 else NOTHING
-    engine.change(engine.facts.cluster, hint=hint)
+    engine.change(engine.facts.cluster, hint=hardware_hint(engine.facts.all(Node)))

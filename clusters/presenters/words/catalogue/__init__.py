@@ -24,10 +24,11 @@ from clusters.presenters.words.catalogue import (
     versions,
     windows,
     windows_checks,
+    windows_state,
 )
 
 __all__ = [
     "alerts", "causes", "consequences", "endings", "endpoint", "evidence", "faults", "incidents", "pacemaker",
     "patching", "reaching", "reasons", "refusals", "roles", "switching", "validation", "validation_of_roles",
-    "versions", "windows", "windows_checks",
+    "versions", "windows", "windows_checks", "windows_state",
 ]  # fmt: skip
