@@ -30,6 +30,7 @@ class VmsConfig(AppConfig):
 
     def ready(self) -> None:
         """Add the actions of virtual machines, their tables, and their texts and tabs."""
+        from vms.domain.rules import add_rules
         from vms.presenters import (  # noqa: F401 (add texts and tabs when imported)
             action_pages,
             balancing,
@@ -47,7 +48,7 @@ class VmsConfig(AppConfig):
         from vms.screens import region  # noqa: F401 (likewise)
 
         _add_actions()
-        _add_rules()
+        add_rules()
         _add_events()
         _add_tables()
 
@@ -64,21 +65,6 @@ def _add_actions() -> None:
     claims.SUPERSEDED.update(SUPERSEDED)
     claims.SETTINGS.update((SetMachine.name, SetOfflineAction.name))
     changes.MERGED.append(SetMachine)
-
-
-def _add_rules() -> None:
-    from clusters.domain import disk_changes, placement, versions
-    from clusters.domain.incidents import interruptions
-    from clusters.domain.validation import registry
-    from vms.domain import validation
-    from vms.domain.versions import RULES
-    from vms.domain.volumes import needed_volumes, users_of, volume_of
-
-    versions.register(RULES)
-    registry.register(*validation.TESTS)
-    interruptions.VOLUMES.append(volume_of)
-    placement.NEEDED_VOLUMES.append(needed_volumes)
-    disk_changes.USERS.append(users_of)
 
 
 def _add_events() -> None:

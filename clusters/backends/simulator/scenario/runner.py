@@ -65,7 +65,7 @@ def run(scenario: Scenario, tables: Tables, vocabulary: Vocabulary) -> Result:
                 progress.incidents = Incidents(progress.cluster.state())
         else:
             for line in block.lines:
-                _run_line(progress, line)
+                run_line(progress, line)
         # An empty transcript would look as if it had not been written yet.
         shown = tuple(progress.output) or ("ok",)
         if not _agree(block.transcript, shown):
@@ -84,7 +84,7 @@ def set_up(progress: Progress, lines: Iterable[Line]) -> Engine:
     progress.setting_up = True
     lines = tuple(lines)
     for line in lines:
-        _run_line(progress, line)
+        run_line(progress, line)
     progress.setting_up = False
     _require_objects(progress, lines)
     _begin(progress)
@@ -129,7 +129,8 @@ def _form(vocabulary: Vocabulary, verb: str) -> Form:
     return vocabulary.forms[verb] if verb in vocabulary.forms else CLUSTER.forms[verb]
 
 
-def _run_line(progress: Progress, line: Line) -> None:
+def run_line(progress: Progress, line: Line) -> None:
+    """Carry out one line. Raises ScenarioError."""
     setup: Mapping[str, SetUp] = {**CLUSTER.setup, **progress.vocabulary.setup}
     if line.verb == "cluster":
         if progress.engine is not None:
@@ -208,7 +209,7 @@ def _send(progress: Progress, line: Line) -> None:
         progress.last = f"op-{progress.commands}"
         progress.keys[command.subject] = progress.last
         progress.cluster.submit(progress.last, command)
-        _report(progress)
+        report(progress)
 
 
 def _cancel(progress: Progress, line: Line) -> None:
@@ -217,7 +218,7 @@ def _cancel(progress: Progress, line: Line) -> None:
         wanted = object_id(progress.cluster, name)
         keys = [key for subject, key in progress.keys.items() if subject.id == wanted]
         progress.cluster.cancel(keys[-1] if keys else "")
-    _report(progress)
+    report(progress)
 
 
 def _advance(progress: Progress, line: Line) -> None:
@@ -228,7 +229,7 @@ def _advance(progress: Progress, line: Line) -> None:
         raise ScenarioError(line.number, "a scenario lasts a hundred years at most")
     while (at := _next_at(progress)) is not None and at <= until:
         engine.run_until(at)
-        _report(progress)
+        report(progress)
     engine.run_until(until)
 
 
@@ -238,7 +239,7 @@ def _settle(progress: Progress, line: Line) -> None:
     limit = engine.now + SETTLE_MS
     while not _is_at_rest(progress) and (at := _next_at(progress)) is not None and at <= limit:
         engine.run_until(at)
-        _report(progress)
+        report(progress)
 
 
 def _is_at_rest(progress: Progress) -> bool:
@@ -268,10 +269,10 @@ def _patch(progress: Progress, line: Line) -> None:
             return_minutes=line.count("minutes", 15, minimum=1),
         )
     )
-    _report(progress)
+    report(progress)
 
 
-def _report(progress: Progress) -> None:
+def report(progress: Progress) -> None:
     """Add changes and failed commands to the transcript."""
     engine = progress.cluster
     if progress.transcript is None:

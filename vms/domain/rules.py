@@ -1,0 +1,20 @@
+"""Adds what virtual machines need to the rules of the cluster."""
+
+from functools import cache
+
+from clusters.domain import disk_changes, placement, versions
+from clusters.domain.incidents import interruptions
+from clusters.domain.validation import registry
+from vms.domain import validation
+from vms.domain.versions import RULES
+from vms.domain.volumes import needed_volumes, users_of, volume_of
+
+
+@cache
+def add_rules() -> None:
+    """Add them once, however often this is called. A program without Django calls it itself."""
+    versions.register(RULES)
+    registry.register(*validation.TESTS)
+    interruptions.VOLUMES.append(volume_of)
+    placement.NEEDED_VOLUMES.append(needed_volumes)
+    disk_changes.USERS.append(users_of)
