@@ -27,7 +27,7 @@ class Connection(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         body, kind = self.rfile.read(int(self.headers["Content-Length"] or 0)), self.headers["Content-Type"] or ""
-        self.server.wait_while_silent()
+        self.server.wait_while_silent(self.request)
         if not self.logon.step(self.headers.get("Authorization", "")):
             return self._send(401, b"", kind)
         if self.server.ended.wait(self.server.delay_s):
@@ -51,7 +51,7 @@ class Connection(BaseHTTPRequestHandler):
         return status, b"".join(parts)
 
     def _send(self, status: int, body: bytes, kind: str) -> None:
-        self.server.wait_while_silent()
+        self.server.wait_while_silent(self.request)
         self.send_response(status)
         headers = {"WWW-Authenticate": self.logon.challenge, "Content-Type": kind, "Content-Length": len(body)}
         for name, value in headers.items():

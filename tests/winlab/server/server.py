@@ -53,23 +53,35 @@ class Server:
 
     logons = refused_logons = opened_sessions = opened_connections = 0  # since its creation
 
-    def __init__(self, answer: Answer, users: dict[str, str], network: Network | None = None) -> None:
+    address: str
+    certificate: Certificate
+
+    def __init__(
+        self, answer: Answer, users: dict[str, str], network: Network | None = None, listens: bool = True
+    ) -> None:
         """`users`: passwords by account. The nodes of a cluster share a `network`."""
         self.answer, self.users = answer, users
-        self._own_network = None if network else Network()
-        self.address = (network or self._own_network).new_address()
-        self.certificate: Certificate = certificate([self.address])
+        self._own_network: Network | None = None
         self.sessions: dict[str, Session] = {}  # the open ones
         self.connections: set[socket.socket] = set()
         self.ended, self._lock = threading.Event(), threading.Lock()
         self._listeners: list[socket.socket] = []
-        self.start_service()
+        if listens:
+            self.listen(network)
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:
         self.stop()
+
+    def listen(self, network: Network | None = None, names: Iterable[str] = ()) -> None:
+        """Take an address and a self-signed certificate for it and these names, and start the service."""
+        if network is None:
+            network = self._own_network = Network()
+        self.address = network.new_address()
+        self.certificate = certificate([*names, self.address])
+        self.start_service()
 
     def start_service(self, ports: Iterable[int] = (HTTPS_PORT, HTTP_PORT)) -> None:
         """Listen on these ports, and on no other."""
@@ -110,7 +122,7 @@ class Server:
 
     def open_session(self, key: str, endpoint: str, user: str) -> Session:
         """Raises Fault."""
-        known = next((name for name in self.endpoints if name.lower() == endpoint.lower()), None)
+        known = next((name for name in self.installed_endpoints() if name.lower() == endpoint.lower()), None)
         if known is None:
             raise Fault(0x8033803B, NO_ENDPOINT.format(endpoint))
         if known in self.denied_endpoints:
@@ -121,6 +133,9 @@ class Server:
         session = self.sessions[key] = Session(self, known, user)
         return session
 
+    def installed_endpoints(self) -> tuple[str, ...]:
+        return self.endpoints
+
     def respond(self, session: Session, steps: list[Step]) -> Iterable[Any] | None:
         """Return the output of a statement that PowerShell has accepted."""
         return self.answer(steps)
@@ -129,10 +144,15 @@ class Server:
         with self._lock:
             setattr(self, counter, getattr(self, counter) + 1)
 
-    def wait_while_silent(self) -> None:
-        while self.is_silent:
-            if self.ended.wait(0.05):
-                raise ConnectionAbortedError
+    def is_answering(self) -> bool:
+        return not self.is_silent
+
+    def wait_while_silent(self, client: socket.socket) -> None:
+        """Raises OSError if the connection is dropped meanwhile."""
+        while client in self.connections and not self.is_answering() and not self.ended.wait(0.05):
+            pass
+        if client not in self.connections or self.ended.is_set():
+            raise ConnectionAbortedError
 
     def _close_listeners(self) -> None:
         while self._listeners:
@@ -154,7 +174,7 @@ class Server:
                 client = self.certificate.context.wrap_socket(client, server_side=True, do_handshake_on_connect=False)
             with self._lock:
                 self.connections.add(client)
-            self.wait_while_silent()
+            self.wait_while_silent(client)
             Connection(client, peer, self)
         except (OSError, spnego.exceptions.SpnegoError):
             pass  # the client has gone, or has lost its keys

@@ -1,0 +1,1 @@
+from tests.backends.windows.lab_fixture import winlab  # noqa: F401

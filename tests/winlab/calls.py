@@ -1,0 +1,63 @@
+"""Decides what a node does with a statement: load the module, read, change something, or refuse."""
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any
+
+from tests.winlab import errors, module
+from tests.winlab.reads import READS
+from tests.winlab.server.output import Step, net_object, thrown
+from tests.winlab.server.session import Session
+from tests.winlab.watch import watch
+
+if TYPE_CHECKING:
+    from tests.winlab.node import LabNode
+
+FOR_READERS = frozenset(
+    "Get-CauReport Get-CauRun Get-ClusterOwnerNode Get-ClusterResourceDependency Get-ClusterVMMonitoredItem"
+    " Get-ScheduledTaskInfo Get-SmbShare Get-WsfcLog Get-WsfcMachine Get-WsfcObject Get-WsfcSnapshot Get-WsfcUpdate"
+    " Watch-WsfcCluster Measure-Object Out-Default Select-Object".split()
+)
+"""The commands that the endpoint shows to a reader."""
+WITHOUT_CLUSTER_CMDLETS = frozenset({"Get-WsfcLog", "Get-WsfcMachine", "Watch-WsfcCluster"})
+
+
+def respond(node: "LabNode", session: Session, steps: list[Step]) -> Iterator[Any]:
+    """Yield the output of a statement in a session. Raises Error."""
+    name, parameters = steps[0]
+    if any(character.isspace() for character in name):
+        session.has_module = True
+        yield _load_module(name, parameters)
+        return
+    is_reader = session.user.lower() in {reader.lower() for reader in node.lab.readers}
+    for command, _ in steps:
+        is_hidden = is_reader and command not in FOR_READERS
+        if (command in module.FUNCTIONS and not session.has_module) or (is_hidden and not session.is_ordinary):
+            raise errors.unknown_command(command)
+        if is_hidden and command != "Out-Null":
+            raise errors.cluster_denied(node.lab.is_german, command)
+    for item in output_of(node, steps):
+        yield item[: len(item) // 2] if node.garbles_replies and isinstance(item, str) else item
+
+
+def output_of(node: "LabNode", steps: list[Step]) -> Iterator[Any]:
+    """Yield the output of a statement that the caller may run. Raises Error."""
+    name, parameters = steps[0]
+    if name == "Measure-Object":
+        yield net_object("Microsoft.PowerShell.Commands.GenericMeasureInfo", properties={"Count": 1})
+        return
+    if node.has_old_powershell and name in module.FUNCTIONS:
+        raise errors.old_powershell(name)
+    if node.warns and name not in WITHOUT_CLUSTER_CMDLETS:
+        yield errors.remote_warning(node.lab.is_german)
+    if name == "Watch-WsfcCluster":
+        yield from watch(node, parameters)
+    elif name in READS:
+        yield from READS[name](node, parameters)
+    else:
+        yield from node.lab.carry_out(node.name, steps)
+
+
+def _load_module(script: str, parameters: dict[str, Any]) -> int:
+    if "New-Module" not in script or not (functions := module.functions_of(str(parameters.get("Text")))):
+        raise thrown("The lab runs no script but the one that loads the module WsfcConsole.")
+    return len(functions)

@@ -1,0 +1,26 @@
+"""The names that a German Windows gives to objects. Types, properties and error ids are never translated."""
+
+NAMES = {
+    "Cluster Group": "Clustergruppe",
+    "Available Storage": "Verfügbarer Speicher",
+    "Cluster Name": "Clustername",
+    "Cluster IP Address": "Cluster-IP-Adresse",
+    "File Share Witness": "Dateifreigabenzeuge",
+    "Cloud Witness": "Cloudzeuge",
+    "Network Adapter": "Netzwerkkarte",
+    "Heartbeat": "Takt",
+    "Key-Value Pair Exchange": "Austausch von Schlüsselwertepaaren",
+    "Shutdown": "Herunterfahren",
+    "Time Synchronization": "Zeitsynchronisierung",
+    "Virtual Machine": "Virtueller Computer",
+    "Virtual Machine Configuration": "Konfiguration des virtuellen Computers",
+    "Physical Disk": "Physischer Datenträger",
+    "IP Address": "IP-Adresse",
+    "Network Name": "Netzwerkname",
+    "File Server": "Dateiserver",
+    "Node Mgr": "Knoten-Manager",
+    "Quorum Manager": "Quorum-Manager",
+    "Resource Control Manager": "Ressourcensteuerungs-Manager",
+    "Network Manager": "Netzwerk-Manager",
+    "Cluster Shared Volume": "Freigegebenes Clustervolume",
+}

@@ -1,0 +1,1 @@
+"""The events of the simulator in the event logs of the nodes."""

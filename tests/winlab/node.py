@@ -1,0 +1,109 @@
+"""One node of the lab: its server, its logs, and its faults."""
+
+from collections import defaultdict, deque
+from collections.abc import Collection, Iterable
+from datetime import datetime, timedelta
+from typing import TYPE_CHECKING, Any
+
+from clusters.backends.simulator.engine.records import Service
+from clusters.domain.items import Node
+from tests.winlab import module
+from tests.winlab.calls import respond
+from tests.winlab.logs.event_log import EventLog
+from tests.winlab.server.certificates import Certificate, certificate
+from tests.winlab.server.output import Step
+from tests.winlab.server.server import ACCESS_DENIED, Server
+from tests.winlab.server.session import ORDINARY, Fault, Session
+from tests.winlab.tables.columns import Row
+from tests.winlab.tables.load import Counters
+from tests.winlab.tables.view import DOMAIN
+from tests.winlab.versions import powershell_of
+
+if TYPE_CHECKING:
+    from tests.winlab.lab import Lab
+
+
+class LabNode(Server):
+    """Tests change the attributes below, and those of Server, at any time. docs/winlab.md describes them."""
+
+    denied: Collection[str] = ()  # of "winrm", "cluster", "hyperv" and "logs"
+    failing: Collection[str] = ()  # names of tables and functions
+    hanging: Collection[str] = ()  # likewise
+    loses_events = False
+    garbles_replies = False
+    warns = True
+    clock_offset_s = 0.0
+    module_version = module.VERSION
+
+    def __init__(self, lab: "Lab", item: Node) -> None:
+        super().__init__(list, lab.users, listens=False)
+        self.lab, self.item, self.id, self.name = lab, item, item.id, item.name
+        self.full_name = f"{item.name}.{DOMAIN}"
+        self.powershell = powershell_of(lab.view.build)
+        self.logs: defaultdict[str, EventLog] = defaultdict(EventLog)
+        self.counters = Counters()
+        self.subscriptions: dict[object, deque[Row]] = {}  # the notifications that each watch has not written yet
+        self.calls: deque[list[Step]] = deque(maxlen=10_000)  # the latest pipelines that it received
+        self.service, self.service_starts = Service.MEMBER, 0
+        self.is_powered = self.is_reachable = True
+
+    @property
+    def is_member(self) -> bool:
+        return self.service is Service.MEMBER
+
+    @property
+    def has_old_powershell(self) -> bool:
+        return int(self.powershell.partition(".")[0]) < 5
+
+    def now(self) -> datetime:
+        return self.lab.engine.moment() + timedelta(seconds=self.clock_offset_s)
+
+    def follow(self) -> None:
+        """Take its power, network and Cluster service from the simulator."""
+        engine = self.lab.engine
+        self.item = engine.facts.find(Node, self.id) or self.item
+        is_evicted = engine.facts.find(Node, self.id) is None
+        service = Service.STOPPED if is_evicted else engine.services[self.id]
+        if service is Service.MEMBER and not engine.facts.cluster.has_quorum:
+            service = Service.TRYING
+        self.service_starts += self.is_member and service is not Service.MEMBER
+        is_powered = is_evicted or self.id in engine.world.powered
+        self.is_reachable &= is_powered
+        if is_powered and not self.is_powered:  # only now do clients learn that their connections are gone
+            self.drop_connections()
+        if is_powered != self.is_powered:
+            self.lose_sessions()
+        self.service, self.is_powered = service, is_powered
+        self.is_reachable = is_powered and self.id not in engine.world.isolated
+
+    def notify(self, events: Collection[Row]) -> None:
+        if events and self.subscriptions and self.is_member and not self.loses_events:
+            for waiting in list(self.subscriptions.values()):
+                waiting.extend(events)
+            self.wake()
+
+    def write_event(self, log: str, row: Row) -> None:
+        at = row.Time + timedelta(seconds=self.clock_offset_s)
+        self.logs[log].write(row._replace(Time=at, Computer=self.full_name))
+
+    def renew_certificate(
+        self, signer: Certificate | None = None, valid_days: int = 365, names: Iterable[str] = ()
+    ) -> None:
+        """Without `names` it has the right ones. New connections see it."""
+        self.certificate = certificate([*names] or [self.full_name, self.address], signer, valid_days)
+
+    def is_answering(self) -> bool:
+        return self.is_reachable and not self.is_silent
+
+    def open_session(self, key: str, endpoint: str, user: str) -> Session:
+        if "winrm" in self.denied:
+            raise Fault(*ACCESS_DENIED)
+        return super().open_session(key, endpoint, user)
+
+    def installed_endpoints(self) -> tuple[str, ...]:
+        """Constrained endpoints need PowerShell 5."""
+        return (ORDINARY,) if self.has_old_powershell else self.endpoints
+
+    def respond(self, session: Session, steps: list[Step]) -> Iterable[Any]:
+        self.calls.append(steps)
+        return respond(self, session, steps)

@@ -1,0 +1,1 @@
+"""The state of the simulator as the tables of the module WsfcConsole."""

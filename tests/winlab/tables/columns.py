@@ -1,0 +1,89 @@
+"""The columns of each table, and how tables and values are written."""
+
+import json
+import re
+from collections import namedtuple
+from collections.abc import Iterator, Sequence
+from datetime import UTC, datetime
+from typing import Any
+
+Row = Any
+Rows = Sequence[Row] | None
+"""None: this version of Windows has no such objects."""
+
+NONE = 4294967295  # also: unlimited, unknown
+MB = 1024 * 1024
+ROWS_PER_TEXT = 200
+UNSENDABLE = re.compile("[\ud800-\udfff\ufffe\uffff]")
+
+COLUMNS = {
+    "begin": "Time Node PowerShell Module",
+    "problems": "Table ErrorId Message",
+    "end": "Time",
+    "beat": "Time",
+    "events": "EventObjectType EventTypeMajor EventTypeMinor EventObjectName EventObjectPath EventNewState EventNode"
+    " EventGroup EventProperty",
+    "log": "RecordId Time Id Level Provider Computer Message Names Values Category Keywords",
+    "cluster": "Name Value CanChange",
+    "nodes": "Id Name State NodeDrainStatus StatusInformation NodeWeight DynamicWeight BuildNumber DrainErrorCode"
+    " FaultDomain NodeInstanceID NodeFailbackStatus",
+    "networks": "Id Name State Role Address AddressMask Metric AutoMetric IPv6Addresses IPv6PrefixLengths",
+    "interfaces": "Id Name State Node Network Address",
+    "groups": "Id Name State OwnerNode GroupType StatusInformation Priority PersistentState AutoFailbackType"
+    " FailbackWindowStart FailbackWindowEnd FailoverThreshold FailoverPeriod AntiAffinityClassNames",
+    "resources": "Id Name State Type OwnerGroup OwnerNode StatusInformation IsClusterSharedVolume ResourceSpecificData1"
+    " LastOperationStatusCode EmbeddedFailureAction RestartAction RestartThreshold RestartPeriod RestartDelay"
+    " RetryPeriodOnFailure PendingTimeout LooksAlivePollInterval IsAlivePollInterval SeparateMonitor",
+    "parameters": "Id VmID OfflineAction CheckHeartbeat Setting",
+    "quorum": "Type ResourceId",
+    "migration": "Order Excluded MoveTypeThreshold",
+    "sites": "Id Name Type Description Location",
+    "sets": "Name GroupNames ProviderNames StartupDelay StartupCount StartupDelayTrigger",
+    "rules": "Name RuleType Enabled Groups SoftAntiAffinity",
+    "preferred": "Group Node",
+    "types": "Name DisplayName DllName LooksAlivePollInterval IsAlivePollInterval",
+    "dependencies": "ResourceId Expression PossibleOwners",
+    "disks": "ResourceId Number Size Path FileSystem TotalSize FreeSpace",
+    "volumes": "Id Name State OwnerNode Path FaultState MaintenanceMode RedirectedAccess FileSystem Size FreeSpace",
+    "access": "Name Node StateInfo FileSystemRedirectedIOReason BlockRedirectedIOReason",
+    "available": "Id Name Number Size ConnectedNodes",
+    "machines": "Name ElementName EnabledState Heartbeat HostComputerSystemName NumberOfProcessors MemoryUsage"
+    " ProcessorLoad UpTime GuestOperatingSystem CreationTime Notes OperationalStatus HealthState ApplicationHealth"
+    " ReplicationState ReplicationHealth ReplicationMode",
+    "moves": "Id OwnerGroup OwnerNode State ResourceSpecificData1 MigrationState MigrationProgress"
+    " MigrationFailureReason",
+    "jobs": "Id VMId JobType JobState PercentComplete Cancellable ErrorCode ErrorDescription",
+    "diskload": "Name ReadBytesPersec WriteBytesPersec Timestamp_Sys100NS",
+    "networkload": "Name BytesReceivedPersec BytesSentPersec Timestamp_Sys100NS",
+    "hardware": "Id Name IsClustered Generation Path DynamicMemoryEnabled MemoryStartup MemoryMinimum MemoryMaximum"
+    " ParentSnapshotId AutomaticStartAction AutomaticStartDelay AutomaticStopAction IntegrationServicesVersion",
+    "drives": "VMId Id Path ControllerType ControllerNumber ControllerLocation",
+    "adapters": "VMId Id Name SwitchName MacAddress ClusterMonitored DynamicMacAddressEnabled IPAddresses VlanMode"
+    " VlanId",
+    "guests": "VMId ComputerName",
+    "checkpoints": "VMId Id Name ParentSnapshotId CreationTime SizeOfSystemFiles",
+    "dvds": "VMId Id Path ControllerNumber ControllerLocation",
+    "services": "Id Name Enabled PrimaryOperationalStatus",
+    "options": "CompatibilityForMigrationEnabled SecureBoot SecureBootTemplate TpmEnabled Shielded",
+    "boot": "Device",
+    "files": "Path Size FileSize VhdType ParentPath",
+    "host": "LogicalProcessorCount MemoryCapacity MaximumVirtualMachineMigrations",
+    "computer": "Manufacturer Model",
+    "switches": "Name SwitchType",
+    "shares": "Name Path ScopeName",
+}
+ROW = {name: namedtuple(name, text, defaults=[None] * len(text.split())) for name, text in COLUMNS.items()}
+"""The class of the rows of each table. A value that is left out is null."""
+
+
+def texts_of(table: str, rows: Rows) -> Iterator[str]:
+    """Return a table as the module writes it."""
+    for begin in range(0, len(rows or ()) or 1, ROWS_PER_TEXT):
+        part = None if rows is None else rows[begin : begin + ROWS_PER_TEXT]
+        whole = {"table": table, "columns": ROW[table]._fields, "rows": part}
+        text = json.dumps(whole, ensure_ascii=False, separators=(",", ":"))
+        yield text if text.isascii() else UNSENDABLE.sub("\ufffd", text)
+
+
+def time_text(moment: datetime | None) -> str | None:
+    return moment and moment.astimezone(UTC).isoformat(timespec="microseconds").replace("+00:00", "0Z")

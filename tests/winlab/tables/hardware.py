@@ -1,0 +1,126 @@
+"""The settings and devices of machines. Each function returns the rows of its table for one machine."""
+
+import re
+
+from tests.winlab import ids
+from tests.winlab.tables.columns import MB, ROW, Row, time_text
+from tests.winlab.tables.machines import HEARTBEATS
+from tests.winlab.tables.view import View
+from tests.winlab.versions import W2016
+from vms.domain.hardware import Checkpoint, Firmware, SecureBoot, VlanMode
+from vms.domain.items import Power, StartAction, StopAction, VirtualMachine
+
+START_ACTIONS = {StartAction.NOTHING: 2, StartAction.IF_IT_RAN: 3, StartAction.ALWAYS: 4}
+STOP_ACTIONS = {StopAction.TURN_OFF: 2, StopAction.SAVE: 3, StopAction.SHUT_DOWN: 4}
+VLAN_MODES = {VlanMode.ACCESS: 1, VlanMode.TRUNK: 2, VlanMode.PRIVATE: 3}
+TEMPLATES = {
+    SecureBoot.UEFI_AUTHORITY: "MicrosoftUEFICertificateAuthority",
+    SecureBoot.SHIELDED: "OpenSourceShieldedVM",
+}
+SERVICES = {
+    "Heartbeat": "84EAAE65-2F2E-45F5-9BB5-0E857DC8EB47",
+    "Key-Value Pair Exchange": "2A34B1C2-FD73-4043-8A5B-DD2159BC743F",
+    "Shutdown": "9F8233AC-BE49-4C79-8EE3-E7E1985B2077",
+    "Time Synchronization": "2497F4DE-E9FA-4204-80E4-4B75C46419C0",
+}
+IDE, SCSI, DYNAMIC_DISK = 0, 1, 3
+MIN_MEMORY_MB, MAX_MEMORY_MB = 512, 1024 * 1024  # what Hyper-V reports while the memory is static
+CONFIGURATION_BYTES = 65_536
+
+
+def hardware(view: View, vm: VirtualMachine) -> list[Row]:
+    row = ROW["hardware"](
+        Id=ids.machine_id(vm), Name=vm.name, IsClustered=view.state.find(VirtualMachine, vm.id) is vm,
+        Generation=2 if vm.firmware is Firmware.UEFI else 1, Path=f"{ids.folder_of(view.state, vm.disk)}\\{vm.id}",
+        DynamicMemoryEnabled=bool(vm.memory_max_mb), MemoryStartup=vm.memory_mb * MB,
+        MemoryMinimum=(vm.memory_min_mb or MIN_MEMORY_MB) * MB, MemoryMaximum=(vm.memory_max_mb or MAX_MEMORY_MB) * MB,
+        ParentSnapshotId=_checkpoint_id(vm, vm.checkpoint), AutomaticStartAction=START_ACTIONS[vm.start_action],
+        AutomaticStartDelay=vm.start_delay_s or 0, AutomaticStopAction=STOP_ACTIONS[vm.stop_action],
+    )  # fmt: skip
+    return [row]
+
+
+def drives(view: View, vm: VirtualMachine) -> list[Row]:
+    """A machine of generation 1 starts only from IDE."""
+    first = SCSI if vm.firmware is Firmware.UEFI else IDE
+    return [
+        ROW["drives"](
+            ids.machine_id(vm), ids.drive_id(vm, disk.id), ids.disk_path(view.state, vm, disk),
+            SCSI if place else first, 0, place,
+        )
+        for place, disk in enumerate(vm.disks)
+    ]  # fmt: skip
+
+
+def files(view: View, vm: VirtualMachine) -> list[Row]:
+    return [
+        ROW["files"](
+            ids.disk_path(view.state, vm, disk), str(disk.size_mb * MB), str((disk.used_mb or 0) * MB), DYNAMIC_DISK, ""
+        )
+        for disk in vm.disks
+    ]
+
+
+def adapters(view: View, vm: VirtualMachine) -> list[Row]:
+    return [
+        ROW["adapters"](
+            VMId=ids.machine_id(vm), Id=ids.device_id(vm, each.id), Name=view.translated("Network Adapter"),
+            SwitchName=each.switch or None, ClusterMonitored=bool(vm.protected_network),
+            MacAddress=(re.sub(r"\W", "", each.mac) or f"00155D{ids.guid('mac', vm.id, each.id)[:6]}").upper(),
+            DynamicMacAddressEnabled=not each.mac, IPAddresses=each.addresses if vm.power is Power.RUNNING else (),
+            VlanMode=VLAN_MODES[each.vlan_mode] if each.vlan or each.vlan_mode else 0, VlanId=each.vlan,
+        )
+        for each in vm.adapters
+    ]  # fmt: skip
+
+
+def guests(view: View, vm: VirtualMachine) -> list[Row]:
+    return [ROW["guests"](ids.machine_id(vm).upper(), vm.computer_name or None)] * (vm.power is Power.RUNNING)
+
+
+def checkpoints(view: View, vm: VirtualMachine, with_sizes: bool = False) -> list[Row]:
+    return [
+        ROW["checkpoints"](
+            ids.machine_id(vm), ids.checkpoint_id(vm, each.id), each.name, _checkpoint_id(vm, each.parent),
+            time_text(each.created_at), _system_files(vm, each) if with_sizes else None,
+        )
+        for each in vm.checkpoints
+    ]  # fmt: skip
+
+
+def dvds(view: View, vm: VirtualMachine) -> list[Row]:
+    place = (0, 63) if vm.firmware is Firmware.UEFI else (1, 0)
+    return [ROW["dvds"](ids.machine_id(vm), ids.drive_id(vm), vm.dvd or None, *place)]
+
+
+def services(view: View, vm: VirtualMachine) -> list[Row]:
+    status = HEARTBEATS.get(vm.heartbeat, 2) if vm.power is Power.RUNNING else None
+    return [
+        ROW["services"](
+            f"Microsoft:{ids.machine_id(vm).upper()}\\{identity}", view.translated(name),
+            name != "Shutdown" or vm.guest_shutdown, status,
+        )
+        for name, identity in SERVICES.items()
+    ]  # fmt: skip
+
+
+def options(view: View, vm: VirtualMachine) -> list[Row]:
+    row = ROW["options"](bool(vm.processor_compatibility))
+    if vm.firmware is Firmware.UEFI:
+        row = row._replace(SecureBoot=int(vm.secure_boot is SecureBoot.OFF))
+    if vm.firmware is Firmware.UEFI and view.build >= W2016:
+        template = TEMPLATES.get(vm.secure_boot, "MicrosoftWindows")
+        row = row._replace(SecureBootTemplate=template, TpmEnabled=bool(vm.has_tpm), Shielded=False)
+    return [row]
+
+
+def boot(view: View, vm: VirtualMachine) -> list[Row]:
+    return [ROW["boot"](device.value.title()) for device in vm.boot_order]
+
+
+def _checkpoint_id(vm: VirtualMachine, checkpoint: str) -> str | None:
+    return ids.checkpoint_id(vm, checkpoint) if checkpoint else None
+
+
+def _system_files(vm: VirtualMachine, checkpoint: Checkpoint) -> int:
+    return CONFIGURATION_BYTES + (vm.memory_mb * MB if checkpoint.has_memory else 0)

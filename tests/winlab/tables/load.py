@@ -1,0 +1,41 @@
+"""The performance counters of one node: sums of what its running machines read, write, receive and send."""
+
+from datetime import UTC, datetime, timedelta
+
+from tests.winlab import ids
+from tests.winlab.tables.columns import MB, ROW, Rows
+from tests.winlab.tables.machines import machines_on, readings_of
+from tests.winlab.tables.view import View
+
+EPOCH = datetime(1601, 1, 1, tzinfo=UTC)
+
+
+class Counters:
+    """Between two reads, the sums grow at the rate of the second. They begin again when a machine starts or arrives."""
+
+    def __init__(self) -> None:
+        self._sums: dict[tuple[str, datetime | None], list[int]] = {}
+        self._read_at = 0
+
+    def tables(self, view: View, node: str, now: datetime) -> dict[str, Rows]:
+        machines = machines_on(view, node)
+        readings, seconds = readings_of(view, machines), (view.engine.now - self._read_at) / 1000
+        stamp, sums, disks, adapters = str((now - EPOCH) // timedelta(microseconds=1) * 10), {}, [], []
+        for vm in (vm for vm in machines if vm.role in readings):
+            use, before = readings[vm.role], self._sums.get((vm.id, vm.started_at), [0] * 4)
+            rates = use.read_mb_s, use.written_mb_s, use.received_mb_s, use.sent_mb_s
+            after = [total + int((rate or 0) * MB * seconds) for total, rate in zip(before, rates, strict=True)]
+            sums[vm.id, vm.started_at] = after
+            for disk in vm.disks:
+                name = ids.disk_path(view.state, vm, disk).replace("\\", "-")
+                disks.append(ROW["diskload"](name, *_shares(after[:2], len(vm.disks)), stamp))
+            for adapter in vm.adapters:
+                parts = ids.device_id(vm, adapter.id).removeprefix("Microsoft:").replace("\\", "--")
+                name = f"{vm.name}_{view.translated('Network Adapter')}_{parts}"
+                adapters.append(ROW["networkload"](name, *_shares(after[2:], len(vm.adapters)), stamp))
+        self._sums, self._read_at = sums, view.engine.now
+        return {"diskload": disks, "networkload": adapters}
+
+
+def _shares(sums: list[int], devices: int) -> list[str]:
+    return [str(total // devices) for total in sums]
