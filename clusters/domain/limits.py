@@ -25,11 +25,16 @@ class Refusals:
         self._state = state
         self._everywhere = dict(_refused(state, ANY))
 
+    @property
+    def everything(self) -> Message:
+        """Why the cluster accepts no command at all, or NOTHING."""
+        return self._everywhere.get(ANY, NOTHING)
+
     def reason(self, command: type, key: Key) -> Message:
         """Return why the cluster cannot carry out that kind of command on that object, or NOTHING."""
         name = name_of(command)
         own = next((reason for action, reason in _refused(self._state, str(key)) if action == name), NOTHING)
-        return own or self._everywhere.get(name, NOTHING) or self._everywhere.get(ANY, NOTHING)
+        return own or self._everywhere.get(name, NOTHING) or self.everything
 
 
 def name_of(command: type) -> str:

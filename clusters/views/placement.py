@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods
 from clusters.domain.actions import registry
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.limits import Refusals
 from clusters.presenters.actions.conflicts import changed_meanwhile, resolve_conflicts, with_values
 from clusters.presenters.actions.refill import refill, reordered
 from clusters.presenters.lists.summary import shown_roles
@@ -20,6 +21,7 @@ from clusters.presenters.pages.affinity_rules import present_rules
 from clusters.presenters.pages.preferred_owners import ACTION, chosen_role, present_owners, with_requested_value
 from clusters.presenters.pages.sites import present_sites
 from clusters.presenters.pages.start_order import present_start_order
+from clusters.presenters.words.sentences import sentence
 from clusters.views.actions import answers_of
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
 from clusters.views.outcomes import request_command
@@ -58,6 +60,7 @@ def _save(request: UserRequest, visit: Visit, role: Role) -> str:
 def _show(request: UserRequest, visit: Visit, role: Role | None, error: str = "", status: int = 200) -> HttpResponse:
     context: dict[str, object] = {
         "error": error,
+        "refusal": sentence(Refusals(visit.state).everything, visit.names),
         "rules": present_rules(visit.cluster),
         "start_order": present_start_order(visit.cluster),
         "sites": present_sites(visit.cluster),

@@ -1,11 +1,13 @@
 """The pages of a real Windows cluster show names instead of ids, and unknown values as unknown."""
 
 import re
+from dataclasses import replace
 from html import unescape
 
 import pytest
 from django.urls import reverse
 
+from clusters.domain.items import Network, key_of
 from clusters.domain.keys import Key
 from clusters.ledger import snapshots
 from clusters.models import LogEntry, Wall
@@ -86,7 +88,7 @@ def test_a_machine_that_was_not_read_claims_nothing(alice, cluster):
 def test_a_machine_shows_what_hyper_v_reports(bob):
     summary = shown(bob, f"roles/{READ_MACHINE}")
     facts = (
-        "Computer name dc-02.contoso.com", "IP addresses 10.1.0.53, fe80::1", "Integration services OK disabled: VSS",
+        "Computer name dc-02.contoso.com", "IP addresses 10.1.0.53, fe80::1", "Integration services OK (disabled: VSS)",
         "TPM On", "Processor compatibility On", "Automatic start delay 2 min", "Production Trunk 00:15:5D:01:02:03",
         "The guest does not respond to a shutdown.", "have not been read from its node",
     )  # fmt: skip
@@ -114,6 +116,18 @@ def test_quorum_can_be_configured_if_the_cluster_accepts_it(alice, cluster):
 @pytest.mark.parametrize("page", ["network-settings/", "placement/"])
 def test_settings_say_why_they_cannot_be_changed(alice, page):
     assert "The console has read-only access to this cluster." in shown(alice, page)
+
+
+def test_placement_offers_no_change_that_the_cluster_refuses(alice):
+    page = text(alice.get(reverse("placement", args=["ams"])))
+    assert re.search(r"<button[^>]* disabled>\s*Save preferred owners", page)
+
+
+def test_an_automatic_metric_is_the_one_that_windows_reports(alice, cluster):
+    state = sample_windows.state()
+    network = replace(state.find(Network, IDS["net-1"]), metric=70240)
+    sample_windows.store(cluster, state.with_changes([(key_of(network), network)]), with_incident=False)
+    assert "Automatic (70240)" in shown(alice, "network-settings/")
 
 
 def test_events_are_found_by_names_and_not_by_parts_of_ids(bob):

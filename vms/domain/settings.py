@@ -67,6 +67,7 @@ def _boot_order(text: str) -> tuple[BootDevice, ...]:
 
 
 MAY_BE_UNKNOWN = ("memory_mb", "cpus", "dvd", "boot_order", "start_action", "stop_action", "secure_boot")
+READ_WITH_HARDWARE = ("memory_min_mb", "memory_max_mb", "protected_network")
 
 READERS: Mapping[str, Callable[[str], Any]] = {
     "memory_mb": _number(1), "cpus": _number(1), "dirty_mb_s": _number(0), "monitor_heartbeat": _is_on,
@@ -104,7 +105,7 @@ def refusal(state: State, command: Command) -> Message:
 def unknown_settings(machine: VirtualMachine) -> tuple[str, ...]:
     """Return the fields with settings that have not been read from the machine's node."""
     missing = tuple(name for name in MAY_BE_UNKNOWN if getattr(machine, name) is None)
-    return missing if machine.is_hardware_known else (*missing, "memory_min_mb", "memory_max_mb", "protected_network")
+    return missing if machine.is_hardware_known else (*missing, *READ_WITH_HARDWARE)
 
 
 def _is_valid(name: str, text: str) -> bool:

@@ -41,4 +41,5 @@ def _integration_state(vm: VirtualMachine) -> str:
 
 def _disabled_services(vm: VirtualMachine) -> str:
     disabled = [legible(service.name) for service in vm.integration_services if not service.is_enabled]
-    return _("disabled: %(services)s") % {"services": ", ".join(disabled)} if disabled else ""
+    text = _("disabled: %(services)s") % {"services": ", ".join(disabled)}
+    return f"({text})" if disabled else ""

@@ -16,7 +16,7 @@ from vms.presenters.hardware import VLAN_MODES, vlan_text
 def hardware_facts(vm: VirtualMachine) -> Iterator[Fact]:
     """Yield disks, network adapters and notes, as far as the machine has them."""
     if not vm.is_hardware_known:
-        yield Fact(_("Disks and networks"), _("unknown"), hint=_("not read from the node yet"))
+        yield Fact(_("Disks and networks"), _("not read from the node yet"))
     if vm.disks:
         disks = (f"{disk.name} {values.size(disk.size_mb)}" if disk.size_mb else disk.name for disk in vm.disks)
         yield Fact(_("Disks"), ", ".join(disks))
@@ -35,7 +35,8 @@ def _hyper_v_facts(vm: VirtualMachine) -> Iterator[Fact]:
     if vm.has_tpm is not None:
         yield Fact(_("TPM"), _("On") if vm.has_tpm else _("Off"))
     if vm.processor_compatibility is not None:
-        hint = _("can migrate to nodes with other processor versions") if vm.processor_compatibility else ""
+        effect = _("can migrate to nodes with other processor versions")
+        hint = f"({effect})" if vm.processor_compatibility else ""
         yield Fact(_("Processor compatibility"), _("On") if vm.processor_compatibility else _("Off"), hint=hint)
     if vm.start_delay_s:
         yield Fact(_("Automatic start delay"), duration(vm.start_delay_s))

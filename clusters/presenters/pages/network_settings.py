@@ -134,6 +134,7 @@ def present_page(
     unselected = [row for row in rows if row.id not in entered.migration]
     used = [replace(other, use=NetworkUse(entered.use)) if other.id == network.id else other
             for other in state.all(Network)]  # fmt: skip
+    is_reported = network.automatic_metric and network.metric and entered.use == network.use
     return SettingsPage(
         network=network,
         connected=_("%(up)s of %(all)s nodes connected") % {"up": up, "all": len(adapters)},
@@ -141,7 +142,7 @@ def present_page(
         entered=entered,
         seen=seen,
         uses=tuple((answer, text) for (question, answer), text in CHOICES.items() if question == "use"),
-        automatic_metric=str(automatic_metrics(used)[network.id] or "–"),
+        automatic_metric=str(network.metric if is_reported else automatic_metrics(used)[network.id] or "–"),
         order=tuple(
             [replace(row, is_selected=True, is_last=row is chosen[-1]) for row in chosen]
             + [replace(row, is_selected=False) for row in unselected]
