@@ -98,7 +98,7 @@ def with_membership(draft: Draft, found: Membership) -> Draft:
     Raises Refused for another cluster than before.
     """
     known = str(draft.options.get("cluster_id") or found.id)
-    if known.strip("{}").lower() != found.id.strip("{}").lower():
+    if known.strip("{}").lower() != found.id:
         raise Refused(say("check-cluster-differs", node=found.answered_by, cluster=found.name))
     described = replace(draft.with_options(cluster_id=known or None), membership=codec.encode(found))
     if draft.membership or draft.changes:

@@ -21,7 +21,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from clustermgr import simulated_clusters
-from clustermgr.backends import BACKENDS, CONNECTION_TESTS
+from clustermgr.backends import BACKENDS
 from clusters.backends.access_checks import JUMP
 from clusters.backends.base import BackendError, Observation
 from clusters.backends.ssh import keys as sshkeys
@@ -72,7 +72,7 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("slug", help="name in the URL: letters, digits and hyphens")
-        parser.add_argument("--backend", choices=sorted({*BACKENDS, *CONNECTION_TESTS}), default="pacemaker")
+        parser.add_argument("--backend", choices=sorted({*BACKENDS, WINDOWS}), default="pacemaker")
         parser.add_argument("--name", default="", help="display name")
         parser.add_argument("--user", default="root", help="account on the nodes")
         login = parser.add_mutually_exclusive_group()

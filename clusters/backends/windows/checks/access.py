@@ -29,7 +29,7 @@ class WindowsAccess:
         return (await self.report(options, secrets)).findings
 
     async def contacts(self, options: Options) -> Mapping[str, Contact]:
-        return await contacts(parse_options(options))
+        return await contacts(parse_options({**options, "user": "-"}))  # the account is not known yet, nor needed
 
     async def report(self, options: Options, secrets: Secrets) -> Report:
         return await report(parse_options(options), secrets)

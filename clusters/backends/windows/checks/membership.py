@@ -23,7 +23,7 @@ def membership(tables: Tables) -> Membership:
         name=str(properties.get("Name") or ""),
         members=tuple(sorted(members, key=lambda member: member.name.casefold())),
         answered_by=next((member.name for member in members if is_same_computer(member.name, own)), own),
-        id=str(properties.get("Id") or ""),
+        id=str(properties.get("Id") or "").strip("{}").lower(),
         domain=str(properties.get("Domain") or ""),
         addresses=tuple(str(row["Setting"]).lower() for row in rows_of(tables, "parameters") if row.get("Setting")),
         build=min((row["BuildNumber"] for row in nodes if isinstance(row.get("BuildNumber"), int)), default=None),

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 from clusters.backends.access_checks import Finding, Verdict
 from clusters.backends.windows.checks.findings import CLOCK, CLUSTER, IDENTITY, LOGS, MACHINES, POWERSHELL
-from clusters.backends.windows.checks.membership import computer_name, core_group, is_same_computer
+from clusters.backends.windows.checks.membership import computer_name, core_group, is_same_computer, membership
 from clusters.backends.windows.options import Settings
 from clusters.backends.windows.reads import Part, Read
 from clusters.backends.windows.remoting.errors import RemotingError
@@ -57,6 +57,9 @@ class Reading:
         node, host, own = session.address.name, session.address.host, computer_name(tables)
         if not is_same_computer(node, own):
             return Finding(IDENTITY, Verdict.FAILED, say("check-other-computer", node=node, host=host, own=own))
+        found = membership(tables)
+        if found.id and self.settings.cluster_id not in ("", found.id):
+            return Finding(IDENTITY, Verdict.FAILED, say("check-cluster-differs", node=node, cluster=found.name))
         if self.snapshot and core_group(tables).get("Id") != core_group(self.snapshot).get("Id"):
             return Finding(IDENTITY, Verdict.FAILED, say("check-other-cluster", node=node, host=host))
         return Finding(IDENTITY, Verdict.WELL)

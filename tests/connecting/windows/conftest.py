@@ -1,0 +1,41 @@
+"""A Windows cluster in the lab whose names are known, and an administrator who adds it."""
+
+import socket
+
+import pytest
+
+from clusters.connecting import registration
+from clusters.connecting.credentials import PASSWORD, Password
+from clusters.connecting.registration import Registration
+from tests.backends.windows.lab_fixture import winlab
+from tests.connecting.windows.resolver import resolver
+from tests.connecting.windows.wizard import WindowsWizard
+
+__all__ = ["winlab"]
+
+
+@pytest.fixture(autouse=True)
+def dns(monkeypatch):
+    """Return the addresses by name. No other name is known."""
+    names = {}
+    monkeypatch.setattr(socket, "getaddrinfo", resolver(names.get))
+    return names
+
+
+@pytest.fixture
+def windows(winlab, dns):
+    lab = winlab(nodes=3, machines=2)
+    dns.update({node.full_name.lower(): node.address for node in lab.nodes.values()})
+    return lab
+
+
+@pytest.fixture
+def wizard(superuser, windows):
+    return WindowsWizard(superuser, windows)
+
+
+@pytest.fixture
+def stored(db, windows):
+    """Return the lab as a cluster of the console."""
+    secrets = {PASSWORD: Password(windows.password)}
+    return registration.add(Registration("lab", "LAB", "windows", windows.options(), secrets))

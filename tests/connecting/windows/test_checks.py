@@ -1,0 +1,87 @@
+"""The tests of the nodes of a Windows cluster, without the wizard."""
+
+import asyncio
+
+import pytest
+
+from clusters.backends.access_checks import Verdict
+from clusters.backends.windows.checks import report
+from clusters.backends.windows.checks.access import WindowsAccess
+from tests.winlab import ids
+from tests.winlab.lab import Lab
+
+
+def problems(lab, options=None):
+    """Return the failures and warnings by node, without those about the clock of the lab, which does not run."""
+
+    async def password(name):
+        return lab.password
+
+    found = asyncio.run(WindowsAccess().tests(options or lab.options(), password))
+    return {
+        node: listed
+        for node, findings in found.items()
+        if (
+            listed := [
+                (finding.check, finding.verdict.value, finding.message.code)
+                for finding in findings
+                if finding.verdict in (Verdict.FAILED, Verdict.WARNING) and finding.check != "check-clock"
+            ]
+        )
+    }
+
+
+@pytest.mark.parametrize(("version", "german"), [("2012R2", False), ("2025", True)])
+def test_a_healthy_cluster_passes_and_keeps_no_session(winlab, version, german):
+    lab = winlab(version, nodes=2, machines=1, german=german)
+    assert problems(lab) == {}
+    assert lab.total("sessions") == 0
+
+
+def test_only_one_node_reads_the_whole_cluster(windows):
+    problems(windows)
+    calls = [steps[0] for node in windows.nodes.values() for steps in node.calls]
+    assert sum(parameters.get("Part") == ["Cluster"] for _name, parameters in calls) == 1
+
+
+def test_swapped_addresses_are_found(windows):
+    options = windows.options()
+    options["nodes"] |= {"N2": options["nodes"]["N3"], "N3": options["nodes"]["N2"]}
+    swapped = [("check-identity", "failed", "check-other-computer")]
+    assert problems(windows, options) == {"N2": swapped, "N3": swapped}
+
+
+def test_a_node_of_another_cluster_is_found(windows, winlab, monkeypatch):
+    monkeypatch.setattr(ids, "CORE_GROUP", "\0other core")  # unlike real clusters, all labs have the same ids
+    options = windows.options()
+    options["nodes"]["N2"] = winlab(Lab.sized(name="OTHER", nodes=2, machines=0)).options()["nodes"]["N2"]
+    assert problems(windows, options) == {"N2": [("check-identity", "failed", "check-other-cluster")]}
+
+
+def test_another_cluster_than_the_stored_one_is_found(windows):
+    found = problems(windows, windows.options(cluster_id="00000099-0000-4000-8000-000000000000"))
+    assert found == {node: [("check-identity", "failed", "check-cluster-differs")] for node in windows.nodes}
+
+
+def test_faults_of_the_endpoint_are_found(windows):
+    first, second, third = windows.nodes.values()
+    first.module_version, second.denied, third.endpoints = 0, {"hyperv"}, ()
+    assert problems(windows) == {
+        "N1": [("check-powershell", "failed", "windows-module-old")],
+        "N2": [("check-hyper-v", "failed", "check-endpoint-right-missing")],
+        "N3": [("check-powershell", "failed", "windows-endpoint-missing")],
+    }
+
+
+def test_confirmed_certificates_warn_before_and_after_they_expire(windows):
+    windows.nodes["N1"].renew_certificate(valid_days=-1)
+    windows.nodes["N2"].renew_certificate(valid_days=10)
+    assert problems(windows) == {
+        "N1": [("check-certificate", "warning", "check-certificate-expired")],
+        "N2": [("check-certificate", "warning", "check-certificate-expires")],
+    }
+
+
+def test_nodes_that_were_not_tested_in_time_have_not_passed(windows, monkeypatch):
+    monkeypatch.setattr(report, "MAX_SECONDS", 0)
+    assert problems(windows) == {node: [("check-logon", "failed", "check-too-slow")] for node in windows.nodes}
