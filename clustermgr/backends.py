@@ -25,14 +25,21 @@ from clusters.backends.simulator.scenario.encoding import MAX_BYTES, decoded
 from clusters.backends.simulator.scenario.language import ScenarioError, parse
 from clusters.backends.simulator.scenario.runner import Result, run
 from clusters.backends.unusable import Unusable
+from clusters.backends.windows.backend import Windows
 from clusters.backends.windows.checks.access import WindowsAccess
 from clusters.backends.windows.endpoint.files import Endpoint, write_endpoint
+from clusters.backends.windows.options import parse_options
+from clusters.backends.windows.remoting.account import Account
 from clusters.connecting import credentials
 from clusters.domain import codec
 from clusters.domain.messages import Message, say
 from clusters.domain.migration_transport import MigrationTransport
+from clusters.domain.state import State
+from clusters.ledger import snapshots
+from clusters.ledger.database_threads import in_database_thread
 from clusters.ledger.simulator_store import SimulatorStore
 from clusters.models import Cluster
+from vms.backends.hyperv.mirror import HyperVMirror
 from vms.backends.libvirt.access_check import CHECK, libvirt_answers
 from vms.backends.libvirt.backend import Libvirt
 from vms.backends.libvirt.disk_check import DISK_CHECK, disks_are_usable
@@ -66,6 +73,16 @@ def pacemaker(cluster: Cluster, secrets: Secrets) -> Backend:
     )
     # Without this option, actions are allowed. The wizard and `addcluster` always store it, and begin with read-only.
     return backend if cluster.options.get("acts", True) else ReadOnly(backend)
+
+
+def windows(cluster: Cluster, secrets: Secrets) -> Backend:
+    """Return the backend for Windows Server with Hyper-V. `parse_options` describes the options. Raises Refused."""
+
+    async def last_seen() -> State:
+        return (await in_database_thread(snapshots.current, cluster.pk)).state if cluster.pk else State()
+
+    mark_refused = partial(credentials.amark_refused, cluster) if cluster.pk else None
+    return Windows(Account(parse_options(cluster.options), secrets, mark_refused), HyperVMirror, last_seen)
 
 
 def create_simulator(
@@ -134,6 +151,7 @@ SAMPLES: dict[str, Callable[[datetime], Engine]] = {
 BACKENDS: dict[str, Callable[[Cluster, Secrets], Backend]] = {
     "simulator": lambda cluster, secrets: create_simulator(cluster),
     "pacemaker": pacemaker,
+    "windows": windows,
 }
 
 

@@ -47,6 +47,11 @@ class ClusterUnderTest(ABC):
             observations.append(await self.look(observations[-1].cursor))
         return observations
 
+    async def observe_move(self, key: str, cursor: str) -> list[Observation]:
+        """Carry out `move`, and return all observations until its end."""
+        await self.submit(key, self.move)
+        return await self.end(key, cursor)
+
     async def recover(self, cursor: str) -> Observation:
         """Observe until a node responds again: nodes that did not respond have little time at first."""
         for _ in range(20):

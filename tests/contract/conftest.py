@@ -8,6 +8,7 @@ import pytest_asyncio
 from tests.contract.cluster_under_test import ClusterUnderTest
 from tests.contract.recorded_cluster import RecordedCluster
 from tests.contract.simulated_cluster import SimulatedCluster
+from tests.contract.windows_cluster import WindowsCluster
 from tests.lab.contract_cluster import LabCluster
 
 
@@ -19,6 +20,8 @@ async def cluster(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatc
         created = SimulatedCluster(monkeypatch)
     elif request.param == "replayed":
         created = RecordedCluster()
+    elif request.param == "windows":
+        created = WindowsCluster()
     else:
         request.getfixturevalue("machines")
         created = LabCluster(request.getfixturevalue("lab"))

@@ -15,8 +15,9 @@ from tests.contract.cluster_under_test import ClusterUnderTest
 LAB = pytest.param("lab", marks=pytest.mark.lab)
 RESPONSE_TIMEOUT_S = 5.0  # real time; longer than any test needs
 
-for_every_cluster = pytest.mark.parametrize("cluster", ["simulated", "replayed", LAB], indirect=True)
-with_several_sources = pytest.mark.parametrize("cluster", ["replayed", LAB], indirect=True)
+for_every_cluster = pytest.mark.parametrize("cluster", ["simulated", "replayed", "windows", LAB], indirect=True)
+with_commands = pytest.mark.parametrize("cluster", ["simulated", "replayed", LAB], indirect=True)
+with_several_sources = pytest.mark.parametrize("cluster", ["replayed", "windows", LAB], indirect=True)
 
 
 def _failures(cluster: str, failures: Sequence[str], *marks: pytest.MarkDecorator) -> list[object]:
@@ -29,6 +30,7 @@ for_every_failure = pytest.mark.parametrize(
     [
         *_failures("simulated", ("damaged", "another version")),
         *_failures("replayed", CONNECTION_FAILURES),
+        *_failures("windows", CONNECTION_FAILURES),
         *_failures("lab", CONNECTION_FAILURES, pytest.mark.lab),
     ],
     indirect=["cluster"],

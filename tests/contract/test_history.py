@@ -5,14 +5,13 @@ from collections.abc import Iterable
 from clusters.backends.base import Observation
 from clusters.domain.log import LogEntry
 from tests.contract.cluster_under_test import ClusterUnderTest
-from tests.contract.parameters import for_every_cluster, keys
+from tests.contract.parameters import for_every_cluster, keys, with_commands
 
 
 async def observe_move(cluster: ClusterUnderTest) -> list[Observation]:
     """Observe from before a move until some time after its end, each observation continuing the one before."""
     observations = [await cluster.look()]
-    await cluster.submit("contract-move", cluster.move)
-    observations += await cluster.end("contract-move", observations[0].cursor)
+    observations += await cluster.observe_move("contract-move", observations[0].cursor)
     for _ in range(2):
         await cluster.pass_time()
         observations.append(await cluster.look(observations[-1].cursor))
@@ -59,7 +58,7 @@ async def test_a_change_is_reported_once_with_its_old_and_new_value(cluster: Clu
     assert {observation.key for observation in found} <= keys(observations[-1])
 
 
-@for_every_cluster
+@with_commands
 async def test_a_move_names_its_operation(cluster: ClusterUnderTest) -> None:
     found = [transition for observation in await observe_move(cluster) for transition in observation.transitions]
     moved = [entry.operation for entry in found if entry.key == cluster.move.subject and entry.what == "owner"]

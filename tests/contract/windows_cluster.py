@@ -1,0 +1,100 @@
+"""The Windows backend for contract tests, with real sessions on the nodes of the Windows lab."""
+
+from dataclasses import replace
+from functools import partial
+
+from clusters.backends.base import Observation, Question
+from clusters.backends.windows.backend import Windows
+from clusters.domain.commands import StopRole
+from clusters.domain.state import State
+from tests.backends.windows.connecting import PATIENT, StoredPassword
+from tests.contract.cluster_under_test import ClusterWithSources
+from tests.winlab.lab import Lab
+from vms.backends.hyperv.mirror import HyperVMirror
+from vms.domain.commands import LiveMigrate
+
+STEP_S = 5
+IMPATIENT = replace(PATIENT, patience_s=0.1, unreachable_s=0.1, start_s=0.2)
+HEALTHY = {
+    "cuts_replies": False, "garbles_replies": False, "is_silent": False, "denied": (), "failing": (), "hanging": (),
+}  # fmt: skip
+
+
+class WindowsCluster(ClusterWithSources):
+    """The console only observes it, so a move is begun in the cluster itself."""
+
+    stop = StopRole("VM-0001")
+    move = LiveMigrate("VM-0001")
+
+    def __init__(self) -> None:
+        self._lab = lab = Lab.sized(nodes=2, machines=3).start()
+        self._stored, self._timing, self._next_timing = State(), PATIENT, PATIENT
+        self.backend = self._console()
+        self.failures = {
+            "cut": partial(lab.set, cuts_replies=True),
+            "stopped": self._stop_winrm,
+            "garbled": partial(lab.set, garbles_replies=True),
+            "silent": partial(self._make_slow, is_silent=True),
+            "refusing": partial(lab.set, denied={"cluster"}),
+            "failing": partial(lab.set, failing={"nodes"}),
+            "hung": self.hang,
+        }
+
+    async def look(self, cursor: str = "") -> Observation:
+        """Observe when all is read: the backend reads in the background, and a test must not depend on its pace."""
+        if self._timing is not self._next_timing:
+            await self.restart()
+        await self.backend.ask(Question("reach"))
+        observation = await super().look(cursor)
+        self._stored = observation.state
+        return observation
+
+    async def observe_move(self, key: str, cursor: str) -> list[Observation]:
+        self._lab.run("live-migrate VM-0001")
+        during = await self.look(cursor)
+        self._lab.run("settle")
+        return [during, await self.look(during.cursor)]
+
+    async def pass_time(self) -> None:
+        self._lab.advance(STEP_S)
+
+    async def restart(self) -> None:
+        await self.backend.close()
+        self._timing = self._next_timing
+        self.backend = self._console()
+
+    def acts(self) -> int:
+        return self._lab.changing_calls
+
+    def hang(self) -> None:
+        self._make_slow(hanging={"Get-WsfcSnapshot"})
+
+    def interrupt_source(self) -> frozenset[str]:
+        self._lab.set(failing={"volumes"})
+        return frozenset({"storage"})
+
+    def mend(self) -> None:
+        self._lab.set(**HEALTHY)
+        self._next_timing = PATIENT
+        for node in self._lab.nodes.values():
+            node.start_service()
+
+    async def close(self) -> None:
+        await super().close()
+        self._lab.stop()
+
+    def _console(self) -> Windows:
+        async def last_seen() -> State:
+            return self._stored
+
+        account = StoredPassword(self._lab.password).account(self._lab.options())
+        return Windows(account, HyperVMirror, last_seen, self._timing)
+
+    def _stop_winrm(self) -> None:
+        for node in self._lab.nodes.values():
+            node.stop_service()
+
+    def _make_slow(self, **faults: object) -> None:
+        """Only then does the console have short time limits, which a busy computer would exceed."""
+        self._lab.set(**faults)
+        self._next_timing = IMPATIENT
