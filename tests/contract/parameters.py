@@ -30,7 +30,8 @@ for_every_failure = pytest.mark.parametrize(
     [
         *_failures("simulated", ("damaged", "another version")),
         *_failures("replayed", CONNECTION_FAILURES),
-        *_failures("windows", CONNECTION_FAILURES),
+        *_failures("windows", CONNECTION_FAILURES[:1]),
+        *_failures("windows", CONNECTION_FAILURES[1:], pytest.mark.simulation),
         *_failures("lab", CONNECTION_FAILURES, pytest.mark.lab),
     ],
     indirect=["cluster"],

@@ -97,4 +97,4 @@ class WindowsCluster(ClusterWithSources):
     def _make_slow(self, **faults: object) -> None:
         """Only then does the console have short time limits, which a busy computer would exceed."""
         self._lab.set(**faults)
-        self._next_timing = IMPATIENT
+        self._next_timing = self.backend._timing = IMPATIENT
