@@ -18,6 +18,7 @@ from clusters.backends.pacemaker.checks import FurtherTest, check_nodes
 from clusters.backends.pacemaker.hostkeys import host_keys
 from clusters.backends.pacemaker.options import migration_transport, patch_command, transports
 from clusters.backends.readonly import ReadOnly
+from clusters.backends.self_tests import SelfTest
 from clusters.backends.simulator.backend import CHECKPOINT_S, Input, Saved, Simulator
 from clusters.backends.simulator.engine import checkpoint
 from clusters.backends.simulator.engine.engine import Engine
@@ -30,6 +31,7 @@ from clusters.backends.windows.checks.access import WindowsAccess
 from clusters.backends.windows.endpoint.files import Endpoint, write_endpoint
 from clusters.backends.windows.options import parse_options
 from clusters.backends.windows.remoting.account import Account
+from clusters.backends.windows.selftest.run import run_self_test
 from clusters.connecting import credentials
 from clusters.domain import codec
 from clusters.domain.messages import Message, say
@@ -141,6 +143,8 @@ class PacemakerAccess:
 
 CONNECTION_TESTS: dict[str, ConnectionTests] = {"pacemaker": PacemakerAccess(), "windows": WindowsAccess()}
 """By backend. Simulated clusters need no connection."""
+
+SELF_TESTS: dict[str, SelfTest] = {"windows": run_self_test}
 
 SAMPLES: dict[str, Callable[[datetime], Engine]] = {
     "amsterdam": samples.amsterdam,

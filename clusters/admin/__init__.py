@@ -3,7 +3,7 @@
 Observed objects and history are read-only.
 """
 
-from clusters.admin import access, alerting, credentials, names, observed, people, records, walls
+from clusters.admin import access, alerting, credentials, names, observed, people, records, self_tests, walls
 
 # Importing these modules registers their pages.
-__all__ = ("access", "alerting", "credentials", "names", "observed", "people", "records", "walls")
+__all__ = ("access", "alerting", "credentials", "names", "observed", "people", "records", "self_tests", "walls")

@@ -3,6 +3,7 @@
 import asyncio
 
 from clusters.alerts.worker import AlertWorker
+from clusters.connecting.self_test_worker import SelfTestWorker
 from clusters.incidents.worker import IncidentWorker
 from clusters.operations.supervisor import Supervisor
 from clusters.runs.worker import patching_worker, validation_worker
@@ -11,5 +12,6 @@ from clusters.runs.worker import patching_worker, validation_worker
 async def run_workers() -> None:
     """Run until cancelled, then wait until all workers have ended. If one of them fails, the others end, too."""
     async with asyncio.TaskGroup() as group:
-        for worker in (Supervisor(), IncidentWorker(), AlertWorker(), patching_worker(), validation_worker()):
+        runs = (patching_worker(), validation_worker(), SelfTestWorker())
+        for worker in (Supervisor(), IncidentWorker(), AlertWorker(), *runs):
             group.create_task(worker.run())

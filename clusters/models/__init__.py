@@ -17,6 +17,7 @@ from clusters.models.operation import Claim, Operation
 from clusters.models.reading import Gauge, Sample
 from clusters.models.role import AffinityRule, GroupSet, Resource, Role
 from clusters.models.run import PatchingRun, ValidationRun
+from clusters.models.self_test import SelfTestRun
 from clusters.models.signin import RefusedSignIn, WrongTries
 from clusters.models.storage import Disk, UnclusteredDisk, VolumeAccess, Witness
 from clusters.models.total import Total
@@ -60,6 +61,7 @@ __all__ = (
     "Sample",
     "SavedQuery",
     "Screen",
+    "SelfTestRun",
     "Silence",
     "Source",
     "Total",

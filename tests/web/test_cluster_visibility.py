@@ -33,7 +33,7 @@ PAGE_MODULES = (
     "vms.presenters.details",
     "vms.views",
 )
-SUPERUSER_MODULES = tuple(f"clusters.views.{page}" for page in ("adding", "alerts", "connection", "walls"))
+SUPERUSER_MODULES = tuple(f"clusters.views.{page}" for page in ("adding", "alerts", "connection", "self_test", "walls"))
 MODELS = [model for app in ("clusters", "vms") for model in apps.get_app_config(app).get_models()]
 
 

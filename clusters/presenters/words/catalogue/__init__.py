@@ -18,6 +18,7 @@ from clusters.presenters.words.catalogue import (
     reasons,
     refusals,
     roles,
+    self_test,
     switching,
     validation,
     validation_of_roles,
@@ -29,6 +30,6 @@ from clusters.presenters.words.catalogue import (
 
 __all__ = [
     "alerts", "causes", "consequences", "endings", "endpoint", "evidence", "faults", "incidents", "pacemaker",
-    "patching", "reaching", "reasons", "refusals", "roles", "switching", "validation", "validation_of_roles",
-    "versions", "windows", "windows_checks", "windows_state",
+    "patching", "reaching", "reasons", "refusals", "roles", "self_test", "switching", "validation",
+    "validation_of_roles", "versions", "windows", "windows_checks", "windows_state",
 ]  # fmt: skip

@@ -1,0 +1,68 @@
+"""Reads from one node, and measures how long each read takes."""
+
+import time
+from collections.abc import Iterable
+from contextlib import AsyncExitStack
+from dataclasses import replace
+from datetime import UTC, datetime
+
+from clusters.backends.windows.options import Address
+from clusters.backends.windows.reads import Read
+from clusters.backends.windows.remoting.account import Account
+from clusters.backends.windows.remoting.errors import RemotingError
+from clusters.backends.windows.remoting.session import Session, short_session
+from clusters.backends.windows.selftest.measurements import Call, Visit
+from clusters.backends.windows.tables import Tables
+
+LIMIT_S = 300  # longer than the console waits, so that the time of a slow read is known
+MAX_LOG_ROWS = 100  # of each log of each node, the newest
+
+
+class NodeReader:
+    """Collects its results in `visit`. A lost session is opened again; after a failure to open one, nothing is sent."""
+
+    def __init__(self, address: Address, account: Account) -> None:
+        self.address = address
+        self.visit = Visit(address.name)
+        self._account = account
+        self._stack = AsyncExitStack()
+        self._session: Session | None = None
+
+    async def open(self) -> Session | None:
+        """Return the session, or None if the node cannot be used."""
+        if self.visit.error or (self._session and not self._session.is_lost):
+            return self._session
+        await self.close()
+        began = time.monotonic()
+        try:
+            self._session = await self._stack.enter_async_context(short_session(self.address, self._account))
+        except RemotingError as error:
+            self.visit.error = error
+            return None
+        self.visit.open_s, self.visit.powershell = time.monotonic() - began, self._session.powershell
+        return self._session
+
+    async def read(self, reads: Iterable[Read]) -> None:
+        for read in reads:
+            if call := await self.measure(read):
+                self.visit.calls.append(call)
+
+    async def measure(self, read: Read) -> Call | None:
+        """Return the result of a read without keeping it; None without a session."""
+        if (session := await self.open()) is None:
+            return None
+        began = time.monotonic()
+        try:
+            tables = await session.read(read, LIMIT_S)
+        except RemotingError as error:
+            return Call(read, datetime.now(UTC), time.monotonic() - began, error=error)
+        return Call(read, datetime.now(UTC), time.monotonic() - began, _with_short_log(tables))
+
+    async def close(self) -> None:
+        self._session = None
+        await self._stack.aclose()
+
+
+def _with_short_log(tables: Tables) -> Tables:
+    log = tables.get("log")
+    return {**tables, "log": replace(log, values=log.values[-MAX_LOG_ROWS:])} if log and log.values else tables

@@ -1,0 +1,79 @@
+"""Results that the lab cannot produce, from tables that the module has written in a real PowerShell."""
+
+import json
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from clusters.backends.access_checks import Verdict
+from clusters.backends.windows.options import parse_options
+from clusters.backends.windows.reads import Part, Read
+from clusters.backends.windows.remoting.errors import CallRefused
+from clusters.backends.windows.selftest.machine_findings import counter_finding, machine_list_finding, migration_finding
+from clusters.backends.windows.selftest.measurements import Call, Measurements, Visit
+from clusters.backends.windows.selftest.read_findings import read_finding
+from clusters.backends.windows.tables import parse_tables
+from clusters.domain.messages import say
+from clusters.presenters.words.sentences import sentence
+
+FILES = {
+    Part.CLUSTER: "snapshot-small", Part.MACHINES: "snapshot-small", Part.LOCAL_MACHINES: "snapshot-small",
+    Part.MOVES: "moves", Part.HOST: "machines-of-node", Part.LOAD: "load", Part.GROUPS: "groups",
+}  # fmt: skip
+
+
+def call_of(part, seconds=0.25):
+    tables = json.loads((Path(__file__).parent.parent / "rows" / f"{FILES[part]}.json").read_text(encoding="utf-8"))
+    return Call(Read(part), datetime.now(UTC), seconds, parse_tables(map(json.dumps, tables)))
+
+
+@pytest.fixture
+def seen():
+    visit = Visit("N1", calls=[call_of(part) for part in FILES])
+    return Measurements(parse_options({"user": "a", "nodes": {"N1": {}}}), [visit], main=visit)
+
+
+def empty(visit, part, table, column):
+    found = visit.call(part).tables[table]
+    for values in found.values:
+        values[found.columns.index(column)] = None
+
+
+def test_slow_read_is_a_warning():
+    assert sentence(read_finding(call_of(Part.LOAD), has_machines=True).message) == "2 rows in 250 ms."
+    assert read_finding(call_of(Part.CLUSTER, 3), has_machines=True).verdict is Verdict.WELL
+    assert read_finding(call_of(Part.GROUPS, 3), has_machines=True).verdict is Verdict.WARNING
+
+
+def test_hyper_v_is_only_needed_for_virtual_machines():
+    error = CallRefused(say("windows-command-missing", node="N1", command="Get-VMHost"), "CommandNotFoundException")
+    call = replace(call_of(Part.HOST), tables={}, error=error)
+    assert read_finding(call, has_machines=False).verdict is Verdict.SKIPPED
+    assert read_finding(call, has_machines=True).verdict is Verdict.FAILED
+
+
+def test_machines_that_the_list_of_the_cluster_lacks_are_counted(seen):
+    assert machine_list_finding(seen, seen.main).message == say("self-test-machines-complete", total=5, compared=5)
+    del seen.main.call(Part.MACHINES).tables["machines"].values[:2]
+    assert machine_list_finding(seen, seen.main).message == say("self-test-machines-missing", missing=2, total=5)
+
+
+def test_columns_that_only_the_nodes_fill_are_named(seen):
+    for column in ("MemoryUsage", "Heartbeat"):
+        empty(seen.main, Part.MACHINES, "machines", column)
+    expected = say("self-test-machines-unfilled", columns="Heartbeat, MemoryUsage")
+    assert machine_list_finding(seen, seen.main).message == expected
+
+
+def test_status_of_migrations_must_be_readable(seen):
+    assert migration_finding(seen).message == say("self-test-migration-seen")
+    empty(seen.main, Part.CLUSTER, "resources", "ResourceSpecificData1")
+    assert migration_finding(seen).message == say("self-test-migration-status-missing")
+
+
+def test_counters_with_other_names_are_noticed(seen):
+    assert counter_finding(seen.main).message == say("self-test-counters-found", total=2)
+    empty(seen.main, Part.LOAD, "diskload", "Name")
+    assert counter_finding(seen.main).message == say("self-test-counters-missing", found=1, total=2)
