@@ -82,6 +82,12 @@ def small():
     return Recording("snapshot-small")
 
 
+def calm():
+    """Return the small cluster while nothing moves."""
+    recording = small().change("resources", None, ResourceSpecificData1="0").change("resources", guid("72"), State=2)
+    return recording.change("groups", WEB_2, State=0, StatusInformation="0")
+
+
 TABLES = {
     Part.CLUSTER: [
         "cluster", "nodes", "networks", "interfaces", "groups", "resources", "parameters", "quorum", "migration",

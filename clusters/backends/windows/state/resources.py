@@ -23,6 +23,7 @@ TYPES = {
         "generic application", "generic script",
     )
 }  # fmt: skip
+WITNESS_TYPES = ("file share witness", "cloud witness")
 MAX_TYPE = 64
 MAX_EXPRESSION = 10_000
 LOCKED = 1
@@ -41,7 +42,8 @@ def resources_of(facts: Facts, group: Group) -> list[Resource]:
     members = [
         member
         for member in group.members
-        if member.id != witness and (member.type != DISK_TYPE or use_of(facts, group, member) is DiskUse.ROLE)
+        if member.type not in WITNESS_TYPES and member.id != witness
+        if member.type != DISK_TYPE or use_of(facts, group, member) is DiskUse.ROLE
     ]
     return [_with_dependencies(facts, group, members, member, _resource(facts, group, member)) for member in members]
 
