@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.simulator.engine.changed import changed
+from clusters.domain.changed import changed
 from clusters.domain.items import Network, Node
 from clusters.domain.states import NodeState
 

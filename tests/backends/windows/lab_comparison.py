@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from clusters.backends.simulator.scenario.language import ScenarioError
-from clusters.domain.items import Disk, Network, Node, Resource, Role
+from clusters.domain.items import Disk, GroupSet, Network, Node, Resource, Role
 from clusters.domain.messages import Message
 from clusters.domain.states import INTERNAL_ROLES
 from tests.backends.windows.lab_reader import LabReader
@@ -40,16 +40,17 @@ def lab_of(path, version):
     """Return the lab for a scenario in this version of Windows, or None if the version cannot have its cluster."""
     text = re.sub(r"(?im)^(cluster\b.*?) profile=\S+", r"\1", path.read_text(encoding="utf-8"))
     try:
-        return Lab.scenario(re.sub(r"(?im)^cluster\b", f"cluster profile={version}", text, count=1))
+        lab = Lab.scenario(re.sub(r"(?im)^cluster\b", f"cluster profile={version}", text, count=1))
     except ScenarioError:
         return None
+    return lab if lab.engine.profile.start_sets or not lab.engine.facts.all(GroupSet) else None
 
 
 def steps(lab):
     """Run the rest of the lab's scenario. At its beginning and after each line, read everything and yield the line's
-    number and the LabReader. In between, the cluster is read after each change, as notifications would cause."""
+    number and the LabReader. In between, the reader follows the notifications."""
     reader, publish = LabReader(lab), lab.script.changed
-    lab.script.changed = lambda: (publish(), reader.read_cluster())
+    lab.script.changed = lambda: (publish(), reader.follow_events())
     reader.read_everything()
     yield 0, reader
     # Expectations are left out, because they are written for one version.
@@ -81,6 +82,8 @@ def by_names(state):
 def _name(state, item):
     if item.kind in ("cluster", "witness"):
         return ""
+    if item.kind == "unclustered-disk":  # Windows names them after their numbers, which the simulator may leave out
+        return f"{item.capacity_mb} MB"
     if item.kind == "access":
         return f"{item.name}@{_resolved(state, Node, item.node)}"
     if item.kind == "resource":

@@ -1,5 +1,6 @@
-"""Reads a lab as the observer does, but without network, threads and notifications."""
+"""Reads a lab as the observer does, but without network and threads."""
 
+from collections import deque
 from itertools import count
 
 from clusters.backends.windows.reads import Part, Read, Reply
@@ -8,6 +9,7 @@ from clusters.domain.items import Role
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.state import State
 from tests.winlab.server.output import Error
+from tests.winlab.tables.notifications import GROUP
 from vms.backends.hyperv.mirror import HyperVMirror
 
 MAX_READS = 1000
@@ -19,7 +21,7 @@ class LabReader:
 
     def __init__(self, lab, last_seen=None):
         self.lab, self.mirror, self.replies = lab, HyperVMirror(last_seen or State()), []
-        self._orders = count(1)
+        self._orders, self._events = count(1), deque()
 
     @property
     def state(self):
@@ -29,19 +31,25 @@ class LabReader:
         """Return the names of the nodes that answer for the cluster."""
         return [name for name, node in self.lab.nodes.items() if node.is_member and node.is_answering()]
 
-    def read_cluster(self):
-        """Read what notifications would have named. Return whether a node has answered for the cluster."""
-        if not self.members():
-            return False
-        self.read(Read(Part.CLUSTER))
-        return True
+    def follow_events(self):
+        """Read the roles that the lab has named since the last call, or the cluster after other events."""
+        events = [self._events.popleft() for _ in range(len(self._events))]
+        for node in self.lab.nodes.values():
+            node.subscriptions[id(self)] = self._events
+        names = {each.EventObjectName if each.EventObjectType == GROUP else each.EventGroup for each in events}
+        if names and self.members():
+            is_of_roles = None not in names and self.state.cluster.has_quorum
+            self.read(Read(Part.GROUPS, groups=tuple(sorted(names))) if is_of_roles else Read(Part.CLUSTER))
 
     def read_everything(self):
-        """Read all that the observer ever reads, also for the pages of all roles. Return as `read_cluster`."""
-        if not self.read_cluster():
+        """Read all that the observer ever reads, also for the pages of all roles. Return whether a node has answered
+        for the cluster."""
+        if not self.members():
             if not any(node.is_member for node in self.lab.nodes.values()):
                 self.mirror.stop()
             return False
+        self.follow_events()
+        self.read(Read(Part.CLUSTER))
         self.read(*map(Read, (Part.STORAGE, Part.MACHINES, Part.ROLES, Part.MOVES)))
         nodes = [node.name for node in self.state.nodes() if node.state in IN_SERVICE]
         self.read(*(Read(part, node) for node in nodes for part in (Part.HOST, Part.LOAD)))

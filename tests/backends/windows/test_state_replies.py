@@ -176,7 +176,7 @@ def test_moves_are_followed_until_they_end():
     assert observed.take(Part.MOVES, Recording("moves")) == following
     ended = observed.take(Part.MOVES, Recording("moves").remove("moves", "web 1"))
     assert ended == following | {Read(Part.GROUPS, groups=("web 1",)): 0}
-    assert observed.take_groups(calm(), "web 1", "web 2") == {Read(Part.MOVES, groups=("web 1",)): 0}
+    assert observed.take_groups(calm(), "web 1", "web 2") == {Read(Part.MOVES, groups=("web 1", "web 2")): 0}
 
 
 def test_an_unknown_name_causes_one_complete_read():

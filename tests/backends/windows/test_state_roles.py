@@ -27,7 +27,7 @@ def test_each_role_has_its_status():
     state = Observed().take_snapshot().state
     roles = [state.find(Role, role) for role in (WEB_1, WEB_2, SQL, OLD, TEST, FILES)]
     assert [(role.status, role.severity, role.progress) for role in roles] == [
-        ("live-migrating", 1, 42), ("queued", 1, None), ("failed", 4, None), ("saved", 0, None),
+        ("live-migrating", 1, 42), ("queued", 1, 0), ("failed", 4, None), ("saved", 0, None),
         ("paused-critical", 4, None), ("partial", 2, None),
     ]  # fmt: skip
     assert state.find(Role, SQL).name == SQL_NAME

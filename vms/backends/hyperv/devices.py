@@ -1,12 +1,12 @@
 """The disks, network adapters and checkpoints of a machine."""
 
 import re
-from dataclasses import replace
 from ipaddress import ip_address
 
 from clusters.backends.windows.state.disks import MAX_DISK_MB
 from clusters.backends.windows.state.records import MB, Record
 from clusters.backends.windows.state.shares import MAX_PATH, Folders
+from clusters.domain.changed import updated
 from vms.backends.hyperv.power import STOPPED
 from vms.domain.hardware import Checkpoint, NetworkAdapter, VirtualDisk, VlanMode
 from vms.domain.items import VirtualMachine
@@ -33,12 +33,12 @@ def disks_of(
         kind, controller, location = _place(row)
         place = f"{'SCSI' if kind else 'IDE'} {controller}:{location}"
         identity, name = row.text("Id") or place, FILE_ENDING.sub("", path.rpartition("\\")[2]) or place
-        disk = replace(
+        disk = updated(
             seen.get((identity, name)) or VirtualDisk(identity, name), volume=folders.split(path)[0], path=path
         )
         if path and (file := sizes.get(row.lookup("Path"))):
             size_mb, used_mb = file.megabytes("Size", MAX_DISK_MB), file.megabytes("FileSize", MAX_DISK_MB)
-            disk = replace(disk, size_mb=size_mb or disk.size_mb, used_mb=used_mb)
+            disk = updated(disk, size_mb=size_mb or disk.size_mb, used_mb=used_mb)
         disks[identity] = disk
     return tuple(disks.values())
 
@@ -46,7 +46,7 @@ def disks_of(
 def with_adapters(machine: VirtualMachine, rows: list[Record]) -> VirtualMachine:
     adapters = {identity: _adapter(identity, row, machine) for row in rows if (identity := row.text("Id"))}
     protected = (row.text("SwitchName") for row in rows if row.is_on("ClusterMonitored"))
-    return replace(machine, adapters=tuple(adapters.values()), protected_network=next(filter(None, protected), ""))
+    return updated(machine, adapters=tuple(adapters.values()), protected_network=next(filter(None, protected), ""))
 
 
 def with_checkpoints(machine: VirtualMachine, rows: list[Record], current: str) -> VirtualMachine:
@@ -64,7 +64,7 @@ def with_checkpoints(machine: VirtualMachine, rows: list[Record], current: str) 
             old.has_memory if size is None else size >= WITH_MEMORY, old.size_mb if size is None else size // MB,
         ))  # fmt: skip
     checkpoints.sort(key=lambda checkpoint: checkpoint.created_at.timestamp() if checkpoint.created_at else 0)
-    return replace(machine, checkpoints=tuple(checkpoints), checkpoint=current if current in by_id else "")
+    return updated(machine, checkpoints=tuple(checkpoints), checkpoint=current if current in by_id else "")
 
 
 def _parent(identity: str, rows: dict[str, Record]) -> str:

@@ -1,9 +1,8 @@
 """The settings of a machine. Those whose table has not been read stay as they were seen."""
 
-from dataclasses import replace
-
 from clusters.backends.windows.state.records import NO_RECORD, UNLIMITED, Record
 from clusters.backends.windows.state.shares import MAX_PATH, Folders
+from clusters.domain.changed import updated
 from vms.backends.hyperv import devices
 from vms.backends.hyperv.power import STOPPED
 from vms.backends.hyperv.settings import Tables
@@ -43,7 +42,7 @@ def with_hardware(machine: VirtualMachine, tables: Tables, folders: Folders) -> 
         devices.disks_of(rows["drives"], rows.get("files", []), machine, folders) if "drives" in rows else machine.disks
     )
     volumes = (folders.split(hardware.text("Path", MAX_PATH))[0], *(disk.volume for disk in disks))
-    machine = replace(
+    machine = updated(
         _with_settings(machine, hardware), disks=disks, disk=next(filter(None, volumes), ""),
         is_hardware_known=machine.is_hardware_known or rows.keys() >= {"drives", "adapters", "checkpoints"},
     )  # fmt: skip
@@ -53,14 +52,14 @@ def with_hardware(machine: VirtualMachine, tables: Tables, folders: Folders) -> 
         machine = devices.with_checkpoints(machine, rows["checkpoints"], hardware.guid("ParentSnapshotId"))
     if "guests" in rows:
         name = next(iter(rows["guests"]), NO_RECORD).text("ComputerName")
-        machine = replace(machine, computer_name="" if machine.power in STOPPED else name)
+        machine = updated(machine, computer_name="" if machine.power in STOPPED else name)
     return _with_details(machine, rows)
 
 
 def _with_settings(machine: VirtualMachine, row: Record) -> VirtualMachine:
     is_dynamic, firmware = row.is_on("DynamicMemoryEnabled"), FIRMWARE.get(row.code("Generation"), machine.firmware)
     is_in_use = machine.power not in STOPPED and machine.memory_mb
-    return replace(
+    return updated(
         machine, memory_mb=machine.memory_mb if is_in_use else row.megabytes("MemoryStartup") or machine.memory_mb,
         memory_min_mb=(row.megabytes("MemoryMinimum") or 0) if is_dynamic else 0,
         memory_max_mb=(row.megabytes("MemoryMaximum") or 0) if is_dynamic else 0,
@@ -74,12 +73,12 @@ def _with_settings(machine: VirtualMachine, row: Record) -> VirtualMachine:
 def _with_details(machine: VirtualMachine, rows: dict[str, list[Record]]) -> VirtualMachine:
     """Return the machine with what only a read of this one machine has."""
     if "dvds" in rows:
-        machine = replace(machine, dvd=next(filter(None, (row.text("Path", MAX_PATH) for row in rows["dvds"])), ""))
+        machine = updated(machine, dvd=next(filter(None, (row.text("Path", MAX_PATH) for row in rows["dvds"])), ""))
     if "boot" in rows:
         order = (BOOT_DEVICES.get(row.lookup("Device")) for row in rows["boot"])
-        machine = replace(machine, boot_order=tuple(dict.fromkeys(filter(None, order))))
+        machine = updated(machine, boot_order=tuple(dict.fromkeys(filter(None, order))))
     for row in rows.get("options", [])[:1]:
-        machine = replace(
+        machine = updated(
             machine, secure_boot=_secure_boot(machine, row), has_tpm=row.is_on("TpmEnabled"),
             processor_compatibility=row.is_on("CompatibilityForMigrationEnabled"),
         )  # fmt: skip
@@ -98,7 +97,7 @@ def _with_services(machine: VirtualMachine, rows: list[Record]) -> VirtualMachin
     can_shut_down = machine.guest_shutdown  # whether the service works is unknown while the machine is off
     if shutdown is not None and (not shutdown.is_enabled or shutdown.is_working is not None):
         can_shut_down = shutdown.is_enabled and bool(shutdown.is_working)
-    return replace(
+    return updated(
         machine, integration_services=tuple(service for _row, service in services), guest_shutdown=can_shut_down
     )
 

@@ -1,11 +1,11 @@
 """What the nodes offer to new machines, and their machines that are not roles."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import replace
 
 from clusters.backends.windows.state.answers import Answer, Rows
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.shares import Folders
+from clusters.domain.changed import updated
 from clusters.domain.items import Node
 from vms.backends.hyperv.hardware import unknown_machine
 from vms.backends.hyperv.machines import Machines
@@ -54,7 +54,7 @@ class Hosts:
             for row in rows.records:
                 uuid, name = row.guid("Id"), row.text("Name") or row.guid("Id")
                 old = facts.draft.find(UnclusteredMachine, uuid)
-                machine = replace(old.machine if old else unknown_machine(uuid, name, uuid), owner=node)
+                machine = updated(old.machine if old else unknown_machine(uuid, name, uuid), owner=node)
                 yield self._current(UnclusteredMachine(uuid, name, uuid, machine, node), folders)
 
     def _current(self, outside: UnclusteredMachine, folders: Folders) -> UnclusteredMachine:
@@ -62,7 +62,7 @@ class Hosts:
         summary = self._machines.summaries.find(machine.uuid, self._facts.host_of(outside.node))
         if not self._facts.is_in_service(outside.node):
             power = machine.power if machine.power in STOPPED else Power.UNKNOWN
-            machine = replace(machine, power=power, heartbeat=Heartbeat.NONE)
+            machine = updated(machine, power=power, heartbeat=Heartbeat.NONE)
         elif summary is not None:
             machine = with_summary(machine, summary)
-        return replace(outside, machine=self._machines.with_settings(machine, folders))
+        return updated(outside, machine=self._machines.with_settings(machine, folders))

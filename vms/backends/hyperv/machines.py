@@ -1,7 +1,5 @@
 """The virtual machines of roles, and what their roles show of them."""
 
-from dataclasses import replace
-
 from clusters.backends.windows.reads import Part
 from clusters.backends.windows.state.draft import Draft
 from clusters.backends.windows.state.facts import Facts
@@ -9,6 +7,7 @@ from clusters.backends.windows.state.groups import Group, Member
 from clusters.backends.windows.state.resources import state_of
 from clusters.backends.windows.state.roles import Guest
 from clusters.backends.windows.state.shares import Folders
+from clusters.domain.changed import updated
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, say, to_parameter
 from clusters.domain.states import NodeState, ResourceState, RoleState
@@ -22,7 +21,7 @@ from vms.domain.items import Heartbeat, MigrationState, OfflineAction, Power, Un
 
 OFFLINE_ACTIONS = {action.value: action for action in OfflineAction}
 RECOVERS_APPLICATIONS = 2
-PARTIAL = 3
+PARTIAL, PENDING = 3, 4
 
 
 class Machines:
@@ -48,7 +47,7 @@ class Machines:
             machine = with_replication(with_summary(machine, summary), summary.row)
         machine, moving = self.moves.update(group, member, machine, old.owner)
         if moving and machine.power not in STARTED and old.power in STARTED:
-            machine = replace(machine, power=old.power, heartbeat=old.heartbeat)  # both hosts have it for a moment
+            machine = updated(machine, power=old.power, heartbeat=old.heartbeat)  # both hosts have it for a moment
         elif summary is None and not moving:
             machine = self._unobserved(machine, state_of(member))
         machine = self.with_settings(machine, folders)
@@ -80,7 +79,7 @@ class Machines:
         # The machines of an isolated node keep running, but their heartbeats are not seen.
         node = self._facts.draft.find(Node, machine.owner)
         is_isolated = node is not None and node.state in (NodeState.ISOLATED, NodeState.QUARANTINED)
-        return replace(machine, power=machine.power if is_isolated else Power.UNKNOWN, heartbeat=Heartbeat.NONE)
+        return updated(machine, power=machine.power if is_isolated else Power.UNKNOWN, heartbeat=Heartbeat.NONE)
 
 
 def stop_machines(draft: Draft) -> None:
@@ -88,11 +87,11 @@ def stop_machines(draft: Draft) -> None:
     for machine in draft.all(VirtualMachine):
         draft.put(_unknown(machine))
     for outside in draft.all(UnclusteredMachine):
-        draft.put(replace(outside, machine=_unknown(outside.machine)))
+        draft.put(updated(outside, machine=_unknown(outside.machine)))
 
 
 def _unknown(machine: VirtualMachine) -> VirtualMachine:
-    return replace(
+    return updated(
         machine, power=machine.power if machine.power in STOPPED else Power.UNKNOWN, heartbeat=Heartbeat.NONE,
         migration=MigrationState.NONE, migration_progress=None, migration_failure=NOTHING,
     )  # fmt: skip
@@ -101,10 +100,10 @@ def _unknown(machine: VirtualMachine) -> VirtualMachine:
 def _with_policy(machine: VirtualMachine, member: Member, owner: str) -> VirtualMachine:
     parameters = member.parameters
     action = member.row.number_or("EmbeddedFailureAction", RECOVERS_APPLICATIONS)
-    machine = replace(machine, owner=owner, monitor_applications=action == RECOVERS_APPLICATIONS)
+    machine = updated(machine, owner=owner, monitor_applications=action == RECOVERS_APPLICATIONS)
     if not parameters.values:
         return machine
-    return replace(
+    return updated(
         machine, offline_action=OFFLINE_ACTIONS.get(parameters.code("OfflineAction"), OfflineAction.SAVE),
         monitor_heartbeat=parameters.is_on("CheckHeartbeat") is not False,
     )  # fmt: skip
@@ -118,14 +117,17 @@ def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, movin
         state = RoleState.OFFLINE  # only the configuration of a stopped machine is online
     failure = machine.migration_failure
     information = say("live-migration-failed", why=to_parameter((failure,))) if failure else work_of(machine)
-    status = moving or _status(machine, resource)
-    return Guest(status, state, machine.migration_progress, machine.memory_mb, information)
+    status = moving or _status(machine, group, resource)
+    progress = 0 if moving == "queued" else machine.migration_progress
+    return Guest(status, state, progress, machine.memory_mb, information)
 
 
-def _status(machine: VirtualMachine, resource: ResourceState) -> str:
+def _status(machine: VirtualMachine, group: Group, resource: ResourceState) -> str:
     """Return the machine's own state, or "" if that of the role says more."""
     if machine.heartbeat is Heartbeat.APPLICATION_CRITICAL:
         return "application-critical"
+    if machine.power is Power.OFF and group.row.code("State") == PENDING and group.row.is_on("PersistentState"):
+        return "starting"  # its configuration comes online first
     is_late = (resource is ResourceState.ONLINE_PENDING and machine.power in STOPPED) or (
         resource is ResourceState.OFFLINE_PENDING and machine.power is Power.RUNNING
     )

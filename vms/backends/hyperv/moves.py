@@ -1,6 +1,6 @@
 """Live migrations: which machines move or wait, how far they are, and how a migration has ended."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from clusters.backends.windows.reads import Part, Read
 from clusters.backends.windows.state.answers import Answer
@@ -9,8 +9,11 @@ from clusters.backends.windows.state.groups import Group, Member
 from clusters.backends.windows.state.records import UNLIMITED, Record
 from clusters.backends.windows.state.resources import state_of
 from clusters.backends.windows.state.roles import CANNOT_START
+from clusters.domain.changed import updated
+from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.states import ResourceState
+from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.states import NodeState, ResourceState
 from vms.backends.hyperv.power import STOPPED
 from vms.domain.items import MigrationState, VirtualMachine
 
@@ -47,6 +50,7 @@ class Moves:
         self.busy: dict[str, str] = {}  # the roles whose machines Windows works on, with their owners
         self._facts = facts
         self._sources: dict[str, str] = {}  # of the roles that migrate
+        self._waiting: dict[str, str] = {}  # likewise, of the roles that are queued
         self._rows: dict[str, Move] = {}
         self._stayed: list[str] = []  # names of roles whose migration has just ended on their old node
 
@@ -73,13 +77,17 @@ class Moves:
     ) -> tuple[VirtualMachine, str]:
         """Return the machine with its migration, and the status "live-migrating", "queued" or ""."""
         doing, move = activity(member.row), self._rows.get(group.id)
-        is_served = self._facts.is_in_service(machine.owner) and state_of(member) is not ResourceState.FAILED
+        is_served = self._can_send(machine.owner) and state_of(member) is not ResourceState.FAILED
         if is_served and (doing == MIGRATING or self._is_switching(group, member, machine, old_owner)):
             self._sources.setdefault(group.id, machine.owner)
+            self._waiting.pop(group.id, None)
             self.busy[group.id] = machine.owner
             return _migrating(machine, group, member, move), "live-migrating"
         source = self._sources.pop(group.id, None)
-        if source == machine.owner and is_served:
+        waited = self._waiting.pop(group.id, None)
+        if is_served and doing == WAITING:
+            self._waiting[group.id] = machine.owner
+        elif is_served and machine.owner in (source, waited):
             self._stayed.append(group.name)
         self.busy.pop(group.id, None)
         if is_served and doing in WITH_PROGRESS:
@@ -88,7 +96,7 @@ class Moves:
         return _not_migrating(machine, group, move, old_owner), "queued" if is_served and doing == WAITING else ""
 
     def forget(self, role: str) -> None:
-        for by_role in (self.busy, self._sources, self._rows):
+        for by_role in (self.busy, self._sources, self._waiting, self._rows):
             by_role.pop(role, None)
 
     def plan(self, after_s: float = EVERY_S) -> None:
@@ -105,12 +113,17 @@ class Moves:
         for first in range(0, len(names), MAX_NAMES):
             self._facts.plans.add(Read(part, groups=tuple(names[first : first + MAX_NAMES])))
 
+    def _can_send(self, node: str) -> bool:
+        """Return whether machines can migrate from the node. One in quarantine is drained in this way (R04)."""
+        found = self._facts.draft.find(Node, node)
+        return found is not None and (found.state in IN_SERVICE or found.state is NodeState.QUARANTINED)
+
     def _is_switching(self, group: Group, member: Member, machine: VirtualMachine, old_owner: str) -> bool:
         """Return whether a migration is at its end, where the resource goes offline and comes online on the target."""
         source = self._sources.get(group.id, old_owner if machine.migration in UNDER_WAY else "")
         is_wanted = group.row.is_on("PersistentState") and not group.row.flags("StatusInformation") & CANNOT_START
         is_running = machine.power not in STOPPED
-        return bool(is_wanted) and is_running and state_of(member) in SWITCHING and self._facts.is_in_service(source)
+        return bool(is_wanted) and is_running and state_of(member) in SWITCHING and self._can_send(source)
 
 
 def _position(row: Record) -> tuple[str, int, int]:
@@ -127,7 +140,7 @@ def _migrating(machine: VirtualMachine, group: Group, member: Member, move: Move
             state = UNDER_WAY.get(move.row.code("MigrationState"), state)
             if move.order > group.order:
                 progress = move.row.number_or("MigrationProgress", _percent(move.row), 100)
-    return replace(machine, migration=state, migration_progress=progress, migration_failure=NOTHING)
+    return updated(machine, migration=state, migration_progress=progress, migration_failure=NOTHING)
 
 
 def _percent(row: Record) -> int:
@@ -142,9 +155,7 @@ def _not_migrating(machine: VirtualMachine, group: Group, move: Move | None, old
     if move is not None and move.order >= group.changed and move.row.code("MigrationState") in ENDED:
         state = ENDED[move.row.code("MigrationState")]
         failure = _failure(move.row) if state is MigrationState.FAILED else NOTHING
-    if (state, failure, None) == (machine.migration, machine.migration_failure, machine.migration_progress):
-        return machine
-    return replace(machine, migration=state, migration_progress=None, migration_failure=failure)
+    return updated(machine, migration=state, migration_progress=None, migration_failure=failure)
 
 
 def _failure(row: Record) -> Message:

@@ -1,12 +1,12 @@
 """Remarks and warnings about a machine: its replication, and the jobs of Hyper-V that work on it."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from clusters.backends.windows.reads import Part
 from clusters.backends.windows.state.answers import Answer, Rows
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.records import UNLIMITED, Record
+from clusters.domain.changed import updated
 from clusters.domain.messages import NOTHING, Message, say
 from vms.backends.hyperv.moves import EVERY_S
 from vms.domain.items import VirtualMachine
@@ -84,7 +84,7 @@ def _with_notes(
         notes = {*(note for note in old if not note.code.startswith(subject)), *new}
         return tuple(sorted(notes, key=lambda note: (note.code, note.params)))
 
-    return replace(machine, remarks=merged(machine.remarks, remarks), warnings=merged(machine.warnings, warnings))
+    return updated(machine, remarks=merged(machine.remarks, remarks), warnings=merged(machine.warnings, warnings))
 
 
 def _progress(job: Record) -> Message:

@@ -1,8 +1,7 @@
 """The state of a machine: from the row of its host, or else from what was seen and what its resource proves."""
 
-from dataclasses import replace
-
 from clusters.backends.windows.state.records import Record
+from clusters.domain.changed import updated
 from clusters.domain.legible import legible
 from clusters.domain.states import ResourceState
 from vms.backends.hyperv.summaries import Summary
@@ -29,9 +28,9 @@ def with_summary(machine: VirtualMachine, summary: Summary) -> VirtualMachine:
         power = Power.PAUSED_CRITICAL
     # The uptime of a paused machine does not grow, and a starting one has not started yet.
     is_timed = power is Power.RUNNING or (power in STARTED and machine.started_at is None)
-    return replace(
+    return updated(
         machine, name=row.text("ElementName") or machine.name, power=power,
-        heartbeat=_heartbeat(row) if power is Power.RUNNING else Heartbeat.NONE,
+        heartbeat=_heartbeat(row) if power in (Power.RUNNING, Power.PAUSED_CRITICAL) else Heartbeat.NONE,
         cpus=row.number("NumberOfProcessors") or machine.cpus,
         memory_mb=(row.number("MemoryUsage") if power not in STOPPED else None) or machine.memory_mb,
         guest_os=row.text("GuestOperatingSystem") or machine.guest_os, notes=_notes(row, machine.notes),
@@ -43,7 +42,7 @@ def with_summary(machine: VirtualMachine, summary: Summary) -> VirtualMachine:
 def without_summary(machine: VirtualMachine, resource: ResourceState) -> VirtualMachine:
     """Return the machine as it was seen, unless the state of its resource contradicts that."""
     power = _power_with(machine.power, resource)
-    return machine if power is machine.power else replace(machine, power=power, heartbeat=Heartbeat.NONE)
+    return machine if power is machine.power else updated(machine, power=power, heartbeat=Heartbeat.NONE)
 
 
 def _power_with(seen: Power, resource: ResourceState) -> Power:

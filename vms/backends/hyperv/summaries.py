@@ -10,6 +10,7 @@ from clusters.backends.windows.state.records import Record, host_name
 TOLERANCE = timedelta(seconds=10)
 MAX_UPTIME_MS = 30 * 365 * 86_400_000
 MAX_DURATION = timedelta(minutes=10)
+RUNNING, OFF = 2, 3
 ALWAYS_CHANGING = ("ProcessorLoad", "UpTime")
 
 
@@ -71,7 +72,9 @@ class Summaries:
         """Return when the machine started, by the console's clock. The result differs a little with each read, and the
         clocks of nodes differ: the former time stays if one of both clocks confirms it."""
         uptime_ms = row.number("UpTime", MAX_UPTIME_MS)
-        if not uptime_ms:
+        if row.code("EnabledState") == OFF:
+            self._starts.pop(machine, None)  # the next start is a new one, however soon it comes
+        if uptime_ms is None or (not uptime_ms and row.code("EnabledState") != RUNNING):
             return None
         uptime, duration = timedelta(milliseconds=uptime_ms), min(answer.ended - answer.began, MAX_DURATION)
         on_node, here = answer.began - uptime, answer.at - duration - uptime

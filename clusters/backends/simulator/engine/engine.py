@@ -13,7 +13,6 @@ from datetime import UTC, datetime, timedelta, tzinfo
 from random import Random
 from typing import Any, Protocol, TypeVar
 
-from clusters.backends.simulator.engine.changed import changed
 from clusters.backends.simulator.engine.command_objects import unknown_object
 from clusters.backends.simulator.engine.event_levels import level_of
 from clusters.backends.simulator.engine.facts import Facts
@@ -22,6 +21,7 @@ from clusters.backends.simulator.engine.readings import Copying, Usage
 from clusters.backends.simulator.engine.records import Drain, Job, Outcome, RoleChange, Service, Stage, Transfer
 from clusters.backends.simulator.engine.timeline import Scalar, Timeline
 from clusters.backends.simulator.engine.world import World
+from clusters.domain.changed import changed
 from clusters.domain.commands import Command
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Item, Resource, Role, key_of

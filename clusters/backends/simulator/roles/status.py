@@ -3,8 +3,8 @@
 The order is: failed, pending, partially online, online, offline.
 """
 
-from clusters.backends.simulator.engine.changed import changed
 from clusters.backends.simulator.engine.engine import Engine
+from clusters.domain.changed import changed
 from clusters.domain.dependencies import role_state_of
 from clusters.domain.items import Resource, Role
 from clusters.domain.lifecycle import ROLE_STATUSES, role_severity

@@ -1,9 +1,8 @@
 """How each node reaches a shared volume."""
 
-from dataclasses import replace
-
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.records import Record
+from clusters.domain.changed import updated
 from clusters.domain.items import Disk, Node, VolumeAccess
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.states import AccessState, DiskState, NodeState
@@ -33,7 +32,7 @@ def accesses_of(facts: Facts, disk: Disk, name: str) -> list[VolumeAccess]:
         elif node.state not in IN_SERVICE:
             accesses.append(VolumeAccess(identity, disk.name, disk.id, node.id, AccessState.UNAVAILABLE, "NodeDown"))
         elif old := facts.draft.find(VolumeAccess, identity):
-            accesses.append(replace(old, name=disk.name))
+            accesses.append(updated(old, name=disk.name))
     return accesses
 
 

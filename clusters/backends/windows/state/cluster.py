@@ -1,7 +1,6 @@
 """The cluster as a whole: its version, properties, witness and votes."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import datetime
 
 from clusters.backends.windows.state.facts import Facts
@@ -9,6 +8,7 @@ from clusters.backends.windows.state.groups import CORE, DISK_TYPE, Group
 from clusters.backends.windows.state.records import MAX_TEXT, Record, safe_text
 from clusters.backends.windows.state.resources import state_of
 from clusters.domain import quorum
+from clusters.domain.changed import updated
 from clusters.domain.items import ClusterInfo, Node, Witness
 from clusters.domain.messages import Message, say
 from clusters.domain.node_differences import hardware_hint
@@ -57,8 +57,8 @@ def update_cluster(facts: Facts, core: Group | None, began: datetime) -> None:
         forced=bool(facts.setting("FixQuorum").is_on("Value")), traits=(Trait.WINDOWS,), hint=hardware_hint(nodes),
         current_host=facts.node_id(core.row.text("OwnerNode")) if core else "", address=_address(core) or old.address,
     )  # fmt: skip
-    info = replace(info, properties=_properties(facts, info, dict(old.properties)))
-    info = replace(info, remarks=tuple(filter(None, (unknown_version, *_remarks(facts, info, builds)))))
+    info = updated(info, properties=_properties(facts, info, dict(old.properties)))
+    info = updated(info, remarks=tuple(filter(None, (unknown_version, *_remarks(facts, info, builds)))))
     facts.draft.put(_with_votes(info, nodes, witness))
 
 
@@ -93,10 +93,10 @@ def _update_witness(facts: Facts, began: datetime) -> None:
 def _with_votes(info: ClusterInfo, nodes: tuple[Node, ...], witness: Witness | None) -> ClusterInfo:
     ballot = quorum.ballot_of(State.of((info, *nodes, *filter(None, (witness,)))))
     members = {node.id for node in nodes if node.state in IN_SERVICE}
-    ballot = replace(ballot, voters=tuple(replace(voter, up=voter.id in members) for voter in ballot.voters))
+    ballot = updated(ballot, voters=tuple(updated(voter, up=voter.id in members) for voter in ballot.voters))
     result = quorum.decide(ballot, members)
     survives = quorum.survives(ballot) if result.quorum else 0
-    return replace(
+    return updated(
         info, votes=result.votes, votes_needed=result.needed, votes_present=result.present, survives=survives
     )
 

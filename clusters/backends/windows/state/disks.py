@@ -1,13 +1,13 @@
 """Disks, and disks that could be added to the cluster."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from clusters.backends.windows.reads import Part, Read
 from clusters.backends.windows.state.access import accesses_of
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.groups import AVAILABLE_STORAGE, CORE, DISK_TYPE, Group, Member
 from clusters.backends.windows.state.records import NO_RECORD, Record
+from clusters.domain.changed import updated
 from clusters.domain.items import Disk, Node, VolumeAccess, Witness
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.states import AccessState, DiskState, DiskUse
@@ -93,21 +93,23 @@ def _disk(facts: Facts, group: Group | None, member: Member) -> tuple[Disk, list
     """Return a disk, and how each node reaches it if it is shared."""
     old = facts.draft.find(Disk, member.id) or Disk(member.id, member.id, capacity_mb=None, used_mb=None)
     use, state = use_of(facts, group, member), STATES.get(member.row.code("State"), DiskState.UNKNOWN)
-    disk = replace(
+    disk = updated(
         old, name=member.row.text("Name") or old.name, state=state, use=use,
         role=group.id if group and use is DiskUse.ROLE else "", owner=facts.node_id(member.row.text("OwnerNode")),
     )  # fmt: skip
-    disk = _with_partitions(disk, facts.rows_with("disks", "ResourceId", disk.id))
+    # The table `volumes` is more exact, so what it said before a restart stays until it is read again.
+    if use is not DiskUse.SHARED_VOLUME or "volumes" in facts.tables or disk.capacity_mb is None:
+        disk = _with_partitions(disk, facts.rows_with("disks", "ResourceId", disk.id))
     if use is not DiskUse.SHARED_VOLUME:
         return disk, []
     volume = next(iter(facts.rows_with("volumes", "Id", disk.id)), NO_RECORD)
     disk = _with_volume(disk, volume)
     is_in_maintenance = volume.is_on("MaintenanceMode") if volume.values else old.state is DiskState.MAINTENANCE
     if is_in_maintenance and state is not DiskState.FAILED:
-        disk = replace(disk, state=DiskState.MAINTENANCE)
+        disk = updated(disk, state=DiskState.MAINTENANCE)
     accesses = accesses_of(facts, disk, member.row.lookup("Name"))
     is_redirected = volume.is_on("RedirectedAccess") or any(access.state in REDIRECTED for access in accesses)
-    return replace(
+    return updated(
         disk, state=DiskState.REDIRECTED
     ) if is_redirected and disk.state is DiskState.ONLINE else disk, accesses
 
@@ -116,16 +118,14 @@ def _with_partitions(disk: Disk, rows: list[Record]) -> Disk:
     """Return the disk with its sizes. Windows cannot read a disk that is offline, which keeps what was seen."""
     if not rows:
         return disk
-    disk = replace(disk, number=rows[0].number_or("Number", disk.number))
+    disk = updated(disk, number=rows[0].number_or("Number", disk.number))
     partitions = [row for row in rows if row.number("TotalSize", MAX_DISK_MB)]
     if not partitions:
-        return replace(disk, capacity_mb=rows[0].megabytes("Size", MAX_DISK_MB) or disk.capacity_mb)
-    if disk.use is DiskUse.SHARED_VOLUME and disk.capacity_mb and disk.path:
-        return disk  # the table `volumes` says more, even if it was not read this time
+        return updated(disk, capacity_mb=rows[0].megabytes("Size", MAX_DISK_MB) or disk.capacity_mb)
     total = sum(row.number_or("TotalSize", 0, MAX_DISK_MB) for row in partitions)
     free = [size for row in partitions if (size := row.number("FreeSpace", MAX_DISK_MB)) is not None]
     largest = max(partitions, key=lambda row: row.number_or("TotalSize", 0, MAX_DISK_MB))
-    return replace(
+    return updated(
         disk, capacity_mb=total, used_mb=max(total - sum(free), 0) if len(free) == len(partitions) else None,
         path=largest.text("Path"), file_system=largest.text("FileSystem", MAX_FILE_SYSTEM),
     )  # fmt: skip
@@ -134,9 +134,9 @@ def _with_partitions(disk: Disk, rows: list[Record]) -> Disk:
 def _with_volume(disk: Disk, row: Record) -> Disk:
     total, free = row.megabytes("Size", MAX_DISK_MB), row.megabytes("FreeSpace", MAX_DISK_MB)
     if total:
-        disk = replace(disk, capacity_mb=total, used_mb=None if free is None else max(total - free, 0))
+        disk = updated(disk, capacity_mb=total, used_mb=None if free is None else max(total - free, 0))
     file_system = row.text("FileSystem", MAX_FILE_SYSTEM)
-    return replace(disk, path=row.text("Path") or disk.path, file_system=file_system or disk.file_system)
+    return updated(disk, path=row.text("Path") or disk.path, file_system=file_system or disk.file_system)
 
 
 def _unclustered(facts: Facts) -> Iterator[UnclusteredDisk]:

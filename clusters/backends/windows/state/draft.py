@@ -34,7 +34,8 @@ class Draft:
 
     def put(self, item: Item) -> None:
         items = self._items[item.kind]
-        if items.get(item.id) != item:
+        old = items.get(item.id)
+        if old is not item and old != item:
             items[item.id] = item
             self._touched[item.kind, item.id] = None
 

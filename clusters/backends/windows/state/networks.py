@@ -1,11 +1,11 @@
 """Networks, the adapters of the nodes on them, and their order for live migrations."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from ipaddress import ip_network
 
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.records import MAX_INT, UNLIMITED, Record, guid
+from clusters.domain.changed import updated
 from clusters.domain.items import Interface, Network
 from clusters.domain.states import NetworkState, NetworkUse
 
@@ -25,14 +25,14 @@ def update_networks(facts: Facts) -> None:
     networks = [_network(facts, identity, row) for identity, row in rows.items()]
     if "migration" in facts.tables:
         ranks = _ranks(facts.first("migration"), networks)
-        networks = [replace(network, migration_rank=ranks.get(network.id, 0)) for network in networks]
+        networks = [updated(network, migration_rank=ranks.get(network.id, 0)) for network in networks]
     facts.draft.replace_all(Network, networks)
     facts.draft.replace_all(Interface, _interfaces(facts, {row.lookup("Name"): key for key, row in rows.items()}))
 
 
 def _network(facts: Facts, identity: str, row: Record) -> Network:
     old = facts.draft.find(Network, identity) or Network(identity, identity, use=NetworkUse.NONE)
-    return replace(
+    return updated(
         old, name=row.text("Name") or old.name, state=STATES.get(row.code("State"), NetworkState.UNKNOWN),
         use=USES.get(row.code("Role"), old.use), subnet=_subnet(row),
         metric=min(row.number_or("Metric", 0, UNLIMITED - 1), MAX_INT),

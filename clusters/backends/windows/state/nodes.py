@@ -2,11 +2,11 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import replace
 
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.records import MAX_INT, MAX_TEXT, UNLIMITED, Record, safe_text
 from clusters.domain.bookings import nodes_in_use
+from clusters.domain.changed import updated
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import INTERNAL_ROLES, DrainState, NodeState
@@ -50,7 +50,7 @@ def node_of(facts: Facts, identity: str, usage: Usage) -> Node:
     reported = STATES.get(row.code("State"))
     drain = DRAINS.get(row.code("NodeDrainStatus"), DrainState.NONE)
     begins = drain is not old.drain and (old.drain is DrainState.NONE or drain is DrainState.DRAINING)
-    node = replace(
+    node = updated(
         old, name=name, state=state, until=None,
         paused=reported is NodeState.PAUSED if reported in (NodeState.UP, NodeState.PAUSED) else old.paused,
         drain=drain, drain_total=usage.roles[identity] if begins else old.drain_total,
@@ -69,10 +69,7 @@ def with_usage(node: Node, usage: Usage) -> Node:
         left = 0 if node.drain is DrainState.DRAINED else usage.roles[node.id]
         total = max(node.drain_total, node.drain_done + left)  # roles may arrive during a drain
         done = total - left
-    memory_mb = usage.memory_mb(node.id)
-    if (node.memory_used_mb, node.drain_done, node.drain_total) == (memory_mb, done, total):
-        return node
-    return replace(node, memory_used_mb=memory_mb, drain_done=done, drain_total=total)
+    return updated(node, memory_used_mb=usage.memory_mb(node.id), drain_done=done, drain_total=total)
 
 
 def _state(row: Record) -> NodeState:
@@ -114,9 +111,9 @@ def _remarks(row: Record) -> Iterator[Message]:
 def _with_hardware(facts: Facts, node: Node) -> Node:
     for host in (facts.of_host(node.id, "host") or ())[:1]:
         cpus, memory_mb = host.number("LogicalProcessorCount"), host.megabytes("MemoryCapacity")
-        node = replace(node, cpus=cpus or node.cpus, memory_mb=memory_mb or node.memory_mb)
+        node = updated(node, cpus=cpus or node.cpus, memory_mb=memory_mb or node.memory_mb)
     for computer in (facts.of_host(node.id, "computer") or ())[:1]:
         maker, model = computer.text("Manufacturer").strip(), computer.text("Model").strip()
         hardware = model if model.startswith(maker) else f"{maker} {model}".strip()
-        node = replace(node, hardware=hardware[:MAX_TEXT] or node.hardware)
+        node = updated(node, hardware=hardware[:MAX_TEXT] or node.hardware)
     return node

@@ -1,12 +1,12 @@
 """The resources of a role: states, policies, dependencies and possible owners."""
 
 import re
-from dataclasses import replace
 
 from clusters.backends.windows.state.disks import use_of, witness_resource
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.groups import DISK_TYPE, Group, Member
 from clusters.backends.windows.state.records import MAX_INT, UNLIMITED, Record
+from clusters.domain.changed import updated
 from clusters.domain.items import Resource
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import DiskUse, ResourceState
@@ -89,10 +89,10 @@ def _with_dependencies(
 ) -> Resource:
     if member.type == MACHINE:  # those of machines are not read, because there may be thousands
         needed = [other.id for kind in (CONFIGURATION, DISK_TYPE) for other in members if other.type == kind]
-        resource = replace(resource, depends_on=tuple(needed))
+        resource = updated(resource, depends_on=tuple(needed))
     if facts.is_read_since("dependencies", max(group.named, facts.nodes_named)):
         for row in facts.rows_with("dependencies", "ResourceId", resource.id)[:1]:
-            resource = replace(_with_expression(resource, row, members), possible_owners=_possible_owners(facts, row))
+            resource = updated(_with_expression(resource, row, members), possible_owners=_possible_owners(facts, row))
     if resource.depends_on or resource.depends_on_any or resource.possible_owners:
         return _without_departed(facts, resource, {other.id for other in members})
     return resource
@@ -115,7 +115,7 @@ def _with_expression(resource: Resource, row: Record, members: list[Member]) -> 
     all_of = [identity for choice in choices if choice is not any_of for identity in choice]
     # A resource has only one list of alternatives.
     note = say("windows-dependencies", expression=row.text("Expression", 1000)) if len(alternatives) > 1 else NOTHING
-    return replace(
+    return updated(
         resource, depends_on=tuple(dict.fromkeys(all_of)), depends_on_any=tuple(dict.fromkeys(any_of)),
         information=note if resource.information == _expression_note(resource) else resource.information,
     )  # fmt: skip
@@ -126,7 +126,7 @@ def _without_departed(facts: Facts, resource: Resource, members: set[str]) -> Re
     owners = resource.possible_owners
     if members.issuperset(resource.depends_on + resource.depends_on_any) and facts.nodes.keys() >= set(owners or ()):
         return resource
-    return replace(
+    return updated(
         resource, depends_on=tuple(other for other in resource.depends_on if other in members),
         depends_on_any=tuple(other for other in resource.depends_on_any if other in members),
         possible_owners=None if owners is None else tuple(node for node in owners if node in facts.nodes),

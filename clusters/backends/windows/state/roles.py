@@ -74,8 +74,8 @@ def _status(state: RoleState, flags: int, of_guest: str) -> str:
     """Return the first status that is true, or "" if the state of the role says all."""
     is_monitored = not flags & UNMONITORED
     statuses = {
-        "live-migrating": of_guest == "live-migrating" and is_monitored,
-        "queued": (of_guest == "queued" or flags & QUEUED) and is_monitored,
+        "live-migrating": of_guest == "live-migrating",
+        "queued": of_guest == "queued" or (flags & QUEUED and is_monitored),
         "failed": state is RoleState.FAILED,
         "paused-critical": of_guest == "paused-critical",
         "anti-affinity-conflict": flags & CONFLICT,

@@ -1,11 +1,11 @@
 """Sets for the start order, and affinity rules. Their ids are their names."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.records import UNLIMITED
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
+from clusters.domain.changed import updated
 from clusters.domain.items import GroupSet
 
 RULE_TYPES = {1: RuleType.SAME_SITE, 2: RuleType.SAME_NODE, 3: RuleType.DIFFERENT_SITES, 4: RuleType.DIFFERENT_NODES}
@@ -27,7 +27,7 @@ def remove_deleted_members(facts: Facts) -> None:
     for item in items:
         if not all(member in facts.groups.by_id for member in item.members):
             members = tuple(member for member in item.members if member in facts.groups.by_id)
-            facts.draft.put(replace(item, members=members))
+            facts.draft.put(updated(item, members=members))
 
 
 def _sets(facts: Facts) -> Iterator[GroupSet]:

@@ -1,9 +1,8 @@
 """A cluster whose Cluster service runs on no node."""
 
-from dataclasses import replace
-
 from clusters.backends.windows.state.draft import Draft
 from clusters.domain.bookings import INACTIVE
+from clusters.domain.changed import updated
 from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.lifecycle import ROLE_STATUSES, role_severity
 from clusters.domain.messages import NOTHING
@@ -27,26 +26,26 @@ WITHOUT_MEMORY = frozenset({"off", "saved"})
 def stopped(draft: Draft) -> State:
     """Return the state in which nothing is online. What only the Cluster service knows is unknown."""
     info = draft.find(ClusterInfo, "self") or ClusterInfo("self", "", traits=(Trait.WINDOWS,))
-    draft.put(replace(info, has_quorum=False, forced=False, votes_present=0, survives=0, current_host=""))
+    draft.put(updated(info, has_quorum=False, forced=False, votes_present=0, survives=0, current_host=""))
     for node in draft.all(Node):
         draft.put(_node(node))
     _stop_roles(draft, is_resilient="ResiliencyDefaultPeriod" in dict(info.properties))
     for disk in draft.all(Disk):
-        draft.put(replace(disk, state=DiskState.OFFLINE))
+        draft.put(updated(disk, state=DiskState.OFFLINE))
     for access in draft.all(VolumeAccess):
-        draft.put(replace(access, state=AccessState.UNAVAILABLE, reason="NodeDown"))
+        draft.put(updated(access, state=AccessState.UNAVAILABLE, reason="NodeDown"))
     for witness in draft.all(Witness):
-        draft.put(replace(witness, state=WitnessState.OFFLINE))
+        draft.put(updated(witness, state=WitnessState.OFFLINE))
     links: tuple[Network | Interface, ...] = (*draft.all(Network), *draft.all(Interface))
     for link in links:
-        draft.put(replace(link, state=NetworkState.UNKNOWN))
+        draft.put(updated(link, state=NetworkState.UNKNOWN))
     return draft.state()
 
 
 def _node(node: Node) -> Node:
-    node = replace(node, state=NodeState.DOWN, until=None, memory_used_mb=0, information=NOTHING, remarks=())
+    node = updated(node, state=NodeState.DOWN, until=None, memory_used_mb=0, information=NOTHING, remarks=())
     if node.drain is DrainState.DRAINING:
-        return replace(node, drain=DrainState.NONE, drain_done=0, drain_total=0)
+        return updated(node, drain=DrainState.NONE, drain_done=0, drain_total=0)
     return node
 
 
@@ -59,11 +58,11 @@ def _stop_roles(draft: Draft, *, is_resilient: bool) -> None:
         state = RoleState.UNKNOWN if may_run else RoleState.OFFLINE
         status = role.status if role.status in WITHOUT_MEMORY else ROLE_STATUSES[state]
         draft.put(
-            replace(
+            updated(
                 role, state=state, status=status, severity=role_severity(status), progress=None, information=NOTHING
             )
         )
         unknown |= {role.id} if may_run else set()
     for resource in draft.all(Resource):
         state_of_resource = ResourceState.UNKNOWN if resource.role in unknown else ResourceState.OFFLINE
-        draft.put(replace(resource, state=state_of_resource, information=NOTHING))
+        draft.put(updated(resource, state=state_of_resource, information=NOTHING))

@@ -31,6 +31,12 @@ def changed(item: T, **values: Any) -> T:
     return copy
 
 
+def updated(item: T, **values: Any) -> T:
+    """Return the item itself if it has these values, otherwise a copy with them."""
+    different = {name: value for name, value in values.items() if getattr(item, name) != value}
+    return changed(item, **different) if different else item
+
+
 @cache
 def _access(kind: type) -> tuple[Getter, Mapping[str, Setter]]:
     """Return what reads all fields of a class, and what sets each. Items are immutable, so only slots can."""

@@ -1,0 +1,174 @@
+"""The only differences between a simulated cluster and the same cluster read through the lab.
+
+Each has a reason, and most a condition. It gets the difference and the simulator's state.
+"""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from clusters.domain.items import Disk, Node, Role
+from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.states import AccessState, DiskUse, DrainState
+from tests.backends.windows.lab_comparison import ABSENT, differences
+from vms.domain.items import Heartbeat, Power
+
+
+class Allowed(NamedTuple):
+    reason: str
+    applies: Callable = lambda difference, state: True
+
+
+def is_empty(difference, state):
+    return not difference.read or difference.read == ABSENT
+
+
+def is_added(difference, state):
+    return not difference.simulated or difference.simulated == ABSENT
+
+
+def _named(state, kind, name):
+    return next((item for item in state.all(kind) if item.name == name), None)
+
+
+def _node_is_out(difference, state):
+    return _named(state, Node, difference.name.rpartition("@")[2]).state not in IN_SERVICE
+
+
+def _owner_is_out(difference, state):
+    role = _named(state, Role, difference.name)
+    return role is None or state.find(Node, role.owner).state not in IN_SERVICE
+
+
+def _is_target(difference, state):
+    return any(role.target == _named(state, Node, difference.name).id for role in state.all(Role))
+
+
+def _drains_into_drain(difference, state):
+    return sum(node.drain is not DrainState.NONE for node in state.all(Node)) > 1
+
+
+def _is_of_machine(difference, state):
+    return difference.read is None and _named(state, Role, difference.name.partition("/")[0]).type == "virtual-machine"
+
+
+def _has_less_detail(difference, state):
+    """The simulator knows why something happened. Windows gives at most a number, or a flag."""
+    return difference.read.code in GENERAL_CODES or (not difference.read and difference.simulated.code in WITHOUT_FLAG)
+
+
+def _is_unreadable_disk(difference, state):
+    return _named(state, Disk, difference.name).state in ("offline", "failed")
+
+
+GENERAL_CODES = frozenset({
+    "resource-failed", "windows-resource-error", "windows-role-lacks-resources", "windows-role-preempted",
+    "windows-drain-failed", "windows-drain-error", "windows-node-quarantined", "live-migration-failed",
+    "hyperv-migration-reason-in-logs", "hyperv-job-moving-disks",
+})  # fmt: skip
+WITHOUT_FLAG = frozenset({
+    "node-without-heartbeats", "node-isolated-too-long", "migration-limit", "creating", "no-node-can-host",
+})  # fmt: skip
+FROM_LOGS = Allowed("the history adds it, from the logs of the nodes", is_empty)
+OF_SIMULATOR = Allowed("only simulated clusters have it", is_empty)
+OF_COMMANDS = "only the sender of a command knows it"
+WITH_LESS_DETAIL = Allowed("Windows names no cause, or only a general one", _has_less_detail)
+WITHOUT_SOURCE = Allowed("no table has it", is_empty)
+UNREADABLE_DISK = Allowed("Windows cannot read a disk that is offline or has failed", _is_unreadable_disk)
+
+UNREPORTED = {
+    "access.reason": Allowed(
+        "Windows gives reasons only for redirected access",
+        lambda found, state: not found.read or _node_is_out(found, state),
+    ),
+    "access.state": Allowed(
+        "a node outside the cluster reports nothing",
+        lambda found, state: found.read is AccessState.UNAVAILABLE and _node_is_out(found, state),
+    ),
+    "cluster.alive": OF_SIMULATOR,
+    "cluster.properties.RootMemoryReserved": WITHOUT_SOURCE,
+    "cluster.traits": Allowed("one is simulated, the other is not"),
+    "disk.capacity_mb": UNREADABLE_DISK,
+    "disk.used_mb": UNREADABLE_DISK,
+    "disk.state": Allowed(
+        "only shared volumes report their maintenance mode",
+        lambda found, state: found.simulated == "maintenance"
+        and _named(state, Disk, found.name).use is not DiskUse.SHARED_VOLUME,
+    ),
+    "fault": OF_SIMULATOR,
+    "file": Allowed("files are listed only when a machine is created", is_empty),
+    "guest-service": Allowed("clusters inside guests are not read", is_empty),
+    "host-offer.has_tpm": WITHOUT_SOURCE,
+    "network.speed_mbit": WITHOUT_SOURCE,
+    "node.drain_done": Allowed("roles on their way to a node are not reported", _drains_into_drain),
+    "node.drain_total": Allowed("roles on their way to a node are not reported", _drains_into_drain),
+    "node.information": WITH_LESS_DETAIL,
+    "node.memory_used_mb": Allowed("roles on their way to a node are not reported", _is_target),
+    "node.until": FROM_LOGS,
+    "resource.information": WITH_LESS_DETAIL,
+    "resource.possible_owners": Allowed("those of machines are not read: there may be thousands", _is_of_machine),
+    "resource.restarts": FROM_LOGS,
+    "role.drift": WITHOUT_SOURCE,
+    "role.failovers": FROM_LOGS,
+    "role.home": FROM_LOGS,
+    "role.information": WITH_LESS_DETAIL,
+    "role.status": Allowed(
+        f"that a role stops in order to move: {OF_COMMANDS}",
+        lambda found, state: found.simulated in ("moving", "quick-migrating")
+        and found.read in ("saving", "stopping", "starting", "restoring"),
+    ),
+    "role.tags": WITHOUT_SOURCE,
+    "role.target": Allowed(OF_COMMANDS, is_empty),
+    "unclustered-disk.file_system": WITHOUT_SOURCE,
+    "unclustered-disk.name": Allowed("Windows names a disk when it is added"),
+    "unclustered-disk.used_mb": WITHOUT_SOURCE,
+    "vm.blackout_ms": WITHOUT_SOURCE,
+    "vm.dirty_mb_s": OF_SIMULATOR,
+    "vm.disks.name": Allowed("a disk has the name of its file"),
+    "vm.drift": WITHOUT_SOURCE,
+    "vm.guest_shutdown": Allowed(
+        "only a running guest that responds shows whether its shutdown service works",
+        lambda found, state: found.simulated is True,
+    ),
+    "vm.heartbeat": Allowed(
+        "a node outside the cluster reports nothing",
+        lambda found, state: found.read is Heartbeat.NONE and _owner_is_out(found, state),
+    ),
+    "vm.migration_failure": WITH_LESS_DETAIL,
+    "vm.migration_left_mb": WITHOUT_SOURCE,
+    "vm.migration_round": WITHOUT_SOURCE,
+    "vm.monitored_services": WITHOUT_SOURCE,
+    "vm.pending": Allowed("Windows stores no settings for the next start", is_empty),
+    "vm.power": Allowed(
+        "a node outside the cluster reports nothing",
+        lambda found, state: found.read is Power.UNKNOWN and _owner_is_out(found, state),
+    ),
+    "vm.protected_network": Allowed("Windows names the virtual switch, and the simulator a network of the cluster"),
+    "vm.tags": WITHOUT_SOURCE,
+}  # fmt: skip
+"""What the simulator has, and Windows does not report."""
+
+ADDED = Allowed("the simulator leaves it out", is_added)
+ONLY_IN_WINDOWS = {
+    **dict.fromkeys(
+        (
+            "cluster.properties.Description", "cluster.properties.Domain", "cluster.properties.RecentEventsResetTime",
+            "disk.number", "disk.owner", "disk.path", "resource.setting", "unclustered-disk.number", "vm.adapters.mac",
+            "vm.created_at", "vm.disks.path", "vm.firmware", "vm.has_tpm", "vm.integration_services",
+            "vm.processor_compatibility", "vm.remarks", "vm.start_delay_s", "vm.uuid", "vm.warnings",
+        ),
+        ADDED,
+    ),
+    "witness.name": Allowed("a simulated share needs no path", lambda found, state: found.simulated == "File share witness"),
+}  # fmt: skip
+"""What Windows always has, and the simulator need not."""
+
+ALLOWED = UNREPORTED | ONLY_IN_WINDOWS
+
+
+def unexplained(lab, reader):
+    """Return the differences that the lists do not allow, and the fields in which they allow some. While no node
+    answers for the cluster, nothing is compared."""
+    state = lab.engine.state()
+    found = differences(state, reader.state) if reader.members() else []
+    wrong = [each for each in found if each.field not in ALLOWED or not ALLOWED[each.field].applies(each, state)]
+    return wrong, {each.field for each in found if each not in wrong}
