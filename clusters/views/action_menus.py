@@ -12,12 +12,14 @@ from clusters.domain.keys import Key
 from clusters.models import Cluster, Operation
 from clusters.presenters.actions.list_actions import list_menu
 from clusters.presenters.actions.menu import Menu, action_menu
+from clusters.presenters.current_state import state_of
 from clusters.presenters.details import details
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.listing import find
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.operations.actions import operation_menu
 from clusters.presenters.words import counts
+from clusters.presenters.words.names import name_of
 from clusters.views.frame import UserRequest
 from clusters.views.visit import Visit
 
@@ -81,7 +83,7 @@ def _title(cluster: Cluster, kind: str, ids: Sequence[str]) -> tuple[str, str]:
         return cluster.name, ""
     subject = details.find_subject(cluster, kind, ids[0])
     if subject is None:
-        return ids[0], _("gone")
+        return name_of(state_of(cluster), Key(kind, ids[0])), _("gone")
     mark = details.mark(subject)
     word = mark.word if mark else ""
     if kind == "role" and subject.item.owner:

@@ -27,6 +27,7 @@ WITH_UNKNOWN_VALUES = (
     f"settings/{UNREAD_MACHINE}", f"nodes/{UNREAD_NODE}", f"node-answers/?key={UNREAD_MACHINE}", "disks/?sel=csv-01",
     "disks/?sel=data", "roles/?sort=memory", "nodes/?sort=cpus", "disks/?sort=capacity", "sheets/disk.csv",
     "roles/sofs-01?tab=resources", "dependencies/sofs-01", "do/change-start-set?kind=set&key=second",
+    "disks/?sel=second", "events/?about=role/second",
 )  # fmt: skip
 
 

@@ -19,7 +19,7 @@ from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS, action_title
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words import counts
 from clusters.presenters.words.actions import ACTIONS
-from clusters.presenters.words.names import names_of
+from clusters.presenters.words.names import name_of, names_of
 from clusters.presenters.words.sentences import sentence
 
 
@@ -64,7 +64,7 @@ def dialog(cluster: Cluster, action: Action, keys: Sequence[Key], tier: Tier, to
     state = state_of(cluster)
     entry = registry.check_action(action, state, keys, tier)
     names = names_of(state)
-    titles = {key: _name(state, key) for key in keys}
+    titles = {key: name_of(state, key) for key in keys}
     text = ACTIONS.get(action.name)
     affected = entry.accepts or keys
     title = action_title(action, titles[keys[0]] if len(keys) == 1 else _count_text(state, affected))
@@ -101,7 +101,7 @@ def name_to_type(action: Action, cluster: Cluster, state: State, keys: Sequence[
         return ""
     if keys[0].kind == "cluster":
         return cluster.name
-    return _name(state, keys[0]) if len(keys) == 1 else str(len(keys))
+    return name_of(state, keys[0]) if len(keys) == 1 else str(len(keys))
 
 
 def _reason(entry: Entry, key: Key, names: dict[str, str]) -> str:
@@ -112,8 +112,3 @@ def _count_text(state: State, keys: Sequence[Key]) -> str:
     """Return the number of objects with their kind, such as "3 virtual machines"."""
     machines = all(isinstance(item := state.get(key), Role) and item.type == "virtual-machine" for key in keys)
     return counts.count_text("machines", len(keys)) if machines else counts.of_kind(keys[0].kind, len(keys))
-
-
-def _name(state: State, key: Key) -> str:
-    item = state.get(key)
-    return item.name if item else key.id

@@ -26,7 +26,7 @@ from clusters.presenters.actions.refill import prefill
 from clusters.presenters.actions.targets import Option
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.actions import action_label
-from clusters.presenters.words.names import Names, names_of
+from clusters.presenters.words.names import Names, name_of, names_of
 from clusters.presenters.words.submenus import SECTIONS
 
 
@@ -107,7 +107,7 @@ def present_properties(
     `wrong` is the question that the error is about, if it is about one.
     """
     state = state_of(cluster)
-    names, item = names_of(state), state.get(keys[0])
+    names = names_of(state)
     sections: dict[str, Section] = {}
     wants_reason = False
     for part in parts(state, keys):
@@ -120,7 +120,7 @@ def present_properties(
         sections[title] = replace(section, settings=(*section.settings, *settings))
         wants_reason |= part.action.wants_reason
     is_cluster = keys[0].kind == "cluster"
-    what = cluster.name if is_cluster else item.name if item else keys[0].id
+    what = cluster.name if is_cluster else name_of(state, keys[0])
     count = _("%(count)s selected") % {"count": len(keys)}
     return Properties(
         title=_("Properties of %(what)s") % {"what": what} if len(keys) == 1 else f"{_('Properties')} · {count}",

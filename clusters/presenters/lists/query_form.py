@@ -21,6 +21,7 @@ from clusters.presenters.lists.conditions import Conditions, problem
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.words.events import CATEGORIES, SOURCES, log_name
+from clusters.presenters.words.names import name_of
 
 BETWEEN = "between"
 PERIODS: dict[str, Promise] = {
@@ -144,9 +145,7 @@ def _without(spec: ListSpec, path: str, conditions: Conditions) -> str:
 
 
 def _object(state: State, about: str) -> str:
-    key = parse_key(about)
-    item = state.get(key)
-    name = legible(item.name if item else key.id)
+    name = legible(name_of(state, parse_key(about)))
     return _("Object: %(name)s") % {"name": name}
 
 

@@ -42,6 +42,13 @@ def names_of(state: State) -> dict[str, str]:
     return _WindowsNames(named, state) if Trait.WINDOWS in state.cluster.traits else named
 
 
+def name_of(state: State, key: Key) -> str:
+    """Return the name of an object. After its removal, that is its id, unless the id means nothing to a reader."""
+    if item := state.get(key):
+        return item.name
+    return _("Removed object") if Trait.WINDOWS in state.cluster.traits else key.id
+
+
 def subject_name(operation: Operation, names: Names) -> str:
     """Return the name of the operation's object. Simulated failures have none: they are named after what they do."""
     if operation.subject_kind == "fault":
