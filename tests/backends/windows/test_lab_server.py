@@ -7,7 +7,7 @@ import ssl
 import pytest
 import requests
 from pypsrp.exceptions import AuthenticationError, WSManFaultError
-from pypsrp.powershell import PowerShell
+from pypsrp.powershell import PowerShell, RunspacePool
 
 from tests.backends.windows.plain_client import PASSWORD, USER, run, session
 from tests.winlab.server.addresses import HTTPS_PORT, Network
@@ -120,6 +120,15 @@ def test_quotas_limit_sessions_and_open_commands(server):
             PowerShell(pool).add_cmdlet("Get-VM").invoke()
         with pytest.raises(WSManFaultError, match="shells"), session(server):
             pass
+
+
+def test_a_session_that_nobody_uses_ends_after_its_time_limit(server):
+    with session(server) as pool:
+        abandoned = RunspacePool(pool.connection, idle_timeout=300)
+        abandoned.open()
+        server.sessions[abandoned.id].used_at -= 301
+        run(pool, CALL)
+        assert list(server.sessions) == [pool.id]
 
 
 def test_a_large_script_arrives_whole(server):

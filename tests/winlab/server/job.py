@@ -37,7 +37,7 @@ class Job:
         while commands and not self.is_stopping:
             if error:  # the next statement runs nevertheless
                 self._write(error)
-            length = 1 + next(place for place, each in enumerate(commands) if each.end_of_statement)
+            length = 1 + next(place for place, command in enumerate(commands) if command.end_of_statement)
             error, commands = self._run_statement(commands[:length]), commands[length:]
         state = "Stopped" if self.is_stopping else "Failed" if error else "Completed"
         notes = {"PipelineState": types.PSInvocationState[state].value}
@@ -68,7 +68,7 @@ class Job:
             return thrown(repr(error))
 
     def _items(self, commands: list[Any]) -> Generator[Any, None, None]:
-        steps = [(str(each), {str(key): value for key, value in each.parameters}) for each in commands]
+        steps = [(str(command), {str(key): value for key, value in command.parameters}) for command in commands]
         if not commands[0].is_script:
             problems = self.session.server.check([list(step) for step in steps if step[0] not in UNCHECKED])
         else:

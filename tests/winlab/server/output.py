@@ -29,8 +29,8 @@ def net_object(
     value: Any = types.PSObject()
     value.PSObject.type_names = [kind, "System.Object"] if isinstance(kind, str) else list(kind)
     value.PSObject.to_string = types.serialize(text, types.PSCryptoProvider()).text
-    value.PSObject.adapted_properties = [types.PSNoteProperty(*each) for each in properties.items()]
-    value.PSObject.extended_properties = [types.PSNoteProperty(*each) for each in notes.items()]
+    value.PSObject.adapted_properties = [types.PSNoteProperty(*pair) for pair in properties.items()]
+    value.PSObject.extended_properties = [types.PSNoteProperty(*pair) for pair in notes.items()]
     return value
 
 

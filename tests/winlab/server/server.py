@@ -12,6 +12,7 @@ with Server(answer, {"CONTOSO\\\\console": "S3cret!"}) as server:
 import logging
 import socket
 import threading
+import time
 from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any, Self
@@ -114,6 +115,11 @@ class Server:
             if session := self.sessions.pop(key, None):
                 session.close()
 
+    def end_abandoned_sessions(self) -> None:
+        for key, session in list(self.sessions.items()):
+            if time.monotonic() - session.used_at > session.idle_limit_s:
+                self.sessions.pop(key, session).close()
+
     def wake(self) -> None:
         """Let commands that wait in a Pause ask their `until`."""
         for session in list(self.sessions.values()):
@@ -127,7 +133,7 @@ class Server:
             raise Fault(0x8033803B, NO_ENDPOINT.format(endpoint))
         if known in self.denied_endpoints:
             raise Fault(*ACCESS_DENIED)
-        if sum(each.user == user for each in list(self.sessions.values())) >= self.max_shells:
+        if sum(other.user == user for other in list(self.sessions.values())) >= self.max_shells:
             raise Fault(0x803381A5, "This user has too many shells.")
         self.count("opened_sessions")
         session = self.sessions[key] = Session(self, known, user)

@@ -2,6 +2,7 @@
 
 import logging
 import threading
+import time
 import uuid
 from collections import deque
 from typing import TYPE_CHECKING
@@ -16,6 +17,7 @@ if TYPE_CHECKING:
     from tests.winlab.server.server import Server
 
 STOP_S = 20  # a stop waits so long for the last words of a command
+IDLE_LIMIT_S = 7200.0  # unless the client names another one
 FRAGMENT = 32768
 ORDINARY = "Microsoft.PowerShell"  # the endpoint that every Windows has
 NO_SHELL = (0x8033805B, "The request failed because the shell was not found on the server.")
@@ -31,6 +33,7 @@ class Session:
     def __init__(self, server: "Server", endpoint: str, user: str) -> None:
         self.server, self.endpoint, self.user = server, endpoint, user
         self.is_ordinary, self.is_closed = endpoint == ORDINARY, False
+        self.answered_prompts, self.idle_limit_s, self.used_at = 0, IDLE_LIMIT_S, time.monotonic()
         self.has_module = not self.is_ordinary
         self.pool = psrpcore.ServerRunspacePool({"PSVersionTable": {"PSVersion": types.PSVersion(server.powershell)}})
         self.changed = threading.Condition()
@@ -53,6 +56,7 @@ class Session:
             self.pool.receive_data(psrpcore.PSRPPayload(data, psrpcore.StreamType.default, key))
             try:
                 while event := self.pool.next_event():
+                    self.answered_prompts += isinstance(event, psrpcore.PipelineHostResponseEvent)
                     if pipeline := getattr(event, "pipeline", None):
                         self.begun.append(self.jobs[key])
                         self.jobs[key].start(pipeline.commands)

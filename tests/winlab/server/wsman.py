@@ -1,6 +1,7 @@
 """Requests of WS-Management, and their answers."""
 
 import base64
+import time
 import uuid
 from typing import TYPE_CHECKING, Any
 from xml.etree import ElementTree
@@ -26,7 +27,7 @@ DONE = f'<r:CommandState State="{SHELL}/CommandState/Done"><r:ExitCode>0</r:Exit
 def reply(server: "Server", user: str, request: bytes) -> tuple[int, bytes]:
     """Return the status of HTTP and the answer to a request of WS-Management."""
     header, body = ElementTree.fromstring(request)  # noqa: S314
-    fields = {each.tag.split("}")[1]: "".join(each.itertext()) for each in header}
+    fields = {element.tag.split("}")[1]: "".join(element.itertext()) for element in header}
     try:
         status, content = 200, act(server, user, fields, body)
     except Fault as fault:
@@ -36,19 +37,24 @@ def reply(server: "Server", user: str, request: bytes) -> tuple[int, bytes]:
 
 def act(server: "Server", user: str, fields: dict[str, str], body: ElementTree.Element) -> str:
     action, sessions = fields["Action"].rsplit("/", 1)[-1], server.sessions
-    values = {key: value for each in body.iter() for key, value in each.items()}
+    values = {key: value for element in body.iter() for key, value in element.items()}
     key: Any = uuid.UUID(values["CommandId"]) if "CommandId" in values else None
     carriers = ("}creationXml", "}Arguments", "}Stream")
-    data = b"".join(base64.b64decode(each.text or "") for each in body.iter() if each.tag.endswith(carriers))
+    data = b"".join(base64.b64decode(element.text or "") for element in body.iter() if element.tag.endswith(carriers))
+    server.end_abandoned_sessions()
     if action == "Create":
-        server.open_session(values["ShellId"], fields["ResourceURI"].rsplit("/", 1)[-1], user).feed(data, None)
+        session = server.open_session(values["ShellId"], fields["ResourceURI"].rsplit("/", 1)[-1], user)
+        if limit := body.findtext(f".//{{{SHELL}}}IdleTimeOut"):
+            session.idle_limit_s = float(limit[2:-1])
+        session.feed(data, None)
         return CREATED % values["ShellId"]
     session = sessions.get(fields.get("SelectorSet", ""))
     if not session:
         raise Fault(*NO_SHELL)
+    session.used_at = time.monotonic()
     if action == "Receive":
         messages, is_done = session.fetch(key, float(fields["OperationTimeout"][2:-1]), int(fields["MaxEnvelopeSize"]))
-        streams = [f'<r:Stream Name="stdout">{base64.b64encode(each).decode()}</r:Stream>' for each in messages]
+        streams = [f'<r:Stream Name="stdout">{base64.b64encode(message).decode()}</r:Stream>' for message in messages]
         return f"<r:ReceiveResponse>{''.join(streams)}{DONE if is_done else ''}</r:ReceiveResponse>"
     if action in ("Command", "Send"):
         session.feed(data, key)
