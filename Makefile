@@ -9,7 +9,7 @@ NOVNC := static/novnc/LICENSE.txt
 export HOST PORT
 unexport PYTHONDONTWRITEBYTECODE  # each of the many programs would compile all modules again
 
-.PHONY: help run install test check bench full lab
+.PHONY: help run install test check bench full lab winlab
 
 help: ## list what can be made
 	@awk -F ':.*## ' '/^[a-z]+:.*## / { printf "  make %-8s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -46,6 +46,9 @@ full: .venv/.development ## everything that takes long: storms, kills, browsers,
 
 lab: ## start the real three-node cluster of tests/lab, as root; VERB=status or VERB=stop (docs/lab.md)
 	@tests/lab/lab $(VERB)
+
+winlab: .venv/.development ## start a simulated cluster that answers like Windows; options in ARGS (docs/winlab.md)
+	@exec $(BIN)/python -m tests.winlab $(ARGS)
 
 .venv/.runtime: requirements.txt
 	@.ci/virtualenv $(PYTHON)

@@ -1,0 +1,93 @@
+"""The lines with which a person or a program controls running labs."""
+
+import json
+from collections.abc import Mapping, Sequence
+from typing import TypeVar
+
+from tests.winlab.lab import Lab
+from tests.winlab.node import LabNode
+
+T = TypeVar("T")
+
+ACTIONS = ("stop_service", "start_service", "drop_connections", "lose_sessions")
+SWITCHES = ("is_silent", "cuts_replies", "garbles_replies", "loses_events", "warns")
+NUMBERS = ("delay_s", "trickle_s", "clock_offset_s", "module_version", "max_shells")
+LISTS = ("denied", "failing", "hanging", "endpoints", "denied_endpoints")
+HELP = f"""\
+A line of a scenario (docs/scenarios.md), such as: fail power N2, heal power N2, live-migrate VM-0001 to=N3
+fault N1 NAME        a fault of this node, or of all with *: {", ".join(ACTIONS)}
+fault N1 NAME=true   or false: {", ".join(SWITCHES)}
+fault N1 NAME=2      {", ".join(NUMBERS)}, powershell
+fault N1 NAME=a,b    or nothing after the sign: {", ".join(LISTS)}
+certificate N1 DAYS  a new self-signed certificate; with -1 one that has expired
+password TEXT        change the password
+flood NUMBER         send so many notifications
+status               the state, sessions and logons of each node, as JSON
+use NAME             the following lines are for this cluster
+quit"""
+
+
+class Control:
+    def __init__(self, labs: Sequence[Lab]) -> None:
+        self.labs, self.lab = labs, labs[0]
+
+    def carry_out(self, line: str) -> list[str]:
+        """Return the lines of the answer. Raises ValueError, and AssertionError for a line `expect`."""
+        verb, *words = line.split()
+        match verb.lower(), words:
+            case "help", _:
+                return HELP.splitlines()
+            case "status", []:
+                return [json.dumps({name: _status(node) for name, node in self.lab.nodes.items()})]
+            case "use", [name]:
+                self.lab = _find({lab.engine.facts.cluster.name: lab for lab in self.labs}, name, "cluster")
+            case "password", [password]:
+                self.lab.password = password
+            case "flood", [count]:
+                self.lab.flood(int(count))
+            case "certificate", [name, days]:
+                return [_renew(node, int(days)) for node in self._nodes(name)]
+            case "fault", [name, fault]:
+                for node in self._nodes(name):
+                    _apply(node, *fault.partition("="))
+            case "use" | "password" | "flood" | "certificate" | "fault", _:
+                raise ValueError(f"{verb} has other words; see help")
+            case _:
+                return self.lab.run(line)
+        return []
+
+    def _nodes(self, name: str) -> list[LabNode]:
+        return list(self.lab.nodes.values()) if name == "*" else [_find(self.lab.nodes, name, "node")]
+
+
+def _find(by_name: Mapping[str, T], name: str, kind: str) -> T:
+    for key, found in by_name.items():
+        if key.lower() == name.lower():
+            return found
+    raise ValueError(f"there is no {kind} {name}; there are {', '.join(by_name)}")
+
+
+def _apply(node: LabNode, name: str, sign: str, text: str) -> None:
+    if name in ACTIONS and not sign:
+        getattr(node, name)()
+    elif name in SWITCHES and text.lower() in ("", "true", "false"):
+        setattr(node, name, text.lower() != "false")
+    elif name in NUMBERS and sign:
+        setattr(node, name, float(text) if name.endswith("_s") else int(text))
+    elif name in LISTS and sign:
+        setattr(node, name, tuple(filter(None, text.split(","))))
+    elif name == "powershell" and text.count(".") and text.replace(".", "").isdigit():
+        node.powershell = text
+    else:
+        raise ValueError(f"there is no fault {name}{sign}{text}; see help")
+
+
+def _renew(node: LabNode, days: int) -> str:
+    node.renew_certificate(valid_days=days)
+    return f"{node.name} {node.certificate.fingerprint}"
+
+
+def _status(node: LabNode) -> dict[str, object]:
+    counts = {name: getattr(node, name) for name in ("logons", "refused_logons", "opened_sessions")}
+    now = {"service": node.service, "answers": node.is_answering()}
+    return now | {"sessions": len(node.sessions), "connections": len(node.connections)} | counts
