@@ -15,6 +15,7 @@ from vms.domain.items import VirtualMachine
 # Groups and resources that the simulator has no items for. Names of roles cannot contain this character.
 CORE_GROUP, AVAILABLE_STORAGE = "\0core", "\0available"
 CLUSTER_NAME, CLUSTER_ADDRESS, WITNESS = "\0name", "\0address", "\0witness"
+DRIVE_LETTERS = "EFGHIJKLMNOPQRSTUVWXYZ"
 
 
 @lru_cache(maxsize=100_000)
@@ -64,9 +65,11 @@ def drive_id(machine: VirtualMachine, disk: str = "") -> str:
 
 
 def folder_of(state: State, volume: str) -> str:
-    """Return where a disk of the cluster is mounted. One without a path in the simulator has no drive letter."""
+    """Return where a disk of the cluster is mounted. One without a path has a drive letter, while there are any."""
     disk = state.find(Disk, volume)
-    return disk.path if disk and disk.path else f"\\\\?\\Volume{{{guid('volume', volume)}}}"
+    if disk and (disk.path or 0 < disk.number <= len(DRIVE_LETTERS)):
+        return disk.path or f"{DRIVE_LETTERS[disk.number - 1]}:"
+    return f"\\\\?\\Volume{{{guid('volume', volume)}}}"
 
 
 def disk_path(state: State, machine: VirtualMachine, disk: VirtualDisk) -> str:

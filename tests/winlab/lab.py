@@ -120,8 +120,8 @@ class Lab:
             for node, log, row in events_of(self.view, before, self._new_journal_entries()):
                 if node in by_id:
                     by_id[node].write_event(log, row)
-            for each in self.nodes.values():
-                each.notify(events)
+            for member in self.nodes.values():
+                member.notify(events)
 
     def options(self, **changes: Any) -> dict[str, Any]:
         """Return the console's options for this cluster. Its password is `password`."""

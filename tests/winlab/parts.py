@@ -85,5 +85,5 @@ def _of_whole_cluster(node: "LabNode", found: Sequence[VirtualMachine]) -> Rows:
     """Since 2016 a node reports the machines of the other members too, as far as these answer."""
     if node.lab.view.build < W2016:
         return None
-    answering = {each.id for each in node.lab.nodes.values() if each.is_member and each.is_answering()} | {node.id}
+    answering = {other.id for other in node.lab.nodes.values() if other.is_member and other.is_answering()} | {node.id}
     return machines.summaries(node.lab.view, [machine for machine in found if machine.owner in answering])

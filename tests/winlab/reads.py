@@ -50,9 +50,9 @@ def machine(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
         begin = _begin(node)
         if not identity:
             results = parts.tables_of_host(node)
-        for each in machines_on(node.lab.view, node.id) if identity else ():
-            if ids.machine_id(each) == ids.plain(identity):
-                results = parts.tables_of_machine(node, each, bool(parameters.get("Files")))
+        for vm in machines_on(node.lab.view, node.id) if identity else ():
+            if ids.machine_id(vm) == ids.plain(identity):
+                results = parts.tables_of_machine(node, vm, bool(parameters.get("Files")))
     yield from begin
     if results is None:
         raise errors.of_module("WsfcNotOnThisNode", f"This node has no Machine with the id '{identity}'.", identity)

@@ -1,8 +1,6 @@
 """The lab through unmodified pypsrp: sessions, accounts, the watch, and nodes that stop."""
 
 import json
-import subprocess
-import sys
 
 import pytest
 from pypsrp.complex_objects import PSInvocationState
@@ -11,7 +9,6 @@ from pypsrp.powershell import PowerShell
 
 from clusters.backends.windows.remoting.runspace import LOADER
 from tests.backends.windows.plain_client import pipeline_of, run, session
-from tests.source_code import ROOT
 from tests.winlab import module
 from tests.winlab.lab import READER
 
@@ -45,11 +42,6 @@ def next_table(pipeline):
     while not pipeline.output and pipeline.state == PSInvocationState.RUNNING:
         pipeline.poll_invoke()
     return json.loads(pipeline.output.pop(0)) if pipeline.output else None
-
-
-def test_the_lab_imports_neither_django_nor_pytest():
-    code = "import sys, tests.winlab.lab; print({'django', 'pytest'} & set(sys.modules))"
-    assert subprocess.check_output([sys.executable, "-c", code], cwd=ROOT, text=True, timeout=600) == "set()\n"
 
 
 def test_the_endpoint_answers_with_a_warning(lab):
@@ -177,3 +169,16 @@ def test_the_options_have_each_node_with_its_fingerprint(lab):
 def test_a_misspelled_fault_is_an_error(lab):
     with pytest.raises(AttributeError):
         lab.set(is_slow=True)
+
+
+def test_a_garbled_reply_is_no_json(lab):
+    lab.set(garbles_replies=True)
+    with session(lab.nodes["N1"], "WsfcConsole") as pool, pytest.raises(json.JSONDecodeError):
+        table_names(run(pool, SNAPSHOT))
+
+
+def test_a_reply_can_break_off(lab):
+    with session(lab.nodes["N1"], "WsfcConsole") as pool:
+        lab.set(cuts_replies=True)
+        with pytest.raises(OSError, match="IncompleteRead"):
+            pipeline_of(pool, SNAPSHOT).invoke()

@@ -48,9 +48,10 @@ class Event:
         """Return the subject, or the resource that stands for it."""
         subject = self.entry.subject
         if subject.kind == "witness":
-            return next((each for each in core_resources(self.view) if each.id == ids.WITNESS), None)
+            return next((resource for resource in core_resources(self.view) if resource.id == ids.WITNESS), None)
         if subject.kind == "role":
-            return next((e for e in self.before.resources_of(subject.id) if e.type == "virtual-machine"), None)
+            resources = self.before.resources_of(subject.id)
+            return next((resource for resource in resources if resource.type == "virtual-machine"), None)
         return self.find(Resource)
 
 
@@ -112,7 +113,7 @@ VALUES: dict[str, Callable[[Event], str]] = {
     "ShareName": lambda event: resource.setting if (resource := event.resource()) else "",
     "InterfaceName": lambda event: event.name_of(Interface),
     "NetworkName": _network,
-    "VolumeName": lambda event: ids.folder_of(event.before, event.entry.subject.id).rpartition("\\")[2],
+    "VolumeName": lambda event: ids.folder_of(event.view.state, event.entry.subject.id).rpartition("\\")[2],
     "ErrorCode": lambda event: VOLUME_ERRORS.get(event.entry.code, hex(NO_NODE_AVAILABLE)),
     "VmName": lambda event: event.param("vm") or event.name_of(VirtualMachine),
     "VmId": lambda event: ids.machine_id(vm).upper() if (vm := event.find(VirtualMachine)) else "",

@@ -62,10 +62,10 @@ def interfaces(view: View) -> Rows:
     names = {network.id: network.name for network in view.state.all(Network)}
     return [
         ROW["interfaces"](
-            ids.guid("interface", each.id), each.name, INTERFACE_STATES.get(each.state, NONE),
-            view.node_name(each.node), names.get(each.network), each.address or None,
+            ids.guid("interface", interface.id), interface.name, INTERFACE_STATES.get(interface.state, NONE),
+            view.node_name(interface.node), names.get(interface.network), interface.address or None,
         )
-        for each in view.state.all(Interface)
+        for interface in view.state.all(Interface)
     ]  # fmt: skip
 
 
@@ -88,14 +88,14 @@ def sites(view: View) -> Rows:
 
 
 def sets(view: View) -> Rows:
-    names = {each.id: each.name for each in view.state.all(GroupSet)}
+    names = {group_set.id: group_set.name for group_set in view.state.all(GroupSet)}
     rows = [
         ROW["sets"](
-            each.name, [view.role_name(member) for member in each.members] or None,
-            [names.get(provider, provider) for provider in each.providers] or None, each.startup_delay_s,
-            NONE if each.startup_count is None else each.startup_count, TRIGGERS[each.trigger],
+            group_set.name, [view.role_name(member) for member in group_set.members] or None,
+            [names.get(provider, provider) for provider in group_set.providers] or None, group_set.startup_delay_s,
+            NONE if group_set.startup_count is None else group_set.startup_count, TRIGGERS[group_set.trigger],
         )
-        for each in view.state.all(GroupSet)
+        for group_set in view.state.all(GroupSet)
     ]  # fmt: skip
     return rows if view.build >= W2016 else None
 

@@ -64,13 +64,14 @@ def files(view: View, vm: VirtualMachine) -> list[Row]:
 def adapters(view: View, vm: VirtualMachine) -> list[Row]:
     return [
         ROW["adapters"](
-            VMId=ids.machine_id(vm), Id=ids.device_id(vm, each.id), Name=view.translated("Network Adapter"),
-            SwitchName=each.switch or None, ClusterMonitored=bool(vm.protected_network),
-            MacAddress=(re.sub(r"\W", "", each.mac) or f"00155D{ids.guid('mac', vm.id, each.id)[:6]}").upper(),
-            DynamicMacAddressEnabled=not each.mac, IPAddresses=each.addresses if vm.power is Power.RUNNING else (),
-            VlanMode=VLAN_MODES[each.vlan_mode] if each.vlan or each.vlan_mode else 0, VlanId=each.vlan,
+            VMId=ids.machine_id(vm), Id=ids.device_id(vm, adapter.id), Name=view.translated("Network Adapter"),
+            SwitchName=adapter.switch or None, ClusterMonitored=bool(vm.protected_network),
+            MacAddress=(re.sub(r"\W", "", adapter.mac) or f"00155D{ids.guid('mac', vm.id, adapter.id)[:6]}").upper(),
+            DynamicMacAddressEnabled=not adapter.mac,
+            IPAddresses=adapter.addresses if vm.power is Power.RUNNING else (),
+            VlanMode=VLAN_MODES[adapter.vlan_mode] if adapter.vlan or adapter.vlan_mode else 0, VlanId=adapter.vlan,
         )
-        for each in vm.adapters
+        for adapter in vm.adapters
     ]  # fmt: skip
 
 
@@ -81,10 +82,11 @@ def guests(view: View, vm: VirtualMachine) -> list[Row]:
 def checkpoints(view: View, vm: VirtualMachine, with_sizes: bool = False) -> list[Row]:
     return [
         ROW["checkpoints"](
-            ids.machine_id(vm), ids.checkpoint_id(vm, each.id), each.name, _checkpoint_id(vm, each.parent),
-            time_text(each.created_at), _system_files(vm, each) if with_sizes else None,
+            ids.machine_id(vm), ids.checkpoint_id(vm, checkpoint.id), checkpoint.name,
+            _checkpoint_id(vm, checkpoint.parent), time_text(checkpoint.created_at),
+            _system_files(vm, checkpoint) if with_sizes else None,
         )
-        for each in vm.checkpoints
+        for checkpoint in vm.checkpoints
     ]  # fmt: skip
 
 

@@ -23,7 +23,7 @@ def _shares(view: View, node: str) -> Rows:
     """A node has the shares of the file servers whose name is online on it."""
     rows = []
     for role in (role for role in view.state.roles_on(node) if role.shares):
-        for name in (each for each in view.state.resources_of(role.id) if each.type == "network-name"):
+        for name in (resource for resource in view.state.resources_of(role.id) if resource.type == "network-name"):
             for share in role.shares if name.state == "online" else ():
                 path = ids.folder_of(view.state, share.disk).rstrip("\\") + "\\" + share.path.lstrip("\\")
                 rows.append(ROW["shares"](share.name, path, name.setting or name.name))

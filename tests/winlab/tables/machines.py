@@ -15,7 +15,7 @@ from vms.domain.items import Heartbeat, MigrationState, Power, UnclusteredMachin
 
 ENABLED_STATES = {
     Power.RUNNING: 2, Power.OFF: 3, Power.STOPPING: 4, Power.SAVED: 6, Power.PAUSED: 9, Power.PAUSED_CRITICAL: 9,
-    Power.STARTING: 10, Power.SAVING: 32773, Power.RESTORING: 32777, Power.UNKNOWN: 0,
+    Power.STARTING: 10, Power.SAVING: 32773, Power.RESTORING: 32777, Power.UNKNOWN: 1,
 }  # fmt: skip
 HEARTBEATS = {
     Heartbeat.OK: 2, Heartbeat.APPLICATIONS_HEALTHY: 2, Heartbeat.APPLICATION_CRITICAL: 2, Heartbeat.NO_CONTACT: 12,
@@ -31,7 +31,10 @@ MILLISECOND = timedelta(milliseconds=1)
 def machines_on(view: View, node: str) -> list[VirtualMachine]:
     """Return the machines of a node, clustered or not."""
     found = (view.state.find(VirtualMachine, role) for role in sorted(view.engine.facts.role_ids_on(node)))
-    return [*filter(None, found), *(each.machine for each in view.state.all(UnclusteredMachine) if each.node == node)]
+    return [
+        *filter(None, found),
+        *(outside.machine for outside in view.state.all(UnclusteredMachine) if outside.node == node),
+    ]
 
 
 def readings_of(view: View, machines: Iterable[VirtualMachine]) -> dict[str, Reading]:

@@ -54,7 +54,7 @@ def dependencies(view: View) -> Rows:
 
 def expression_of(view: View, resource: Resource, neighbours: Sequence[Resource]) -> str | None:
     """Return the dependencies in the form `([A]) and ([B] or [C])`."""
-    names = {each.id: f"[{view.resource_name(each)}]" for each in neighbours}
+    names = {other.id: f"[{view.resource_name(other)}]" for other in neighbours}
     parts = [names[other] for other in resource.depends_on if other in names]
     parts.append(" or ".join(names[other] for other in resource.depends_on_any if other in names))
     return " and ".join(f"({part})" for part in parts if part) or None

@@ -27,10 +27,10 @@ def access(view: View) -> Rows:
     names = {disk.id: disk.name for disk in view.state.all(Disk)}
     return [
         ROW["access"](
-            names.get(each.disk, each.name), view.node_name(each.node), ACCESS_STATES[each.state],
-            int(each.reason == "UserRequest"), int(each.reason == "NoDiskConnectivity"),
+            names.get(way.disk, way.name), view.node_name(way.node), ACCESS_STATES[way.state],
+            int(way.reason == "UserRequest"), int(way.reason == "NoDiskConnectivity"),
         )
-        for each in view.state.all(VolumeAccess)
+        for way in view.state.all(VolumeAccess)
     ]  # fmt: skip
 
 
