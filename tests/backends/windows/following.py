@@ -51,6 +51,8 @@ class Follower:
 
     def _follow_change(self):
         self._publish()
+        if self.is_current:  # a controller asks every few seconds
+            self._history.report(self._cursor, self.lab.engine.moment())
         self._changed_ms = self.lab.engine.now
         if not (self.node and self.node.is_member and self.node.is_answering()):
             self._plan([Planned(Read(Part.CLUSTER), Timing().patience_s)])
@@ -116,6 +118,8 @@ class Follower:
             self._mirror.stop()
 
     def _observe(self):
+        if not self.is_current:
+            return
         at, before = self.lab.engine.moment(), self.state
         self.state = self._history.complete(self._mirror.snapshot().state)
         self._plan(self._history.see(self.state, at))

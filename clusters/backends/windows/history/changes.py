@@ -7,16 +7,29 @@ from typing import cast
 from clusters.backends.windows.history import log_choice
 from clusters.backends.windows.history.episodes import Episode
 from clusters.backends.windows.history.log_choice import Choice
+from clusters.backends.windows.history.node_reasons import NodeChange
 from clusters.backends.windows.history.past import Past
 from clusters.backends.windows.history.role_causes import RoleCauses
 from clusters.backends.windows.history.state_causes import StateCauses
 from clusters.domain import narration
 from clusters.domain.changes import Change
-from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
+from clusters.domain.items import (
+    ClusterInfo,
+    Disk,
+    GroupSet,
+    Interface,
+    Network,
+    Node,
+    Resource,
+    Role,
+    VolumeAccess,
+    Witness,
+)
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition, field_text
+from clusters.domain.node_states import LOST
 from clusters.domain.state import State
-from clusters.domain.states import ResourceState
+from clusters.domain.states import Priority, ResourceState, RoleState
 
 RECORDED_FIELDS = {
     item.kind: narration.RECORDED_FIELDS.get(item.kind, ("state",))
@@ -33,9 +46,13 @@ class Step:
     ) -> None:
         self._old, self._new, self._at = old, new, at
         self._roles, self._others, self._past = roles, others, past
+        # Without quorum every node is down, and no role fails over.
+        self._is_running = bool(old.cluster.has_quorum and new.cluster.has_quorum)
         self.logs: dict[Choice, None] = {}  # those that are worth reading now
 
     def record(self, changes: Sequence[Change]) -> None:
+        if not self._is_running:
+            self._roles.lost_unobserved = {node.id for node in self._new.all(Node) if node.state in LOST}
         changes = [change for change in changes if change.before and change.after]
         failed = {resource.role: resource.name for resource in _failed_resources(changes)}
         # Roles come first, because their resources change for the same reason.
@@ -47,23 +64,36 @@ class Step:
             self._record_transitions(change)
 
     def _follow_role(self, before: Role, after: Role, failed: str) -> None:
-        if (before.owner, before.status, before.persistent_online) != (
-            after.owner,
-            after.status,
-            after.persistent_online,
-        ):
-            # Without quorum every node is down, and no role fails over.
-            is_running = self._old.cluster.has_quorum and self._new.cluster.has_quorum
-            node, former = self._new.find(Node, before.owner), self._old.find(Node, before.owner)
-            source = (former, node) if is_running and node and former else None
-            episode = self._roles.follow(before, after, self._at, source, failed)
-            self._note_drain(episode)
-            self.logs |= dict.fromkeys(log_choice.logs_of_episode(episode, after))
+        if all(getattr(before, name) == getattr(after, name) for name in ("owner", "status", "persistent_online")):
+            return
+        episode = self._roles.episode_of(before, after, self._at, is_manual=self._is_manual(before, after))
+        former, node = self._old.find(Node, before.owner), self._new.find(Node, before.owner)
+        is_telling = self._is_running and (
+            before.owner not in self._roles.lost_unobserved or _has_other_state(former, node)
+        )
+        owner = NodeChange(former, node) if is_telling and former and node else None
+        self._roles.follow(episode, after, self._at, owner, failed)
+        self._note_drain(episode)
+        self.logs |= dict.fromkeys(log_choice.logs_of_episode(episode, after))
+
+    def _is_manual(self, before: Role, after: Role) -> bool:
+        """Return whether the role was started, stopped, paused or resumed, and no rule of the cluster explains that."""
+        if {before.status, after.status} == {"running", "paused"}:
+            return True
+        if not self._is_running or before.persistent_online == after.persistent_online or before.owner != after.owner:
+            return False
+        if not after.persistent_online:
+            # After a failure, the cluster itself no longer wants a role with this priority online.
+            return after.priority != Priority.NO_AUTO_START and after.state is not RoleState.FAILED
+        sets = self._new.all(GroupSet)
+        providers = {provider for group in sets for provider in group.providers}
+        is_provider = any(group.id in providers and after.id in group.members for group in sets)
+        return not is_provider and not self._roles.was_preempted(after.id)
 
     def _follow_node(self, before: Node, after: Node) -> None:
-        is_running = self._old.cluster.has_quorum and self._new.cluster.has_quorum
-        if is_running and (before.state, before.drain) != (after.state, after.drain):
-            for episode in self._roles.add_node((before, after), self._at):
+        if self._is_running and (before.state, before.drain) != (after.state, after.drain):
+            self._roles.lost_unobserved.discard(after.id)
+            for episode in self._roles.add_node(NodeChange(before, after), self._at):
                 self._note_drain(episode)
 
     def _note_drain(self, episode: Episode) -> None:
@@ -80,6 +110,10 @@ class Step:
             else:
                 self._others.add_change(transition, item)
             self.logs |= dict.fromkeys(log_choice.logs_of_change(transition, item, self._new))
+
+
+def _has_other_state(before: Node | None, after: Node | None) -> bool:
+    return before is not None and after is not None and before.state is not after.state
 
 
 def _transitions(change: Change, at: datetime) -> Iterator[Transition]:

@@ -4,7 +4,6 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Protocol, TypeVar
 
-from clusters.backends.windows.history.journal import Journal
 from clusters.domain.log import Cause, ChangeReason, Transition
 from clusters.domain.messages import say
 
@@ -36,10 +35,3 @@ def without_old(lists: dict[K, list[T]], now: datetime) -> dict[K, list[T]]:
 
 def with_reason(transition: Transition, reason: ChangeReason) -> Transition:
     return replace(transition, cause=reason.cause, evidence=reason.evidence)
-
-
-def explain_all(waiting: list[Transition], reason: ChangeReason, journal: Journal) -> None:
-    """Report these transitions again with their cause, and empty the list."""
-    for transition in waiting:
-        journal.explain(with_reason(transition, reason))
-    waiting.clear()

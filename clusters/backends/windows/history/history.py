@@ -13,7 +13,7 @@ from clusters.backends.windows.history.explanations import KEPT
 from clusters.backends.windows.history.journal import Journal, Report
 from clusters.backends.windows.history.log_choice import Choice, can_answer
 from clusters.backends.windows.history.past import Past
-from clusters.backends.windows.history.records import CLUSTER_LOGS, LOGS, MAX_RECORDS, Record, parse_records
+from clusters.backends.windows.history.records import CLUSTER_LOGS, LOGS, MAX_RECORDS, SYSTEM, Record, parse_records
 from clusters.backends.windows.history.role_causes import RoleCauses
 from clusters.backends.windows.history.state_causes import StateCauses
 from clusters.backends.windows.reads import Part, Planned, Read, Reply
@@ -24,6 +24,7 @@ from clusters.domain.log import LogEntry
 from clusters.domain.state import State
 
 LOG_DELAY_S = 2.0  # Windows writes an event a moment after the change, and one read serves all changes until then
+MAX_PAUSE = timedelta(seconds=30)  # without a report for longer, the console has not observed the cluster
 FORGET_EVERY = timedelta(minutes=1)
 
 
@@ -45,6 +46,7 @@ class History:
         self._early: list[tuple[Reply, list[Record]]] = []  # replies that came before the first state
         self._asked: set[NodeLog] = set()  # because of a change
         self._missed: dict[NodeLog, Read] = {}
+        self._observed_at: datetime | None = None
         self._forgotten_at: datetime | None = None
 
     def complete(self, state: State) -> State:
@@ -60,8 +62,10 @@ class History:
         """Note the changes since the last state, and return the reads that can explain them."""
         if state is self._state and self._is_observing:
             return ()
+        is_continued = self._observed_at is not None and at - self._observed_at <= MAX_PAUSE
+        self._observed_at = at
         changes = diff(self._state, state)
-        step = Step(self._state if self._is_observing else State(), state, at, self._roles, self._others, self._past)
+        step = Step(self._state if is_continued else State(), state, at, self._roles, self._others, self._past)
         self._directory.update(changes)
         step.record(changes)
         self._state, self._is_observing = state, True
@@ -92,6 +96,8 @@ class History:
 
     def report(self, cursor: str, at: datetime) -> Report:
         """Return all that follows this cursor, which is the last one that the console has stored."""
+        if self._is_observing:
+            self._observed_at = at
         if self._forgotten_at is None or pauses.is_over(FORGET_EVERY, self._forgotten_at, at):
             self._forgotten_at = at
             self._roles.forget(at, self._state)
@@ -125,6 +131,8 @@ class History:
                 self._use(entry, reply)
             self._past.forget(reply.at, self._state)
         is_full = len(records) >= MAX_RECORDS and self._positions.get(log, position).number != reply.read.after
+        if reply.read.log == SYSTEM and not is_full:
+            self._roles.confirm_manual(self._directory.id_of(Node.kind, log[0]), reply.at)
         return [Planned(self._read(reply.read.node, reply.read.log))] if is_full else ()
 
     def _entry(self, record: Record, log: NodeLog, read_at: datetime) -> LogEntry:

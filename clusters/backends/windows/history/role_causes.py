@@ -5,63 +5,62 @@ rather has none than a likely one.
 """
 
 from collections.abc import Iterator
-from datetime import datetime
+from datetime import datetime, timedelta
 
-from clusters.backends.windows.history.episodes import PLANNED_MOVES, Episode
+from clusters.backends.windows.history.episodes import PLANNED_MOVES, WAITING, Episode, keeps_running
 from clusters.backends.windows.history.evidence import RoleEvidence
-from clusters.backends.windows.history.explanations import (
-    KEPT,
-    OUTSIDE,
-    SAME_MOMENT,
-    UNKNOWN,
-    explain_all,
-    with_reason,
-    without_old,
-)
+from clusters.backends.windows.history.explanations import KEPT, OUTSIDE, SAME_MOMENT, UNKNOWN, with_reason, without_old
 from clusters.backends.windows.history.journal import Journal
-from clusters.domain.items import Node, Role
+from clusters.backends.windows.history.node_reasons import NodeChange, explain_by_node
+from clusters.domain.items import Role
 from clusters.domain.log import Cause, ChangeReason, Transition
 from clusters.domain.messages import say
 from clusters.domain.state import State
-from clusters.domain.states import DrainState, NodeState, Priority, RoleState
 
 MAX_EPISODES = 5  # kept for each role
-
-NodeChange = tuple[Node, Node]
-"""A node in the former and in the present state."""
+WRITTEN_WITHIN = timedelta(seconds=1)  # so long after a change, its event is in the log
 
 
 class RoleCauses:
     """The recent episodes of each role, and its recent events that explain none of them yet."""
 
     def __init__(self, journal: Journal) -> None:
+        self.lost_unobserved: set[str] = set()  # nodes that left while the cluster was not observed, or had no quorum
         self._journal = journal
         self._episodes: dict[str, list[Episode]] = {}
         self._unused: dict[str, list[RoleEvidence]] = {}
 
-    def follow(self, before: Role, after: Role, at: datetime, source: NodeChange | None, failed: str) -> Episode:
-        """Continue or begin the episode of a changed role.
+    def episode_of(self, before: Role, after: Role, at: datetime, *, is_manual: bool) -> Episode:
+        """Return the episode that this change of a role continues or begins."""
+        episodes = self._episodes.setdefault(after.id, [])
+        if not episodes or is_manual or not episodes[-1].continues_with(after, at):
+            is_planned, was_waiting = before.status in PLANNED_MOVES and keeps_running(after), before.status == WAITING
+            new = Episode(after.id, before.owner, before.owner, at, at, is_planned, is_manual, was_waiting=was_waiting)
+            episodes[:] = [*episodes, new][-MAX_EPISODES:]
+        return episodes[-1]
 
-        `source` is its former owner, if the state of that can explain the change, and
-        `failed` the name of a resource that has failed.
+    def follow(self, episode: Episode, role: Role, at: datetime, owner: NodeChange | None, failed: str) -> None:
+        """Continue the episode of a changed role.
+
+        `owner` is its former owner, if that can explain the change. `failed` is the name of a resource that has failed.
         """
-        episode = self._episode(before, after, at)
-        episode.follow(after, at)
-        if failed:
-            self._explain(episode, ChangeReason(Cause.RESTART, say("resource-failed", resource=failed)))
-        if source:
-            self._explain_by_node(episode, source)
-        for evidence in self._unused.pop(after.id, []):
+        is_moved = role.owner != episode.owner
+        if failed and not (is_moved and episode.is_planned):
+            episode.fail(ChangeReason(Cause.RESTART, say("resource-failed", resource=failed)))
+        episode.follow(role, at)
+        if owner:
+            explain_by_node(episode, owner, at)
+        for evidence in self._unused.pop(role.id, []):
             self.add_evidence(evidence)
-        return episode
+        self._report_reason(episode)
 
     def add_change(self, transition: Transition, role: str) -> None:
         """Report a change of a role or of one of its resources, with the cause of its episode."""
-        episode = self._episodes.get(role, [None])[-1]
+        episode = self._episodes[role][-1] if role in self._episodes else None
         if episode is None or (episode.is_over and episode.changed_at != transition.at):
             self._journal.add(with_reason(transition, UNKNOWN))
             return
-        self._journal.add(with_reason(transition, episode.present_reason or UNKNOWN))
+        self._journal.add(with_reason(transition, episode.reason or UNKNOWN))
         if episode.reason is None:
             episode.waiting.append(transition)
 
@@ -71,75 +70,39 @@ class RoleCauses:
             self._unused.setdefault(evidence.role, []).append(evidence)
             return
         episode = min(fitting, key=lambda episode: abs(episode.began_at - evidence.at))
-        if episode.reason is None:
-            self._explain(episode, evidence.reason)
+        episode.use(evidence)
+        self._report_reason(episode)
 
-    def add_node(self, node: NodeChange, at: datetime) -> Iterator[Episode]:
+    def add_node(self, change: NodeChange, at: datetime) -> Iterator[Episode]:
         """Explain the episodes that began on a changed node just before the console read it, and yield them."""
-        for episodes in self._episodes.values():
-            episode = episodes[-1]
-            if episode.source == node[0].id and episode.reason is None and at - episode.began_at <= SAME_MOMENT:
-                self._explain_by_node(episode, node)
+        for episode in (episodes[-1] for episodes in self._episodes.values()):
+            if episode.source == change.after.id and episode.reason is None and at - episode.began_at <= SAME_MOMENT:
+                explain_by_node(episode, change, at)
+                self._report_reason(episode)
                 yield episode
 
+    def confirm_manual(self, node: str, read_at: datetime) -> None:
+        """Note that the System log of a node was read. It would have said if the cluster had stopped a role itself."""
+        for episode in (episode for episodes in self._episodes.values() for episode in episodes):
+            if episode.is_manual and episode.source == node and read_at - episode.began_at >= WRITTEN_WITHIN:
+                episode.reason = episode.reason or OUTSIDE
+                self._report_reason(episode)
+
+    def was_preempted(self, role: str) -> bool:
+        reasons = (episode.reason for episode in self._episodes.get(role, [])[-1:])
+        return any(reason and reason.cause is Cause.PRIORITY for reason in reasons)
+
     def forget(self, now: datetime, state: State) -> None:
-        since = now - KEPT
+        self._unused = without_old(self._unused, now)
         self._episodes = {
             role: episodes
             for role, episodes in self._episodes.items()
-            if episodes[-1].changed_at > since or (not episodes[-1].is_over and state.find(Role, role))
+            if state.find(Role, role)
+            and (now - episodes[-1].changed_at < KEPT or not episodes[-1].is_over or self.was_preempted(role))
         }
-        self._unused = without_old(self._unused, now)
 
-    def _episode(self, before: Role, after: Role, at: datetime) -> Episode:
-        episodes = self._episodes.setdefault(after.id, [])
-        last = episodes[-1] if episodes else None
-        is_manual = _is_manual(before, after)
-        if last and not is_manual and _continues(last, after, at):
-            return last
-        episodes.append(Episode(after.id, before.owner, before.owner, at, at, reason=OUTSIDE if is_manual else None))
-        episodes[-1].is_planned = before.status in PLANNED_MOVES
-        del episodes[:-MAX_EPISODES]
-        return episodes[-1]
-
-    def _explain_by_node(self, episode: Episode, node: NodeChange) -> None:
-        if reason := _node_reason(episode, *node):
-            self._explain(episode, reason)
-
-    def _explain(self, episode: Episode, reason: ChangeReason) -> None:
-        """Give the episode this reason, which replaces an earlier one for its further transitions."""
-        episode.reason = reason
-        explain_all(episode.waiting, episode.present_reason or reason, self._journal)
-
-
-def _continues(last: Episode, role: Role, at: datetime) -> bool:
-    if role.status in PLANNED_MOVES and not last.is_planned:
-        return not last.is_over and last.reason is None
-    # The cluster restarts a failed role at once, or only much later.
-    return not last.is_over or (last.has_failed and at - last.changed_at <= SAME_MOMENT)
-
-
-def _is_manual(before: Role, after: Role) -> bool:
-    """Return whether somebody started, stopped, paused or resumed the role."""
-    if {before.status, after.status} == {"running", "paused"}:
-        return True
-    # After a failure, the cluster itself no longer wants a role with this priority online.
-    is_dropped = after.priority == Priority.NO_AUTO_START and not after.persistent_online
-    return (
-        before.persistent_online != after.persistent_online and not is_dropped and after.state is not RoleState.FAILED
-    )
-
-
-def _node_reason(episode: Episode, before: Node, node: Node) -> ChangeReason | None:
-    """Return the reason that the state of the role's former owner gives."""
-    if node.state is NodeState.QUARANTINED:
-        return ChangeReason(Cause.CLUSTER, say("node-was-quarantined", node=node.name))
-    if node.state is NodeState.ISOLATED:
-        return ChangeReason(Cause.FAILOVER, say("node-was-isolated", node=node.name))
-    if node.state is NodeState.DOWN and not (episode.is_planned and episode.is_over):
-        return ChangeReason(Cause.FAILOVER, say("node-lost", node=node.name))
-    # A drain can begin and end between two reads.
-    is_draining = DrainState.DRAINING in (before.drain, node.drain) or (node.paused and before.drain is not node.drain)
-    if is_draining and episode.reason is None and (episode.is_planned or episode.has_moved):
-        return ChangeReason(Cause.DRAIN, say("node-was-paused", node=node.name))
-    return None
+    def _report_reason(self, episode: Episode) -> None:
+        if episode.reason:
+            for transition in episode.waiting:
+                self._journal.explain(with_reason(transition, episode.reason))
+            episode.waiting.clear()

@@ -157,8 +157,27 @@ def test_a_drain_explains_its_moves_and_is_remembered_until_the_node_is_resumed(
 def test_a_stop_by_an_administrator_is_from_outside(cluster):
     cluster.change(WEB, state=RoleState.PENDING, status="saving", persistent_online=False)
     cluster.change(WEB, state=RoleState.OFFLINE, status="saved")
+    cluster.read_planned()
     assert cluster.causes(WEB, "status") == ["outside", "outside"]
-    assert not cluster.planned
+
+
+def test_a_stop_for_a_role_with_a_higher_priority_is_not_from_outside(cluster):
+    cluster.write("N1", 1251, "Database", "Web")
+    cluster.change(WEB, state=RoleState.OFFLINE, status="saved", persistent_online=False)
+    cluster.read_planned()
+    cluster.wait(3600)
+    cluster.see()
+    cluster.change(WEB, **RUNNING, persistent_online=True)
+    cluster.read_planned()
+    assert cluster.causes(WEB, "status") == ["priority", "unknown"]
+
+
+def test_a_drain_does_not_explain_a_migration_that_began_earlier(cluster):
+    cluster.change(WEB, **MIGRATING)
+    cluster.wait(20)
+    cluster.change(N1, state=NodeState.PAUSED, paused=True, drain=DrainState.DRAINING)
+    cluster.change(WEB, **RUNNING, owner="2")
+    assert cluster.causes(WEB) == ["unknown"]
 
 
 def test_the_node_that_lost_its_path_explains_it(cluster):
@@ -168,10 +187,12 @@ def test_the_node_that_lost_its_path_explains_it(cluster):
     assert cluster.causes(ACCESS, "state") == ["cluster"]
 
 
-def test_a_node_that_is_down_does_not_explain_what_happened_while_the_console_was_off(cluster):
+@pytest.mark.parametrize("step", ["restart", "see"])
+def test_a_node_that_is_down_does_not_explain_what_happened_while_nobody_observed(cluster, step):
     cluster.change(N1, see=False, state=NodeState.DOWN)
     cluster.change(WEB, see=False, owner="2")
-    cluster.restart()
+    cluster.wait(600)
+    getattr(cluster, step)()
     assert cluster.causes(WEB) == ["unknown"]
 
 
