@@ -19,7 +19,10 @@ from uuid import UUID
 Pipeline = Sequence[Sequence[Any]]  # each step is a cmdlet and its parameters by name
 Problem = tuple[str, str]  # the error id, empty where PowerShell would accept the call, and a text
 
-FILES = [json.loads(path.read_text()) for path in sorted(Path(__file__).parent.glob("data/*.signatures.json"))]
+PATHS = sorted(Path(__file__).parent.glob("data/*.signatures.json"))
+FILES = [json.loads(path.read_text()) for path in PATHS]
+ORIGINS = {name: path.name.split(".")[0] for path, file in zip(PATHS, FILES, strict=True) for name in file["cmdlets"]}
+"""The file of each cmdlet: "failoverclusters", "hyperv" or "console"."""
 CMDLETS = {
     name: cmdlet | {"enums": file.get("enums", {})} for file in FILES for name, cmdlet in file["cmdlets"].items()
 }

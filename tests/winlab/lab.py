@@ -12,7 +12,7 @@ from typing import Any, Self
 from clusters.backends.simulator.cluster import demo_events
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.backends.simulator.scenario.language import Line
-from tests.winlab import binding
+from tests.winlab import binding, commands
 from tests.winlab.calls import output_of
 from tests.winlab.logs.translation import events_of
 from tests.winlab.node import LabNode
@@ -39,6 +39,7 @@ class Lab:
         self.users, self.readers = {USER: PASSWORD, READER: PASSWORD}, {READER}
         self.view = View(self.engine, german)
         self.database, self.jobs = Database(self.view), Jobs(self.view)
+        self.commands = commands.CommandState()
         self.nodes: dict[str, LabNode] = {}  # by name. An evicted node stays
         self._network: Network | None = None
         self._cursor, self._ended = self.engine.journal.count, threading.Event()
@@ -193,7 +194,7 @@ class Lab:
         return texts
 
     def carry_out(self, node: str, steps: list[Step]) -> Iterable[Any]:
-        raise Error(f"The lab does not know {steps[0][0]}.", "RefusedByTestServer")
+        return commands.carry_out(self, node, steps)
 
     def _follow_nodes(self) -> None:
         for item in self.engine.facts.nodes():

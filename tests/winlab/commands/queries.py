@@ -1,0 +1,73 @@
+"""Cmdlets that read single objects, for example after a change."""
+
+import json
+from pathlib import PureWindowsPath
+from typing import Any
+
+from clusters.domain.operations import Phase
+from tests.winlab.commands import files
+from tests.winlab.commands.call import Call, listed, translates
+from tests.winlab.commands.machines import machine_here
+from tests.winlab.commands.nodes import UPDATE_TASK
+from tests.winlab.commands.refusals import not_in_lab
+from tests.winlab.commands.settings import MB
+from tests.winlab.server.output import net_object
+from tests.winlab.tables.columns import time_text
+from tests.winlab.tables.host import host_tables
+from tests.winlab.tables.roles import expression_of
+from vms.domain.items import StoredFile
+
+CLUSTERS, CIM = "Microsoft.FailoverClusters.PowerShell.", "Microsoft.Management.Infrastructure.CimInstance"
+RUNNING, NEVER_RAN = 267009, 267011
+TASK_RESULTS = {Phase.SUCCEEDED: 0, Phase.FAILED: 1}
+
+
+@translates("Group Resource", "Get-ClusterOwnerNode")
+def owners(call: Call) -> list[Any]:
+    nodes = call.item.preferred_owners if call.found.kind == "Group" else call.item.possible_owners
+    nodes = [node.id for node in call.facts.nodes()] if nodes is None else nodes
+    values = {"ClusterObject": call.item.name, "OwnerNodes": [call.lab.view.node_name(node) for node in nodes]}
+    return [net_object(f"{CLUSTERS}ClusterOwnerNodeList", properties=values)]
+
+
+@translates("Resource", "Get-ClusterResourceDependency")
+def dependencies(call: Call) -> list[Any]:
+    expression = expression_of(call.lab.view, call.item, call.facts.resources_of(call.item.role))
+    values = {"Resource": call.lab.view.resource_name(call.item), "DependencyExpression": expression or ""}
+    return [net_object(f"{CLUSTERS}ClusterResourceDependency", properties=values)]
+
+
+@translates("", "Get-ClusterVMMonitoredItem")
+def monitored_services(call: Call, vm_id: str) -> list[Any]:
+    machine, kind = machine_here(call, vm_id), f"{CLUSTERS}ClusterVMMonitoredItem"
+    return [net_object(kind, name, {"Name": name, "VMName": machine.name}) for name in machine.monitored_services]
+
+
+@translates("", "Get-SmbShare")
+def shares(call: Call, scope_name: str) -> list[Any]:
+    rows = host_tables(call.lab.view, call.node.id, 0, 0, "")["shares"]
+    return [net_object(CIM, properties=row._asdict()) for row in rows if row.ScopeName.lower() == scope_name.lower()]
+
+
+@translates("", "Get-ScheduledTaskInfo")
+def update_task(call: Call, task_name: str) -> list[Any]:
+    if task_name != UPDATE_TASK:
+        raise not_in_lab(f"the scheduled task {task_name}")
+    key, started = call.state.patches.get(call.node.id, ("", None))
+    result = TASK_RESULTS.get(call.engine.tasks[key].phase, RUNNING) if key else NEVER_RAN
+    return [net_object(CIM, properties={"TaskName": task_name, "LastRunTime": started, "LastTaskResult": result})]
+
+
+@translates("", "Get-WsfcFile")
+def files_in(call: Call, folder: str | list[str]) -> list[str]:
+    """The simulator does not know when a file was changed."""
+    sizes = {file.id: files.used_mb(call, file) for file in call.facts.all(StoredFile)}
+    sizes |= {path: disk.used_mb or 0 for path, (_, disk) in files.disks_in_use(call).items()}
+    rows, changed = [], time_text(call.engine.origin)
+    for name in listed(folder):
+        files.checked_volume(call, f"{name}\\x")
+        if not files.has_folder(call, name):
+            raise files.io_error("DirectoryNotFoundException", f"Could not find a part of the path '{name}'.")
+        paths = (path for path in sorted(sizes) if PureWindowsPath(path).parent == PureWindowsPath(name))
+        rows += [[path, sizes[path] * MB, changed] for path in paths]
+    return [json.dumps({"table": "files", "columns": ["FullName", "Length", "LastWriteTimeUtc"], "rows": rows})]

@@ -1,0 +1,32 @@
+"""What the lab knows of changing calls, besides the state of the simulator."""
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from itertools import count
+
+from tests.winlab.server.output import Step
+
+
+@dataclass(slots=True)
+class CommandState:
+    calls: list[tuple[str, list[Step]]] = field(default_factory=list)  # each changing pipeline, with its node
+
+    # Tests change these at any time.
+    refused: Mapping[str, int] = field(default_factory=dict)  # cmdlets and properties, with their Win32 code
+    ignored: Collection[str] = ()  # cmdlets and properties that report no error, and change nothing
+    migrates_only_on_owner: bool = False  # other nodes answer "access denied"
+
+    # What Windows stores, and the simulator does not.
+    folders: set[str] = field(default_factory=set)  # in small letters
+    origins: dict[str, str | bytes] = field(default_factory=dict)  # by path: the source or content of a file
+    used_mb: dict[str, int] = field(default_factory=dict)  # by path: the space of a file that no machine uses
+    sites: set[str] = field(default_factory=set)
+    checkpoint_types: dict[str, str] = field(default_factory=dict)  # by machine
+    key_protectors: set[str] = field(default_factory=set)  # the machines that have one
+    patches: dict[str, tuple[str, datetime]] = field(default_factory=dict)  # by node: the last task, and its start
+    numbers: Iterator[int] = field(default_factory=count)
+
+    def count(self, cmdlet: str) -> int:
+        """Return how many of the changing pipelines contained the cmdlet, including the refused ones."""
+        return sum(any(name == cmdlet for name, _ in steps) for _, steps in self.calls)
