@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from django.contrib import admin
+from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
@@ -16,6 +16,8 @@ from django.utils.translation import gettext as _
 from clusters.admin.readonly import BySuperusers, Scoped
 from clusters.connecting.addresses import parse_name
 from clusters.connecting.registration import RESERVED, count_unfinished, name_in_use
+from clusters.connecting.windows import passwords
+from clusters.domain.messages import say
 from clusters.ledger import lease, ledger, notify
 from clusters.models import Cluster, Grant, GroupGrant
 from clusters.operations import connections, services
@@ -89,12 +91,15 @@ class ClusterAdmin(BySuperusers, Scoped):
     def save_model(self, request: HttpRequest, obj: Cluster, form: "ModelForm[Any]", change: bool) -> None:
         """Create the ledger of a new cluster. After a change of the connection, make the controller connect again."""
         with transaction.atomic():
+            before = Cluster.objects.get(pk=obj.pk).options if change else {}
             super().save_model(request, obj, form, change)
             if not change:
                 ledger.create(obj)
             # The controller, in any process, still has a connection with the old options.
             elif {"backend", "options", "time_zone"} & set(form.changed_data):
                 lease.revoke(obj.pk)
+                if passwords.delete_if_redirected(obj, before):
+                    self.message_user(request, sentence(say("password-deleted")), messages.WARNING)
 
     def get_deleted_objects(
         self, objs: Any, request: HttpRequest

@@ -60,7 +60,7 @@ class WindowsSteps:
         draft = Draft(uuid4().hex, WINDOWS, self._typed["slug"], parse_name(self._typed["name"]))
         draft = members.with_first_node(draft, places[0][1], windows_options.transport(self._typed), None)
         draft = self._confirmed(draft.with_options(**windows_options.access(self._typed)), may_wait=False)
-        error = members.contacts(draft)[members.first_name(draft)].error
+        error = members.first_error(draft)
         if error and (self._typed["check"] or not self._typed["unseen"]):
             raise Refused(error)
         draft = self._with_password(draft)

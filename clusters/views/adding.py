@@ -112,7 +112,8 @@ def _finish(request: UserRequest, draft: Draft) -> HttpResponseRedirect:
         return redirect("connection", changed.slug)
     added = registration.add(plan, request.user)
     drafts.delete(request.session)
-    return redirect("cluster", added.slug)
+    opens_self_test = draft.backend == forms.WINDOWS and "self_test" in request.POST
+    return redirect("connection-self-test" if opens_self_test else "cluster", added.slug)
 
 
 def _host_keys(request: UserRequest, draft: Draft, at: WizardStep) -> HttpResponse:

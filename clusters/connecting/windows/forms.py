@@ -91,7 +91,7 @@ class NodeForm(StepForm):
         if self.cleaned_data["use_http"]:
             place, port = entries.Place(place.host, transport=HTTP), None
         self.draft = probes.with_contacts(members.with_first_node(self.draft, place, transport, port))
-        if error := members.contacts(self.draft)[members.first_name(self.draft)].error:
+        if error := members.first_error(self.draft):
             raise Refused(error)
         return self.draft
 
@@ -144,7 +144,7 @@ class CertificateForm(StepForm):
         if not self.cleaned_data["authority"]:
             raise forms.ValidationError(_("Choose the certificate file of the authority."))
         draft = probes.with_contacts(members.with_authority(self.draft, self.cleaned_data["authority"]))
-        if error := members.contacts(draft)[name].error:
+        if error := members.first_error(draft):
             raise Refused(error)
         if certificate := members.unconfirmed(draft).get(name):
             text = _(
@@ -209,10 +209,13 @@ class AccessForm(StepForm):
         logons.allow_again(account, password, self.cleaned_data["again"])
         try:
             return probes.with_members(self.draft)
-        finally:
+        except Refused as refused:
             self.refusal = logons.refusal(account, password)
             if self.refusal:
                 self.draft = passwords.without_password(self.draft)
+            if refused.message.code == "windows-certificate-changed":  # so that earlier steps show the new one
+                self.draft = probes.with_contacts(self.draft)
+            raise
 
     def _answered(self, answers: Mapping[str, Any]) -> Draft:
         draft = self.draft.with_options(**{name: answers[name] for name in ("user", "endpoint", "authentication")})

@@ -106,6 +106,8 @@ class ChangeForm(StepForm):
 class AddForm(ChangeForm, NameForm):
     """The last step for a new cluster, which also names it."""
 
+    self_test = forms.BooleanField(required=False)
+
     @staticmethod
     def answers(draft: Draft) -> dict[str, Any]:
         found = members.membership(draft)

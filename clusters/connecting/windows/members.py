@@ -15,7 +15,7 @@ from clusters.connecting import credentials
 from clusters.connecting.drafts import Draft
 from clusters.connecting.windows.entries import Place, parse_place, port_for
 from clusters.domain import codec
-from clusters.domain.messages import say
+from clusters.domain.messages import Message, say
 
 COMPUTER_NAME = re.compile(r"(?!\d+$|0x)[a-z0-9_][a-z0-9_-]{0,62}", re.IGNORECASE | re.ASCII)
 """Names that can become an address. A cluster cannot name a host in another domain, or an IP address."""
@@ -45,6 +45,13 @@ def first_name(draft: Draft) -> str:
     """Return the name of the node that the user entered first. Before the first logon, that is its address."""
     found = membership(draft)
     return found.answered_by if found and found.answered_by in draft.nodes() else next(iter(draft.nodes()), "")
+
+
+def first_error(draft: Draft) -> Message:
+    """Return why the console cannot connect to that node, or NOTHING."""
+    error = contacts(draft).get(first_name(draft), Contact()).error
+    is_unknown = error.code == "windows-name-unknown"
+    return say("check-name-unknown", host=dict(error.params)["host"]) if is_unknown else error
 
 
 def all_members(draft: Draft) -> tuple[Member, ...]:

@@ -14,6 +14,7 @@ from clusters.connecting.drafts import Draft
 from clusters.connecting.keyring import Unreadable
 from clusters.connecting.windows import logons
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.models import Cluster, Credential
 
 DEFAULTS = {"user": "", "transport": HTTPS, "authentication": NTLM, "authority": ""}
 """Options that decide who receives the password, and how well it is protected."""
@@ -27,7 +28,7 @@ def password_of(draft: Draft) -> Password:
         cluster = draft.cluster()
         if cluster is None:
             raise Refused(say("password-needed"))
-        if not _receivers(draft.options) <= _receivers(cluster.options):
+        if has_new_receivers(draft.options, cluster.options):
             raise Refused(say("password-needed-again"))
         return Password(credentials.decrypt(cluster, str(cluster.options.get("credential") or PASSWORD)))
     except Unreadable as unreadable:
@@ -65,9 +66,21 @@ def logging_on(draft: Draft) -> Iterator[Secrets]:
             raise
 
 
-def _receivers(options: Mapping[str, Any]) -> set[tuple[object, ...]]:
+def has_new_receivers(options: Mapping[str, Any], before: Mapping[str, Any]) -> bool:
+    """Whether a password would go somewhere else with these options than before, or with less protection."""
+    return not _receivers(options) <= _receivers(before)
+
+
+def delete_if_redirected(cluster: Cluster, before: Mapping[str, Any]) -> bool:
+    """Delete the stored password after a change of the options without it. Return whether it was deleted."""
+    stored = cluster.credentials.filter(kind=Credential.Kind.PASSWORD)
+    return stored.exists() and has_new_receivers(cluster.options, before) and bool(stored.delete())
+
+
+def _receivers(options: Mapping[str, Any]) -> set[str]:
     shared = [options.get(name) or default for name, default in DEFAULTS.items()]
     return {
-        (node.get("host", name), node.get("port", options.get("port")), node.get("fingerprint", ""), *shared)
+        repr((node.get("host") or name, node.get("port") or options.get("port"), node.get("fingerprint", ""), shared))
         for name, node in registration.node_options(options).items()
+        if isinstance(node, Mapping)
     }

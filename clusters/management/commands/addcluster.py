@@ -72,7 +72,7 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("slug", help="name in the URL: letters, digits and hyphens")
-        parser.add_argument("--backend", choices=sorted({*BACKENDS, WINDOWS}), default="pacemaker")
+        parser.add_argument("--backend", choices=sorted(BACKENDS), default="pacemaker")
         parser.add_argument("--name", default="", help="display name")
         parser.add_argument("--user", default="root", help="account on the nodes")
         login = parser.add_mutually_exclusive_group()

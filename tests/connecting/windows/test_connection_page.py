@@ -1,8 +1,11 @@
 """The Connection page of a Windows cluster, and the changes that begin there."""
 
+import json
+
 import pytest
 
-from clusters.connecting import credentials
+from clusters.connecting import credentials, drafts
+from clusters.connecting.windows.passwords import password_error
 from clusters.domain.items import Node
 from clusters.models import Cluster
 from tests.connecting.windows.wizard import next_step, text
@@ -22,6 +25,7 @@ def save(wizard):
 def test_the_page_shows_the_settings_and_nothing_about_ssh_or_actions(superuser, windows):
     page = text(superuser.get(PAGE))
     assert all(part in page for part in (USER, "NTLM", "HTTPS", "WsfcConsole", f"{windows.nodes['N2'].address}:5986"))
+    assert b'href="/clusters/lab/self-test/"' in superuser.get(PAGE).content
     everything = page + text(superuser.get(f"{PAGE}remove/"))
     assert not [
         part for part in ("SSH", "_keys", "Allow actions", "Patch command", windows.password) if part in everything
@@ -110,3 +114,16 @@ def test_a_node_that_joined_later_gets_an_address(wizard, superuser, windows, st
     wizard.members()
     wizard.access()
     assert save(wizard).options["nodes"] == windows.options()["nodes"]
+
+
+@pytest.mark.parametrize(("change", "error"), [({"endpoint": ""}, ""), ({"transport": "http"}, "password-missing")])
+def test_the_administration_cannot_send_the_stored_password_elsewhere(superuser, windows, stored, change, error):
+    answers = {
+        "name": "LAB",
+        "backend": "windows",
+        "time_zone": "UTC",
+        "options": json.dumps(windows.options(**change)),
+    }
+    grants = {f"grants-{name}_FORMS": 0 for name in ("TOTAL", "INITIAL")}
+    assert superuser.post(f"/admin/clusters/cluster/{stored.pk}/change/", answers | grants).status_code == 302
+    assert password_error(drafts.of_cluster(Cluster.objects.get())).code == error

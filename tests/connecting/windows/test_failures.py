@@ -18,7 +18,7 @@ def test_a_stopped_winrm_service(wizard):
 
 
 def test_an_unknown_name(wizard):
-    assert_says(text(wizard.node("hv9.contoso.test")), "hv9.contoso.test", "is not known", "Add it to DNS")
+    assert_says(text(wizard.node("hv9.contoso.test")), "The name hv9.contoso.test is not known", "add it to DNS")
 
 
 @pytest.mark.parametrize("is_signed", [False, True])

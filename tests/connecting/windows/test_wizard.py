@@ -3,7 +3,9 @@
 import pytest
 from cryptography.hazmat.primitives.serialization import Encoding
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.views.debug import ExceptionReporter
 
+from clusters.backends.windows.checks import access
 from clusters.backends.windows.options import parse_options
 from clusters.connecting import credentials
 from clusters.models import Cluster
@@ -74,6 +76,7 @@ def test_no_password_goes_to_a_node_whose_certificate_changes_after_the_check(wi
     wizard.to_access()
     wizard.first.renew_certificate()
     assert "has changed" in text(wizard.access())
+    assert next_step(wizard.access()) == "certificate"
     assert windows.total("logons") == 0
 
 
@@ -132,6 +135,16 @@ def test_the_password_is_in_no_page_session_or_log(wizard, windows, caplog):
     assert not [found for found in everything if windows.password in found]
 
 
+def test_the_password_is_in_no_error_report(wizard, windows, monkeypatch):
+    monkeypatch.setattr(access, "membership", lambda tables: 1 / 0)
+    wizard.to_access()
+    wizard.browser.raise_request_exception = False
+    failed = wizard.access()
+    report = ExceptionReporter(failed.wsgi_request, *failed.exc_info).get_traceback_html()
+    assert "ZeroDivisionError" in report
+    assert windows.password not in report
+
+
 def test_another_first_node_needs_the_password_again(wizard, windows):
     wizard.to_tests()
     wizard.first = windows.nodes["N2"]
@@ -144,7 +157,8 @@ def test_another_first_node_needs_the_password_again(wizard, windows):
 def test_failed_tests_need_a_confirmation(wizard, windows):
     wizard.to_tests()
     assert "Select this check box" in text(wizard.answer("finish", name="LAB"))
-    wizard.answer("finish", name="LAB", anyway="on", acts="yes")
+    added = wizard.answer("finish", name="LAB", anyway="on", acts="yes", self_test="on")
+    assert added["Location"] == "/clusters/lab/self-test/"
     assert Cluster.objects.get().options["acts"] is False
 
 

@@ -17,10 +17,18 @@ PASSWORDS = {
         "Windows has already refused this password for %(user)s. The console did not send it again, so that the "
         "account is not locked out. Enter another password, or check whether the account is locked or has expired."
     ),
+    "password-deleted": lazy(
+        "The stored password was deleted, because the account, an address, a certificate or the protocol has changed. "
+        "Enter it again on the Connection page."
+    ),
     "logon-in-progress": lazy("The console is still trying to log on as %(user)s. Wait a minute, then try again."),
 }
 
 CONNECTION = {
+    "check-name-unknown": lazy(
+        "The name %(host)s is not known on the console's server. Check its spelling, add it to DNS, or enter the IP "
+        "address of the node."
+    ),
     "check-https-missing": lazy(
         "%(node)s does not accept HTTPS on port %(port)s. Remote management is on, but WinRM has no HTTPS listener, or "
         "a firewall blocks it. A listener needs a server certificate on the node."
