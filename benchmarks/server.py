@@ -34,10 +34,12 @@ for number in range(1, {count} + 1):
 class Server:
     """A console with simulated clusters named bench001, bench002 and so on. Use it in a `with` statement."""
 
-    def __init__(self, checkout: Path, count: int, nodes: int, machines: int, data: Path | None = None) -> None:
-        """Use a copy of the folder `data`, if given, instead of adding clusters."""
+    def __init__(
+        self, checkout: Path, count: int, nodes: int, machines: int, data: Path | None = None, add_clusters: str = ""
+    ) -> None:
+        """Use a copy of the folder `data`, or the Python code `add_clusters`, instead of adding simulated clusters."""
         self._checkout, self._data, self.count = checkout, data, count
-        self._add_clusters = ADD_CLUSTERS.format(count=count, nodes=nodes, machines=machines)
+        self._add_clusters = add_clusters or ADD_CLUSTERS.format(count=count, nodes=nodes, machines=machines)
         self._process: subprocess.Popen[str] | None = None
 
     def __enter__(self) -> "Server":
@@ -45,6 +47,7 @@ class Server:
         self._log = self._folder / "server.log"
         try:
             self._prepare()
+            self.started_at = time.monotonic()
             self._start()
             self.wait_until(lambda: self._observed() == self.count)
         except BaseException as error:
@@ -78,6 +81,12 @@ class Server:
     def processor_seconds(self) -> float:
         """Return the processor time that the server has used."""
         return processor_seconds(self.pid)
+
+    def process_status(self, name: str) -> int:
+        """Return a number that Linux has for the server, such as "Threads", or "VmRSS" in kB."""
+        found = re.search(rf"^{name}:\s*(\d+)", Path(f"/proc/{self.pid}/status").read_text(encoding="utf-8"), re.M)
+        assert found is not None
+        return int(found[1])
 
     def processor_share(self, seconds: float) -> float:
         """Return the processor time of the next `seconds`, in percent of a core."""

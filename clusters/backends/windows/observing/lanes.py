@@ -3,7 +3,7 @@
 import asyncio
 import math
 import time
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Awaitable, Callable, Collection, Iterator
 from contextlib import suppress
 
 from clusters.backends.windows.observing.timetable import Lane, Timetable, lane_of
@@ -44,6 +44,12 @@ class Lanes:
         """Cancel the reads that any node can answer, except for the complete one."""
         for lane, task in self._running.items():
             if not lane.node and lane != CLUSTER:
+                task.cancel()
+
+    def cancel_node_reads(self, nodes: Collection[str]) -> None:
+        """Cancel the reads of these nodes, named in small letters: others would wait for their time limits."""
+        for lane, task in self._running.items():
+            if lane.node.casefold() in nodes:
                 task.cancel()
 
     async def run(self) -> None:

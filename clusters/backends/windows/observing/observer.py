@@ -164,7 +164,8 @@ class Observer:
             if name.casefold() not in reader.running_nodes:
                 reader.lanes.resume(Read(Part.HOST, name))
                 self._plan(*OF_EACH_NODE, node=name)
-        reader.running_nodes = frozenset(map(str.casefold, running))
+        before, reader.running_nodes = reader.running_nodes, frozenset(map(str.casefold, running))
+        reader.lanes.cancel_node_reads(before - reader.running_nodes)
         reader.status.keep_nodes(running)
         active = {node.name.casefold() for node in nodes if node.state is NodeState.UP}
         if active != reader.choice.active:

@@ -1,5 +1,6 @@
 """Carries out the reads of one cluster, passes their replies on, and plans each regular read again."""
 
+import asyncio
 import time
 from collections import Counter
 from collections.abc import Callable, Iterable
@@ -98,6 +99,9 @@ class Reader:
             tables = await self._pool.read(address, read, LIMITS_S.get(read.part, DEFAULT_LIMIT_S), line)
         except RemotingError as error:
             self._fail(read, error)
+        except asyncio.CancelledError:
+            self._interpreter.add(Missed(read))
+            raise
         else:
             self._accept(Reply(read, tables, order, datetime.now(UTC)), address.name, began)
 

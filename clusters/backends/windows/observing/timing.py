@@ -16,14 +16,12 @@ INTERVALS_S = {
 }
 LIMITS_S = {Part.GROUPS: 20.0, Part.MOVES: 20.0, Part.CLUSTER: 120.0, Part.ROLES: 300.0, Part.HOST: 180.0}
 DEFAULT_LIMIT_S = 60.0
-MAX_SHARE_OF_TIME = 0.05
-"""Regular reads of one part keep a node busy for at most this share of the time."""
 MAX_RETRY_S = 60.0
 
 
 @dataclass(frozen=True, slots=True)
 class Timing:
-    """Times in seconds."""
+    """Names of times end in their unit."""
 
     patience_s: float = 2.0  # for a response; then another node is tried. A node responds at least every second
     heartbeat_s: int = 2  # the watch then also checks that the Cluster service runs
@@ -32,11 +30,12 @@ class Timing:
     unreachable_s: float = 10.0  # without a sign of life from any node
     start_s: float = 20.0  # for the first reads; then the first observation has what is known
     retry_s: float = 1.0  # after a failure; twice as long after each further one
+    share_of_time: float = 0.05  # regular reads of one part keep a node busy for at most this share
     intervals_s: Mapping[Part, float] = field(default_factory=INTERVALS_S.copy)
 
     def interval_s(self, part: Part, took_s: float) -> float | None:
         """Return the pause until the next regular read; None if this part is only read when it is needed."""
-        return max(self.intervals_s[part], took_s / MAX_SHARE_OF_TIME) if part in self.intervals_s else None
+        return max(self.intervals_s[part], took_s / self.share_of_time) if part in self.intervals_s else None
 
     def retry_after_s(self, failures: int, longest_s: float = MAX_RETRY_S) -> float:
         """Return the pause after so many failures in a row."""
