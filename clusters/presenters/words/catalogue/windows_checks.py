@@ -101,4 +101,4 @@ def _day(text: str) -> str:
 
 
 WITH_DAY = ("check-certificate-expired", "check-certificate-expires", "check-certificate-early")
-add(PASSWORDS | CONNECTION | READING, {(code, "day"): _day for code in WITH_DAY})
+add({**PASSWORDS, **CONNECTION, **READING}, {(code, "day"): _day for code in WITH_DAY})
