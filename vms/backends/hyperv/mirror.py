@@ -87,7 +87,6 @@ class HyperVMirror(ClusterMirror):
                 roles = machines.moves.take(answer)
             case Part.JOBS:
                 changed |= machines.jobs.take(answer)
-                roles = {vm.id for vm in self.facts.draft.all(VirtualMachine) if vm.remarks or vm.warnings}
             case Part.LOAD:
                 self._counters.take(answer)
         if machines.waiting:  # for these, even an unchanged row is news
@@ -110,6 +109,9 @@ class HyperVMirror(ClusterMirror):
         if group.changed or old:  # not for the first read, after which the observer reads every node
             self._follow_ups.note(old, machine)
         return guest
+
+    def roles_with_files(self) -> Collection[str]:
+        return [role for machine, role in self._roles.items() if self._machines.settings.of(machine)]
 
     def role_removed(self, role: str) -> None:
         if (old := self.facts.draft.find(VirtualMachine, role)) is not None:

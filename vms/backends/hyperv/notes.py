@@ -25,6 +25,7 @@ class Jobs:
     def __init__(self, facts: Facts) -> None:
         self._facts = facts
         self._hosts: dict[str, dict[str, Rows]] = {}
+        self._unconfirmed: set[str] = set()  # machines with jobs that were seen before their node was read
 
     def take(self, answer: Answer) -> set[str]:
         """Keep the jobs of a node, and return the machines that have or had one there."""
@@ -32,7 +33,8 @@ class Jobs:
         before = tables["jobs"].records if tables else []
         answer.keep_newer(tables, "jobs")
         self.plan(answer.host, EVERY_S)
-        return {row.guid("VMId") for row in (*before, *answer.records("jobs"))}
+        unconfirmed, self._unconfirmed = self._unconfirmed, set()
+        return unconfirmed | {row.guid("VMId") for row in (*before, *answer.records("jobs"))}
 
     def plan(self, host: str, after_s: float) -> None:
         """Plan to read the jobs of a node again while one runs, and once more when a failed one has gone."""
@@ -47,7 +49,8 @@ class Jobs:
         rows = self._rows(facts.host_of(machine.owner)) if facts.is_in_service(machine.owner) else []
         if rows is None:
             if any(note.code.startswith(OF_JOBS) for note in machine.remarks + machine.warnings):
-                facts.plan_on(machine.owner, Part.JOBS)
+                self._unconfirmed.add(machine.uuid)
+                facts.plan_on(machine.owner, Part.JOBS, EVERY_S)
             return machine
         own = [row for row in rows if row.guid("VMId") == machine.uuid]
         running = (_progress(row) for row in own if row.code("JobState") in RUNNING)

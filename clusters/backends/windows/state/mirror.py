@@ -12,10 +12,10 @@ from clusters.backends.windows.state.groups import CORE, Differences, Group
 from clusters.backends.windows.state.networks import update_networks
 from clusters.backends.windows.state.nodes import Usage, node_of, with_usage
 from clusters.backends.windows.state.plans import SOON_S
-from clusters.backends.windows.state.resources import resources_of
+from clusters.backends.windows.state.resources import has_other_intervals, resources_of
 from clusters.backends.windows.state.roles import NO_GUEST, Guest, role_of
 from clusters.backends.windows.state.rules import remove_deleted_members, update_rules
-from clusters.backends.windows.state.shares import Folders
+from clusters.backends.windows.state.shares import NAMES, Folders
 from clusters.backends.windows.state.stopped import stopped
 from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.state import State
@@ -29,7 +29,7 @@ RETRY_S = 60.0
 class ClusterMirror:
     """Follows the protocol `Mirror`. Only the roles that a reply concerns are built again.
 
-    A subclass adds virtual machines with `take_machines`, `guest_of`, `role_removed` and `finish`.
+    A subclass adds virtual machines with the methods from `take_machines` to `finish`.
     """
 
     def __init__(self, last_seen: State) -> None:
@@ -41,6 +41,7 @@ class ClusterMirror:
         self.folders = Folders(last_seen.all(Disk))
         self._usage = Usage(last_seen.all(Role))
         self._disks = Disks(self.facts)
+        self._with_names: set[str] = set()  # roles that may have shares
         self._was_stopped = last_seen.cluster.has_quorum is False
 
     def take(self, reply: Reply) -> Sequence[Planned]:
@@ -48,16 +49,19 @@ class ClusterMirror:
         if answer.read.part is Part.CLUSTER and answer.order < facts.groups.complete_order:
             return ()
         is_first, context, tables = not facts.has_cluster, self._context(), dict(facts.tables)
+        folders = self.folders
         facts.take(answer)
-        differences = self._take_groups(answer)
-        outdated = {*differences, *self.take_machines(answer)}
+        differences, of_machines = self._take_groups(answer), self.take_machines(answer)
         if facts.has_cluster:
-            outdated |= self._update_others(answer, differences, is_first=is_first)
+            outdated = {*differences, *self._update_others(answer, differences, is_first=is_first)}
             if self._context() != context:
                 outdated |= facts.groups.by_id.keys()
             elif answer.read.part is Part.ROLES:
                 outdated |= self._concerned_by_roles(tables)
             self._update_roles(outdated, differences, is_first=is_first)
+            self._update_guests({*of_machines, *self._concerned_by_paths(folders)} - outdated)
+            for node in facts.draft.all(Node):
+                facts.draft.put(with_usage(node, self._usage))
             self.finish(answer)
             facts.plans.ask_for_unknown(answer.at)
         return facts.plans.pop()
@@ -89,6 +93,10 @@ class ClusterMirror:
         """Update the machine of a role, and return what the role shows of it."""
         return NO_GUEST
 
+    def roles_with_files(self) -> Collection[str]:
+        """Return the roles for which the paths of a machine's files have been read."""
+        return ()
+
     def role_removed(self, role: str) -> None:
         """Remove the machine of a role."""
 
@@ -97,7 +105,7 @@ class ClusterMirror:
 
     def _context(self) -> object:
         """Return what all roles depend on."""
-        return self.facts.nodes_named, self.facts.nodes.keys(), witness_resource(self.facts), self.folders.ids
+        return self.facts.nodes_named, self.facts.nodes.keys(), witness_resource(self.facts)
 
     def _take_groups(self, answer: Answer) -> Differences:
         if answer.read.part is Part.CLUSTER:
@@ -121,7 +129,7 @@ class ClusterMirror:
         if part in (Part.CLUSTER, Part.HOST) or any(noted) or any(group.type == CORE for group in groups):
             update_cluster(facts, core_group(facts), answer.began)
         if part is Part.HOST:
-            return {role.id for role in facts.draft.all(Role) if role.type is not RoleType.VIRTUAL_MACHINE}
+            return set(self._with_names)
         return self._roles_on(changed) if changed or part is Part.CLUSTER else set()
 
     def _roles_on(self, nodes: set[str]) -> set[str]:
@@ -129,13 +137,27 @@ class ClusterMirror:
         roles = self.facts.draft.all(Role)
         return {role.id for role in roles if role.owner in nodes or not role.owner or role.status == "live-migrating"}
 
+    def _concerned_by_paths(self, before: Folders) -> Collection[str]:
+        """Return the roles with files or shares, if the paths of the disks have changed."""
+        if self.folders.ids == before.ids:
+            return ()
+        return [*self.roles_with_files(), *self._with_names]
+
     def _concerned_by_roles(self, before: dict[str, Rows]) -> set[str]:
         """Return the roles that a read of ROLES may change. `before` are the tables until then."""
         facts, tables = self.facts, [name for name in TABLES[Part.ROLES] if name in self.facts.tables]
         if any(name not in before or before[name].records != facts.rows(name) for name in tables):
-            return set(facts.groups.by_id)
+            return {group.id for group in facts.groups.by_id.values() if group.is_role and self._may_differ(group)}
         oldest = min((before[name].order for name in tables), default=0)
         return {group.id for group in facts.groups.by_id.values() if max(group.named, facts.nodes_named) > oldest}
+
+    def _may_differ(self, group: Group) -> bool:
+        """Return whether the tables of ROLES may say something new. For most machines, they say nothing."""
+        facts, role = self.facts, self.facts.draft.find(Role, group.id)
+        if role is None or role.type is not RoleType.VIRTUAL_MACHINE or role.preferred_owners:
+            return True
+        is_listed = facts.rows_with("preferred", "Group", group.name)
+        return bool(is_listed) or any(has_other_intervals(facts, member) for member in group.members)
 
     def _update_nodes(self, answer: Answer, *, is_first: bool) -> set[str]:
         """Update the nodes, and return the ids of those whose state has changed."""
@@ -172,13 +194,23 @@ class ClusterMirror:
                 present.update(self._update_role(group, is_different=identity in differences and not is_first))
             else:
                 self.role_removed(identity)
+                self._with_names.discard(identity)
                 draft.remove(Role, identity)
         if is_first:
             draft.keep_only(Resource, present)
         for identity in former - present:
             draft.remove(Resource, identity)
-        for node in draft.all(Node):
-            draft.put(with_usage(node, self._usage))
+
+    def _update_guests(self, roles: set[str]) -> None:
+        """Update roles whose resources have not changed."""
+        facts = self.facts
+        for group in filter(None, map(facts.groups.by_id.get, sorted(roles))):
+            if (old := facts.draft.find(Role, group.id)) is not None:
+                resources = [found for member in group.members if (found := facts.draft.find(Resource, member.id))]
+                role = role_of(facts, group, resources, self.guest_of(group))
+                facts.draft.put(role)
+                self._usage.add(old, -1)
+                self._usage.add(role)
 
     def _update_role(self, group: Group, *, is_different: bool) -> list[str]:
         """Update a role, and return the ids of its resources. `is_different`: its rows have just changed."""
@@ -188,6 +220,8 @@ class ClusterMirror:
         for item in (role, *resources):
             facts.draft.put(item)
         self._usage.add(role)
+        if any(member.type in NAMES for member in group.members):
+            self._with_names.add(group.id)
         if is_different and group.named == group.order:
             facts.plans.add(Read(Part.ROLES), SETTLE_S)
         if is_different and role.type is RoleType.FILE_SERVER and role.state in (RoleState.ONLINE, RoleState.PARTIAL):

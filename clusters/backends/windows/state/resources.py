@@ -67,6 +67,15 @@ def _resource(facts: Facts, group: Group, member: Member) -> Resource:
     )  # fmt: skip
 
 
+def has_other_intervals(facts: Facts, member: Member) -> bool:
+    """Return whether the type of the resource has other intervals than those that its item has."""
+    old = facts.draft.find(Resource, member.id)
+    return old is not None and any(
+        _interval(facts, member, column, interval) != interval
+        for column, interval in (("LooksAlivePollInterval", old.looks_alive_ms), ("IsAlivePollInterval", old.is_alive_ms))
+    )
+
+
 def _interval(facts: Facts, member: Member, column: str, old: int) -> int:
     """Return the resource's own interval, or else that of its type."""
     for row in (member.row, *facts.rows_with("types", "Name", member.type)):
