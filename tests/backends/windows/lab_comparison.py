@@ -12,7 +12,9 @@ from clusters.domain.states import INTERNAL_ROLES
 from tests.backends.windows.lab_reader import LabReader
 from tests.winlab.lab import Lab
 
-SCENARIOS = sorted((Path(__file__).parents[2] / "scenarios").glob("*.txt"))
+ONLY_SIMULATED = "S-a-volume-has-the-name-of"  # a disk and a resource with the same id, which Windows cannot have
+FOLDER = Path(__file__).parents[2] / "scenarios"
+SCENARIOS = sorted(path for path in FOLDER.glob("*.txt") if not path.name.startswith(ONLY_SIMULATED))
 VERSIONS = ("2012R2", "2025")
 REFERENCES = {
     **dict.fromkeys(("owner", "node", "target", "home", "current_host", "preferred_owners"), Node),
@@ -109,6 +111,8 @@ def _plain(state, value, field=""):
         names = {checkpoint.id: checkpoint.name for checkpoint in value.checkpoints} | {"": ""}
         values["checkpoint"] = names[value.checkpoint]
         values["checkpoints"] = [each | {"parent": names[each["parent"]]} for each in values["checkpoints"]]
+    if len(values.get("depends_on_any", ())) == 1:  # a single alternative is needed, too
+        values |= {"depends_on": sorted(values["depends_on"] + values["depends_on_any"]), "depends_on_any": []}
     if field == "machine":
         del values["role"]  # it has none
     if "LowerQuorumPriorityNodeId" in values.get("properties", ()):

@@ -69,7 +69,9 @@ def damaged_states(seed, count=30):
             observed = Observed(observed.state)
         elif luck < 0.15:
             observed.miss(part, **read)
-        assert all(reading.cpu is None or reading.cpu <= 100 for reading in observed.mirror.snapshot().readings.values())
+        assert all(
+            reading.cpu is None or reading.cpu <= 100 for reading in observed.mirror.snapshot().readings.values()
+        )
         yield before, observed.state
 
 

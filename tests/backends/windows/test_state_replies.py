@@ -190,6 +190,13 @@ def test_an_unknown_name_causes_one_complete_read():
     )
 
 
+def test_a_job_is_followed_and_its_machine_is_read_afterwards():
+    observed, jobs = Observed().take_snapshot(calm()), Recording("jobs").remove("jobs", WEB_1_UUID.upper())
+    assert observed.take(Part.JOBS, jobs, node="N1") == {Read(Part.JOBS, "N1"): 2}
+    ended = observed.take(Part.JOBS, jobs.change("jobs", None, JobState=7), node="N1")
+    assert ended == {Read(Part.MACHINE, "N1", machine=guid("a4")): 0}
+
+
 def test_a_new_role_is_read_completely():
     planned = Observed().take_snapshot(without("old")).take_groups(calm(), "old")
     assert planned == {Read(Part.ROLES): 5, Read(Part.MACHINE, "N1", machine=guid("a4")): 0}

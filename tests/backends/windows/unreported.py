@@ -6,11 +6,11 @@ Each has a reason, and most a condition. It gets the difference and the simulato
 from collections.abc import Callable
 from typing import NamedTuple
 
-from clusters.domain.items import Disk, Node, Role
+from clusters.domain.items import Disk, Node, Resource, Role, Witness
 from clusters.domain.node_states import IN_SERVICE
-from clusters.domain.states import AccessState, DiskUse, DrainState
+from clusters.domain.states import AccessState, DiskState, DiskUse, DrainState
 from tests.backends.windows.lab_comparison import ABSENT, differences
-from vms.domain.items import Heartbeat, Power
+from vms.domain.items import Heartbeat, Power, UnclusteredMachine
 
 
 class Allowed(NamedTuple):
@@ -43,8 +43,33 @@ def _is_target(difference, state):
     return any(role.target == _named(state, Node, difference.name).id for role in state.all(Role))
 
 
-def _drains_into_drain(difference, state):
-    return sum(node.drain is not DrainState.NONE for node in state.all(Node)) > 1
+def _counts_another_drain(difference, state):
+    is_repeated = not difference.simulated and _named(state, Node, difference.name).drain is DrainState.DRAINED
+    return is_repeated or sum(node.drain is not DrainState.NONE for node in state.all(Node)) > 1
+
+
+def _is_unread_node(difference, state):
+    return is_empty(difference, state) and _node_is_out(difference, state)
+
+
+def _is_unread_machine(difference, state):
+    return is_empty(difference, state) and _named(state, UnclusteredMachine, difference.name) is not None
+
+
+def _witness_differs_from_its_disk(difference, state):
+    witness = state.find(Witness, "witness")
+    return bool(witness and witness.disk) and state.find(Disk, witness.disk).state != witness.state
+
+
+def _has_another_disk_state(difference, state):
+    disk = _named(state, Disk, difference.name)
+    if disk.state is DiskState.MAINTENANCE:
+        return disk.use is not DiskUse.SHARED_VOLUME
+    return (
+        disk.use is DiskUse.ROLE
+        and difference.read is DiskState.OFFLINE
+        and state.find(Resource, disk.id).state != "online"
+    )
 
 
 def _is_of_machine(difference, state):
@@ -67,7 +92,13 @@ GENERAL_CODES = frozenset({
 })  # fmt: skip
 WITHOUT_FLAG = frozenset({
     "node-without-heartbeats", "node-isolated-too-long", "migration-limit", "creating", "no-node-can-host",
+    "no-possible-owner", "quorum-in-other-partition", "guest-crashed", "application-critical",
 })  # fmt: skip
+STEPS = {
+    **dict.fromkeys(("moving", "quick-migrating"), ("saving", "stopping", "starting", "restoring")),
+    "off": ("starting",),
+}
+"""For statuses of the simulator, those that Windows may show instead."""
 FROM_LOGS = Allowed("the history adds it, from the logs of the nodes", is_empty)
 OF_SIMULATOR = Allowed("only simulated clusters have it", is_empty)
 OF_COMMANDS = "only the sender of a command knows it"
@@ -75,7 +106,16 @@ WITH_LESS_DETAIL = Allowed("Windows names no cause, or only a general one", _has
 WITHOUT_SOURCE = Allowed("no table has it", is_empty)
 UNREADABLE_DISK = Allowed("Windows cannot read a disk that is offline or has failed", _is_unreadable_disk)
 
+UNREAD_NODE = Allowed("a new node is read when it has joined", _is_unread_node)
+UNREAD_MACHINE = Allowed("details are read only for the pages of roles", _is_unread_machine)
+OTHER_DRAIN = Allowed("Windows shows neither arriving roles nor a repeated drain", _counts_another_drain)
+DISK_WITNESS = Allowed("in Windows, a disk witness and its disk are one resource", _witness_differs_from_its_disk)
+
 UNREPORTED = {
+    **dict.fromkeys(("host-offer", "node.cpus", "node.hardware", "node.memory_mb"), UNREAD_NODE),
+    **dict.fromkeys(("vm.boot_order", "vm.checkpoints.has_memory", "vm.disks.size_mb"), UNREAD_MACHINE),
+    **dict.fromkeys(("vm.disks.used_mb", "vm.dvd", "vm.secure_boot", "vm.started_at"), UNREAD_MACHINE),
+    **dict.fromkeys(("cluster.survives", "cluster.votes_present", "witness.checked_at", "witness.state"), DISK_WITNESS),
     "access.reason": Allowed(
         "Windows gives reasons only for redirected access",
         lambda found, state: not found.read or _node_is_out(found, state),
@@ -88,19 +128,21 @@ UNREPORTED = {
     "cluster.properties.RootMemoryReserved": WITHOUT_SOURCE,
     "cluster.traits": Allowed("one is simulated, the other is not"),
     "disk.capacity_mb": UNREADABLE_DISK,
-    "disk.used_mb": UNREADABLE_DISK,
+    "disk.owner": Allowed(
+        "Windows keeps all available disks on one node",
+        lambda found, state: not found.simulated or _named(state, Disk, found.name).use is DiskUse.AVAILABLE,
+    ),
     "disk.state": Allowed(
-        "only shared volumes report their maintenance mode",
-        lambda found, state: found.simulated == "maintenance"
-        and _named(state, Disk, found.name).use is not DiskUse.SHARED_VOLUME,
+        "only shared volumes report their maintenance mode, and the disk of a role is offline with its resource",
+        _has_another_disk_state,
     ),
     "fault": OF_SIMULATOR,
     "file": Allowed("files are listed only when a machine is created", is_empty),
     "guest-service": Allowed("clusters inside guests are not read", is_empty),
     "host-offer.has_tpm": WITHOUT_SOURCE,
     "network.speed_mbit": WITHOUT_SOURCE,
-    "node.drain_done": Allowed("roles on their way to a node are not reported", _drains_into_drain),
-    "node.drain_total": Allowed("roles on their way to a node are not reported", _drains_into_drain),
+    "node.drain_done": OTHER_DRAIN,
+    "node.drain_total": OTHER_DRAIN,
     "node.information": WITH_LESS_DETAIL,
     "node.memory_used_mb": Allowed("roles on their way to a node are not reported", _is_target),
     "node.until": FROM_LOGS,
@@ -111,20 +153,26 @@ UNREPORTED = {
     "role.failovers": FROM_LOGS,
     "role.home": FROM_LOGS,
     "role.information": WITH_LESS_DETAIL,
+    "role.severity": Allowed("as for the status", lambda found, state: _named(state, Role, found.name).status == "off"),
     "role.status": Allowed(
-        f"that a role stops in order to move: {OF_COMMANDS}",
-        lambda found, state: found.simulated in ("moving", "quick-migrating")
-        and found.read in ("saving", "stopping", "starting", "restoring"),
+        f"why a role stops, and which of its resources are to start: {OF_COMMANDS}",
+        lambda found, state: found.read in STEPS.get(found.simulated, ()),
     ),
     "role.tags": WITHOUT_SOURCE,
     "role.target": Allowed(OF_COMMANDS, is_empty),
     "unclustered-disk.file_system": WITHOUT_SOURCE,
     "unclustered-disk.name": Allowed("Windows names a disk when it is added"),
     "unclustered-disk.used_mb": WITHOUT_SOURCE,
+    "unclustered-vm.config": Allowed("Windows adds a machine by its id, and the simulator by its name"),
     "vm.blackout_ms": WITHOUT_SOURCE,
+    "vm.checkpoints.size_mb": Allowed("Windows counts the saved memory, not the changes of disks", is_empty),
     "vm.dirty_mb_s": OF_SIMULATOR,
     "vm.disks.name": Allowed("a disk has the name of its file"),
     "vm.drift": WITHOUT_SOURCE,
+    "vm.guest_os": Allowed(
+        "only a running guest reports it",
+        lambda found, state: not found.read and _named(state, Role, found.name).status in ("off", "saved"),
+    ),
     "vm.guest_shutdown": Allowed(
         "only a running guest that responds shows whether its shutdown service works",
         lambda found, state: found.simulated is True,
@@ -152,7 +200,8 @@ ONLY_IN_WINDOWS = {
     **dict.fromkeys(
         (
             "cluster.properties.Description", "cluster.properties.Domain", "cluster.properties.RecentEventsResetTime",
-            "disk.number", "disk.owner", "disk.path", "resource.setting", "unclustered-disk.number", "vm.adapters.mac",
+            "cluster.remarks",
+            "disk.number", "disk.path", "resource.setting", "unclustered-disk.number", "vm.adapters.mac",
             "vm.created_at", "vm.disks.path", "vm.firmware", "vm.has_tpm", "vm.integration_services",
             "vm.processor_compatibility", "vm.remarks", "vm.start_delay_s", "vm.uuid", "vm.warnings",
         ),

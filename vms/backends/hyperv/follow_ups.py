@@ -9,6 +9,7 @@ from clusters.backends.windows.state.answers import Answer
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.mirror import SETTLE_S
 from clusters.backends.windows.state.records import guid
+from vms.backends.hyperv.notes import work_of
 from vms.backends.hyperv.power import CHANGING, STARTED
 from vms.backends.hyperv.summaries import Summaries
 from vms.domain.items import Power, VirtualMachine
@@ -38,11 +39,9 @@ class FollowUps:
 
     def note(self, old: VirtualMachine | None, new: VirtualMachine) -> None:
         """Note how a machine has changed."""
-        is_known = old is not None and old.power is not Power.UNKNOWN
-        if old is None or old.uuid != new.uuid or (is_known and (old.cpus, old.name) != (new.cpus, new.name)):
+        if old is None or _may_have_other_settings(old, new):
             self._new.append(new)
-        has_started = old is not None and (old.power not in STARTED or old.started_at != new.started_at)
-        if new.power is Power.RUNNING and (old is None or (has_started and (is_known or old.started_at))):
+        if new.power is Power.RUNNING and (old is None or _has_started(old, new)):
             self._starting.append(new)
         if new.power in CHANGING:  # saving or starting a machine may end without an event of the cluster
             self._facts.plan_on(new.owner, Part.LOCAL_MACHINES, SETTLE_S)
@@ -53,7 +52,7 @@ class FollowUps:
             machines = self._facts.draft.all(VirtualMachine)
             self.ask_nodes(self._facts.nodes if self._is_local_only else self._lacking(machines, self._unchecked))
             self._unchecked = None
-        if self._is_local_only and answer.read.part is Part.LOCAL_MACHINES:
+        if self._is_local_only and answer.read.part in (Part.LOCAL_MACHINES, Part.HOST):
             self.ask_nodes([self._facts.node_id(answer.host)], LOCAL_EVERY_S)
         if answer.read.part is Part.GROUPS:
             groups = filter(None, map(self._facts.groups.named, answer.read.groups))
@@ -105,3 +104,16 @@ class FollowUps:
                 continue
             for uuid, after_s in sorted(machines.items()):
                 self._facts.plan_on(node, Part.MACHINE, after_s, uuid)
+
+
+def _may_have_other_settings(old: VirtualMachine, new: VirtualMachine) -> bool:
+    """A job that has ended may have moved or merged its disks."""
+    is_changed = old.power is not Power.UNKNOWN and (old.cpus, old.name) != (new.cpus, new.name)
+    return is_changed or old.uuid != new.uuid or bool(work_of(old) and not work_of(new))
+
+
+def _has_started(old: VirtualMachine, new: VirtualMachine) -> bool:
+    """Return whether a running machine has just started, and is not only seen for the first time."""
+    if old.power is Power.UNKNOWN:
+        return old.started_at not in (None, new.started_at)
+    return old.power not in STARTED or old.started_at != new.started_at

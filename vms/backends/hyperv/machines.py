@@ -21,7 +21,7 @@ from vms.domain.items import Heartbeat, MigrationState, OfflineAction, Power, Un
 
 OFFLINE_ACTIONS = {action.value: action for action in OfflineAction}
 RECOVERS_APPLICATIONS = 2
-PARTIAL, PENDING = 3, 4
+PENDING = 4
 
 
 class Machines:
@@ -110,11 +110,8 @@ def _with_policy(machine: VirtualMachine, member: Member, owner: str) -> Virtual
 
 
 def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, moving: str) -> Guest:
-    state = None
-    if moving and machine.power not in STOPPED:
-        state = RoleState.ONLINE  # its resource may be pending or offline, but the machine runs
-    elif resource is ResourceState.OFFLINE and group.row.code("State") == PARTIAL:
-        state = RoleState.OFFLINE  # only the configuration of a stopped machine is online
+    # While a machine migrates, its resource may be pending or offline, but it runs.
+    state = RoleState.ONLINE if moving and machine.power not in STOPPED else None
     failure = machine.migration_failure
     information = say("live-migration-failed", why=to_parameter((failure,))) if failure else work_of(machine)
     status = moving or _status(machine, group, resource)

@@ -53,6 +53,8 @@ class Summaries:
             old = self.find(machine, host)
             if not machine or (old and old.order > answer.order):
                 continue
+            if old and _is_off(row) and not _is_off(old.row):
+                self._starts.pop(machine, None)  # the next start is a new one, however soon it comes
             summary = Summary(answer.order, row, self._start(answer, machine, row))
             self._rows.setdefault(machine, {})[host] = summary
             self.loads.setdefault(host, {})[machine] = Load(row.number("ProcessorLoad", 100), row.number("MemoryUsage"))
@@ -72,8 +74,6 @@ class Summaries:
         """Return when the machine started, by the console's clock. The result differs a little with each read, and the
         clocks of nodes differ: the former time stays if one of both clocks confirms it."""
         uptime_ms = row.number("UpTime", MAX_UPTIME_MS)
-        if row.code("EnabledState") == OFF:
-            self._starts.pop(machine, None)  # the next start is a new one, however soon it comes
         if uptime_ms is None or (not uptime_ms and row.code("EnabledState") != RUNNING):
             return None
         uptime, duration = timedelta(milliseconds=uptime_ms), min(answer.ended - answer.began, MAX_DURATION)
@@ -86,6 +86,10 @@ class Summaries:
             here = former
         self._starts[machine] = on_node, here
         return here
+
+
+def _is_off(row: Record) -> bool:
+    return row.code("EnabledState") == OFF
 
 
 def _lasting(row: Record) -> list[object]:

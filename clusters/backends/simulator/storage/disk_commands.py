@@ -90,9 +90,10 @@ def _shared(engine: Engine, disk: Disk, on: bool) -> Message:
 
 
 def new_volume_path(engine: Engine) -> str:
-    """Return the path of the next shared volume."""
+    """Return the first free path for a shared volume."""
     root = dict(engine.facts.cluster.properties)["SharedVolumesRoot"].rstrip("\\")
-    number = sum(disk.use is DiskUse.SHARED_VOLUME for disk in engine.facts.all(Disk)) + 1
+    used = {disk.path for disk in engine.facts.all(Disk)}
+    number = next(number for number in range(1, len(used) + 2) if f"{root}\\Volume{number}" not in used)
     return f"{root}\\Volume{number}"
 
 

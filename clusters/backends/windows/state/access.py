@@ -27,11 +27,12 @@ def accesses_of(facts: Facts, disk: Disk, name: str) -> list[VolumeAccess]:
     accesses = []
     for node in facts.draft.all(Node):
         identity = f"{disk.id}@{node.id}"
+        old = facts.draft.find(VolumeAccess, identity)
         if found := _certain(disk, node) or (_reported(rows[node.id]) if node.id in rows else None):
             accesses.append(VolumeAccess(identity, disk.name, disk.id, node.id, *found))
-        elif node.state not in IN_SERVICE:
+        elif node.state not in IN_SERVICE and ("access" in facts.tables or old is None):
             accesses.append(VolumeAccess(identity, disk.name, disk.id, node.id, AccessState.UNAVAILABLE, "NodeDown"))
-        elif old := facts.draft.find(VolumeAccess, identity):
+        elif old is not None:
             accesses.append(updated(old, name=disk.name))
     return accesses
 

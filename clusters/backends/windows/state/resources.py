@@ -72,7 +72,10 @@ def has_other_intervals(facts: Facts, member: Member) -> bool:
     old = facts.draft.find(Resource, member.id)
     return old is not None and any(
         _interval(facts, member, column, interval) != interval
-        for column, interval in (("LooksAlivePollInterval", old.looks_alive_ms), ("IsAlivePollInterval", old.is_alive_ms))
+        for column, interval in (
+            ("LooksAlivePollInterval", old.looks_alive_ms),
+            ("IsAlivePollInterval", old.is_alive_ms),
+        )
     )
 
 
