@@ -36,7 +36,8 @@ def test_each_role_has_its_status():
 @pytest.mark.parametrize(
     ("state", "flags", "status", "code"),
     [(0, 0, "running", ""), (1, 0, "stopped", ""), (4, 0, "starting", ""), (0, 1, "locked", ""),
-     (1, 2, "waiting", "windows-role-preempted"), (0, 4, "queued", ""), (1, 8, "waiting", "windows-role-lacks-resources"),
+     (1, 2, "waiting", "windows-role-preempted"), (0, 4, "queued", ""),
+     (1, 8, "waiting", "windows-role-lacks-resources"),
      (1, 64, "anti-affinity-conflict", "anti-affinity-conflict-anywhere"), (0, 256, "unmonitored", ""),
      (1, 4096, "waiting", "waits-for-providers"), (4294967295, 0, "unknown", ""), (None, 0, "unknown", "")],
 )  # fmt: skip

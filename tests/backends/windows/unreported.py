@@ -207,7 +207,9 @@ ONLY_IN_WINDOWS = {
         ),
         ADDED,
     ),
-    "witness.name": Allowed("a simulated share needs no path", lambda found, state: found.simulated == "File share witness"),
+    "witness.name": Allowed(
+        "a simulated share needs no path", lambda found, state: found.simulated == "File share witness"
+    ),
 }  # fmt: skip
 """What Windows always has, and the simulator need not."""
 

@@ -41,7 +41,7 @@ class Readings(Mapping[Key, Reading]):
         by_node = defaultdict(list)
         for machine in (machine for machine in machines if machine.power not in STOPPED):
             by_node[machine.owner].append(machine)
-        readings = {}
+        readings: dict[Key, Reading] = {}
         for node in self._state.all(Node):
             host = host_name(node.name)
             if node.state in IN_SERVICE:

@@ -217,8 +217,9 @@ class ClusterMirror:
         facts = self.facts
         resources = resources_of(facts, group)
         role = role_of(facts, group, resources, self.guest_of(group))
-        for item in (role, *resources):
-            facts.draft.put(item)
+        facts.draft.put(role)
+        for resource in resources:
+            facts.draft.put(resource)
         self._usage.add(role)
         if any(member.type in NAMES for member in group.members):
             self._with_names.add(group.id)
