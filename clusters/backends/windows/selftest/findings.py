@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from clusters.backends.access_checks import Finding, Verdict
 from clusters.backends.self_tests import Section
 from clusters.backends.windows.options import Authentication, Settings
-from clusters.backends.windows.reads import Part
 from clusters.backends.windows.remoting.causes import shortened
 from clusters.backends.windows.remoting.errors import WrongPassword
 from clusters.backends.windows.selftest.machine_findings import (
@@ -93,7 +92,7 @@ def _of_node(measurements: Measurements, visit: Visit) -> Iterator[Finding]:
     has_machines = measurements.main is None or bool(measurements.machine_resources())
     own = [call for call in visit.calls if call.read.node or visit is not measurements.main]
     yield from (read_finding(call, has_machines) for call in own)
-    if any(call.read.part is Part.LOAD and not call.error for call in own):
+    if has_machines:
         yield counter_finding(visit)
 
 

@@ -36,9 +36,9 @@ class Listener:
         if not self._task.done():
             await self._beat.wait()
 
-    async def listen(self, seconds: float) -> None:
-        """Wait until the subscription is this old, or has ended."""
-        await asyncio.wait([self._task], timeout=max(0.0, self._began + seconds - time.monotonic()))
+    def has_listened(self, seconds: float) -> bool:
+        """Return whether the subscription is this old, or has ended."""
+        return self._task.done() or time.monotonic() - self._began >= seconds
 
     async def stop(self) -> None:
         self.subscription.listened_s = time.monotonic() - self._began

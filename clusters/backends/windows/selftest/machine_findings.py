@@ -34,7 +34,8 @@ def machine_list_finding(measurements: Measurements, main: Visit) -> Finding:
     ]
     if columns := _unfilled_columns(pairs):
         return Finding(check, Verdict.WARNING, say("self-test-machines-unfilled", columns=", ".join(columns)))
-    return Finding(check, Verdict.WELL, say("self-test-machines-complete", total=len(expected), compared=len(pairs)))
+    verdict = Verdict.WELL if pairs else Verdict.SKIPPED
+    return Finding(check, verdict, say("self-test-machines-complete", total=len(expected), compared=len(pairs)))
 
 
 def migration_finding(measurements: Measurements) -> Finding:
@@ -44,13 +45,15 @@ def migration_finding(measurements: Measurements) -> Finding:
         return Finding(check, Verdict.SKIPPED, say("self-test-no-machines"))
     if not any(str(row.get("ResourceSpecificData1")).isdecimal() for row in resources):
         return Finding(check, Verdict.WARNING, say("self-test-migration-status-missing"))
-    if measurements.main and measurements.main.rows(Part.MOVES, "moves"):
+    if measurements.migrations or (measurements.main and measurements.main.rows(Part.MOVES, "moves")):
         return Finding(check, Verdict.WELL, say("self-test-migration-seen"))
     return Finding(check, Verdict.SKIPPED, say("self-test-no-migration"))
 
 
 def counter_finding(visit: Visit) -> Finding:
     """Return whether the performance counters of a node have the names by which the console finds their machines."""
+    if not all((call := visit.call(part)) and not call.error for part in (Part.HOST, Part.LOAD)):
+        return Finding("counters", Verdict.SKIPPED, say("self-test-nothing-read"))
     running = {
         plain_id(row.get("Name")) for row in visit.rows(Part.HOST, "machines") if row.get("EnabledState") == RUNNING
     }

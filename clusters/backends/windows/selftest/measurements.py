@@ -20,13 +20,14 @@ LOGS = {
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """One read. After an `error`, there are no tables."""
+    """One read. After an `error`, there are no tables. `omitted` counts the rows of a log that were not kept."""
 
     read: Read
     at: datetime
     seconds: float
     tables: Tables = field(default_factory=dict)
     error: RemotingError | None = None
+    omitted: int = 0
 
 
 @dataclass(slots=True)
@@ -63,19 +64,21 @@ class Subscription:
 
 @dataclass(slots=True)
 class Measurements:
-    """`main` is the visit that has read the whole cluster, if any node could. `last` is its second complete read."""
+    """`main` is the visit that has read the whole cluster, if any node could. `last` is its second complete read, and
+    `migrations` are its reads that found a migration after a notification."""
 
     settings: Settings
     visits: list[Visit]
     main: Visit | None = None
     last: Call | None = None
+    migrations: list[Call] = field(default_factory=list)
     subscription: Subscription = field(default_factory=Subscription)
 
     def calls(self) -> list[tuple[str, Call]]:
         """Return all reads in the order of their replies, each with the node that replied."""
         calls = [(visit.node, call) for visit in self.visits for call in visit.calls]
-        last = [(self.main.node, self.last)] if self.main and self.last else []
-        return sorted([*calls, *last], key=lambda pair: pair[1].at)
+        later = [(self.main.node, call) for call in (*self.migrations, self.last) if self.main and call]
+        return sorted([*calls, *later], key=lambda pair: pair[1].at)
 
     def rows(self, table: str) -> list[Row]:
         """Return the rows of the first complete read."""

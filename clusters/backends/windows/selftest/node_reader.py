@@ -12,7 +12,6 @@ from clusters.backends.windows.remoting.account import Account
 from clusters.backends.windows.remoting.errors import RemotingError
 from clusters.backends.windows.remoting.session import Session, short_session
 from clusters.backends.windows.selftest.measurements import Call, Visit
-from clusters.backends.windows.tables import Tables
 
 LIMIT_S = 300  # longer than the console waits, so that the time of a slow read is known
 MAX_LOG_ROWS = 100  # of each log of each node, the newest
@@ -56,13 +55,16 @@ class NodeReader:
             tables = await session.read(read, LIMIT_S)
         except RemotingError as error:
             return Call(read, datetime.now(UTC), time.monotonic() - began, error=error)
-        return Call(read, datetime.now(UTC), time.monotonic() - began, _with_short_log(tables))
+        return _with_short_log(Call(read, datetime.now(UTC), time.monotonic() - began, tables))
 
     async def close(self) -> None:
         self._session = None
         await self._stack.aclose()
 
 
-def _with_short_log(tables: Tables) -> Tables:
-    log = tables.get("log")
-    return {**tables, "log": replace(log, values=log.values[-MAX_LOG_ROWS:])} if log and log.values else tables
+def _with_short_log(call: Call) -> Call:
+    log = call.tables.get("log")
+    if log is None or not log.values:
+        return call
+    kept = log.values[-MAX_LOG_ROWS:]
+    return replace(call, tables={"log": replace(log, values=kept)}, omitted=len(log.values) - len(kept))

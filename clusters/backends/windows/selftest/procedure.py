@@ -10,12 +10,14 @@ from clusters.backends.windows.remoting.errors import WrongPassword
 from clusters.backends.windows.selftest.listener import Listener, listening
 from clusters.backends.windows.selftest.measurements import LOGS, Measurements
 from clusters.backends.windows.selftest.node_reader import NodeReader
+from clusters.backends.windows.tables import rows_of
 
 CLUSTER_PARTS = (Part.ROLES, Part.STORAGE, Part.MACHINES, Part.MOVES)
 NODE_PARTS = (Part.HOST, Part.LOCAL_MACHINES, Part.JOBS, Part.LOAD)
 MAX_ATTEMPTS = 3  # nodes on which the read of the cluster may fail: each failure can take minutes
 MAX_SESSIONS = 4  # on different nodes at the same time
 SAMPLE_ROLES = 3
+MAX_MIGRATION_READS = 30
 AFTER_CLUSTER, AFTER_NODES = 20, 80  # percent
 
 
@@ -58,11 +60,25 @@ class Procedure:
         await reader.read([*map(Read, CLUSTER_PARTS), Read(Part.GROUPS, groups=self._sample_roles())])
         self._progress(AFTER_CLUSTER)
         await self._read_nodes()
-        await listener.listen(self._listen_s)
+        await self._listen(reader, listener)
         measurements.last = await reader.measure(Read(Part.CLUSTER))
         for _ in range(3):  # the notification of a change during that read may still be on its way
             if measurements.unannounced_roles():
                 await listener.next_beat()
+
+    async def _listen(self, reader: NodeReader, listener: Listener) -> None:
+        """Wait for notifications. Look for migrations at first and after each of them, and follow those found."""
+        handled, is_due, reads = 0, True, 0
+        while True:
+            if is_due and reads < MAX_MIGRATION_READS:
+                handled, reads = listener.subscription.count, reads + 1
+                call = await reader.measure(Read(Part.MOVES))
+                is_due = bool(call and rows_of(call.tables, "moves"))
+                self._measurements.migrations += [call] if call and is_due else []
+            if listener.has_listened(self._listen_s):
+                return
+            await listener.next_beat()
+            is_due = is_due or listener.subscription.count > handled
 
     def _sample_roles(self) -> tuple[str, ...]:
         """Return the names of a few roles, with virtual machines if there are any."""

@@ -29,7 +29,7 @@ def read_finding(call: Call, has_machines: bool) -> Finding:
         tables, reason = shortened(", ".join(problems)), shortened(next(iter(problems.values())))
         message = say("self-test-incomplete", seconds=call.seconds, tables=tables, reason=reason)
         return Finding(check, Verdict.WARNING, message)
-    count = sum(len(table.values or ()) for name, table in call.tables.items() if name not in FRAME)
+    count = call.omitted + sum(len(table.values or ()) for name, table in call.tables.items() if name not in FRAME)
     if call.seconds > SLOW_S.get(read.part, DEFAULT_SLOW_S):
         return Finding(check, Verdict.WARNING, say("self-test-read-slow", count=count, seconds=call.seconds))
     return Finding(check, Verdict.WELL, say("self-test-read", count=count, seconds=call.seconds))

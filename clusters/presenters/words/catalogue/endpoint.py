@@ -13,4 +13,4 @@ ENDPOINT = {
     "endpoint-programs-need-operators": lazy("Only operators can create clustered programs. Add --operators."),
 }
 
-add(ENDPOINT)
+add({**ENDPOINT})

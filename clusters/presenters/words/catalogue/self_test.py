@@ -88,8 +88,8 @@ MACHINES = {
         "console may show them as unknown."
     ),
     "self-test-machines-complete": lazy(
-        "root\\HyperVCluster\\v2 lists all virtual machines (%(total)s). Complete in comparison with their "
-        "nodes: %(compared)s."
+        "root\\HyperVCluster\\v2 lists all virtual machines (%(total)s). No value is missing in those that were "
+        "compared with their nodes (%(compared)s)."
     ),
     "self-test-migration-status-missing": lazy(
         "The resources of virtual machines do not report their status. The console cannot show migrations in progress."
@@ -106,4 +106,4 @@ MACHINES = {
     ),
 }
 
-add(RUN | CONNECTION | READS | NOTIFICATIONS | MACHINES)
+add({**RUN, **CONNECTION, **READS, **NOTIFICATIONS, **MACHINES})

@@ -13,8 +13,9 @@ from clusters.backends.windows.reads import Part, Read
 from clusters.backends.windows.remoting.errors import CallRefused
 from clusters.backends.windows.selftest.machine_findings import counter_finding, machine_list_finding, migration_finding
 from clusters.backends.windows.selftest.measurements import Call, Measurements, Visit
+from clusters.backends.windows.selftest.node_reader import _with_short_log
 from clusters.backends.windows.selftest.read_findings import read_finding
-from clusters.backends.windows.tables import parse_tables
+from clusters.backends.windows.tables import Table, parse_tables
 from clusters.domain.messages import say
 from clusters.presenters.words.sentences import sentence
 
@@ -45,6 +46,13 @@ def test_slow_read_is_a_warning():
     assert sentence(read_finding(call_of(Part.LOAD), has_machines=True).message) == "2 rows in 250 ms."
     assert read_finding(call_of(Part.CLUSTER, 3), has_machines=True).verdict is Verdict.WELL
     assert read_finding(call_of(Part.GROUPS, 3), has_machines=True).verdict is Verdict.WARNING
+
+
+def test_rows_of_a_log_are_counted_also_if_they_are_not_kept():
+    log = Table("log", ("RecordId",), [[number] for number in range(1000)])
+    call = _with_short_log(Call(Read(Part.LOG, log="System"), datetime.now(UTC), 2, {"log": log}))
+    assert call.tables["log"].values == log.values[-100:]
+    assert sentence(read_finding(call, has_machines=True).message) == "1000 rows in 2 s."
 
 
 def test_hyper_v_is_only_needed_for_virtual_machines():

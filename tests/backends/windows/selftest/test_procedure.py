@@ -1,5 +1,7 @@
 """The self-test against the lab: what it reads, and what it says about each fault."""
 
+import pytest
+
 from clusters.backends.windows.reads import Part
 from clusters.backends.windows.selftest.run import report
 from clusters.presenters.pages.self_test import TITLES
@@ -26,6 +28,18 @@ async def test_healthy_cluster_passes_and_is_only_read(winlab):
     assert commands <= {"Get-WsfcSnapshot", "Get-WsfcMachine", "Get-WsfcLog", "Watch-WsfcCluster", "Measure-Object"}
 
 
+@pytest.mark.simulation
+async def test_migration_during_the_test_is_recorded(winlab):
+    lab = winlab(nodes=2, machines=2)
+
+    def migrate():
+        lab.run("live-migrate VM-0001 to=N2")
+        lab.advance(3)
+
+    measurements = await measure(lab, migrate)
+    assert codes(measurements)[""]["migration-status"] == "self-test-migration-seen"
+
+
 async def test_notifications_of_a_change_are_counted(winlab):
     lab = winlab(nodes=2, machines=2)
     measurements = await measure(lab, lambda: lab.run("stop VM-0001 VM-0002\nsettle"), endpoint="")
@@ -38,6 +52,7 @@ async def test_notifications_of_a_change_are_counted(winlab):
     )
 
 
+@pytest.mark.simulation
 async def test_change_without_a_notification_is_a_failure(winlab):
     lab = winlab(nodes=1, machines=2)
     lab.set(loses_events=True)
@@ -55,6 +70,7 @@ async def test_reads_are_tested_also_without_a_subscription(winlab):
     assert found["machine-list"] == "self-test-machine-list-absent"
 
 
+@pytest.mark.simulation
 async def test_each_node_has_its_own_results(winlab):
     lab = winlab(nodes=4, machines=4)
     lab.nodes["N1"].stop_service()
@@ -64,6 +80,7 @@ async def test_each_node_has_its_own_results(winlab):
     assert found["N1"] == {"session": "windows-winrm-stopped"}
     assert (found[""]["read-cluster"], found[""]["members"]) == (READ, "self-test-members-missing")
     assert found["N2"]["rights"] == "self-test-has-rights"
+    assert found["N3"]["counters"] == "self-test-nothing-read"
     assert (found["N3"]["rights"], found["N3"]["log-system"]) == ("self-test-endpoint-lacks-rights", READ)
 
 
