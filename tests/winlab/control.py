@@ -1,18 +1,30 @@
 """The lines with which a person or a program controls running labs."""
 
 import json
+import re
 from collections.abc import Mapping, Sequence
 from typing import TypeVar
 
 from tests.winlab.lab import Lab
 from tests.winlab.node import LabNode
+from tests.winlab.reads import READS
+from tests.winlab.server.server import ENDPOINT
+from tests.winlab.server.session import ORDINARY
+from tests.winlab.tables.columns import COLUMNS
 
 T = TypeVar("T")
 
 ACTIONS = ("stop_service", "start_service", "drop_connections", "lose_sessions")
 SWITCHES = ("is_silent", "cuts_replies", "garbles_replies", "loses_events", "warns")
 NUMBERS = ("delay_s", "trickle_s", "clock_offset_s", "module_version", "max_shells")
-LISTS = ("denied", "failing", "hanging", "endpoints", "denied_endpoints")
+ENDPOINTS, SOURCES = (ORDINARY, ENDPOINT), (*COLUMNS, *READS, "Watch-WsfcCluster")
+LISTS = {
+    "denied": ("winrm", "cluster", "hyperv", "logs"),
+    "failing": SOURCES,
+    "hanging": SOURCES,
+    "endpoints": ENDPOINTS,
+    "denied_endpoints": ENDPOINTS,
+}
 HELP = f"""\
 A line of a scenario (docs/scenarios.md), such as: fail power N2, heal power N2, live-migrate VM-0001 to=N3
 fault N1 NAME        a fault of this node, or of all with *: {", ".join(ACTIONS)}
@@ -43,15 +55,15 @@ class Control:
                 self.lab = _find({lab.engine.facts.cluster.name: lab for lab in self.labs}, name, "cluster")
             case "password", [password]:
                 self.lab.password = password
-            case "flood", [count]:
+            case "flood", [count] if count.isdecimal():
                 self.lab.flood(int(count))
-            case "certificate", [name, days]:
+            case "certificate", [name, days] if days.removeprefix("-").isdecimal():
                 return [_renew(node, int(days)) for node in self._nodes(name)]
             case "fault", [name, fault]:
                 for node in self._nodes(name):
                     _apply(node, *fault.partition("="))
             case "use" | "password" | "flood" | "certificate" | "fault", _:
-                raise ValueError(f"{verb} has other words; see help")
+                raise ValueError(f"this is not the form of {verb}; see help")
             case _:
                 return self.lab.run(line)
         return []
@@ -72,11 +84,12 @@ def _apply(node: LabNode, name: str, sign: str, text: str) -> None:
         getattr(node, name)()
     elif name in SWITCHES and text.lower() in ("", "true", "false"):
         setattr(node, name, text.lower() != "false")
-    elif name in NUMBERS and sign:
+    elif name in NUMBERS and re.fullmatch(r"-?\d+(\.\d+)?" if name.endswith("_s") else r"\d+", text):
         setattr(node, name, float(text) if name.endswith("_s") else int(text))
     elif name in LISTS and sign:
-        setattr(node, name, tuple(filter(None, text.split(","))))
-    elif name == "powershell" and text.count(".") and text.replace(".", "").isdigit():
+        known = {value: value for value in LISTS[name]}
+        setattr(node, name, tuple(_find(known, word, "value") for word in text.split(",") if word))
+    elif name == "powershell" and re.fullmatch(r"\d+(\.\d+){1,3}", text):
         node.powershell = text
     else:
         raise ValueError(f"there is no fault {name}{sign}{text}; see help")

@@ -49,7 +49,14 @@ def test_a_line_sets_a_fault(line, name, value):
 
 @pytest.mark.parametrize(
     ("line", "problem"),
-    [("fault N9 is_silent", "no node N9"), ("fault N1 slow", "no fault slow"), ("flood", "help"), ("use X", "LAB")],
+    [
+        ("fault N9 is_silent", "no node N9"),
+        ("fault N1 slow", "no fault slow"),
+        ("flood x", "help"),
+        ("fault N1 denied=log", "no value log"),
+        ("fault N1 delay_s=x", "no fault"),
+        ("use X", "LAB"),
+    ],
 )
 def test_a_wrong_line_names_its_problem(line, problem):
     with pytest.raises(ValueError, match=problem):
