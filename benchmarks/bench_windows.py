@@ -121,8 +121,10 @@ def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that all servers are stopped
     for name in options.only or SIZES:
         real, own = windows(SIZES[name]), simulated(SIZES[name])
-        figures = {"Windows": real, "simulated": {figure: own.get(figure, 0) for figure in real}}
-        show("{} clusters, {} nodes and {} machines each".format(*SIZES[name]), figures, TARGETS, options.json)
+        title = "{} x {} nodes, {} machines".format(*SIZES[name])
+        show(title, {"Windows": {figure: real[figure] for figure in own}, "simulated": own}, TARGETS, options.json)
+        only_windows = {figure: value for figure, value in real.items() if figure not in own}
+        show(f"{title}, failures", {"Windows": only_windows}, TARGETS, options.json)
 
 
 if __name__ == "__main__":

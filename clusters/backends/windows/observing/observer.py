@@ -134,6 +134,8 @@ class Observer:
                 freshness.announce(Part.CLUSTER)
                 self._plan(Part.CLUSTER)
                 self._wake()
+                if address := self._reader.choice.current:
+                    self._tasks.create_task(self._reader.prepare_for_changes(address))
             freshness.beat()
             return
         needed = self.interpreter.names.needed_after(table.rows())

@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections import Counter
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from datetime import UTC, datetime
 from itertools import count
 
@@ -14,7 +15,7 @@ from clusters.backends.windows.observing.node_choice import NodeChoice
 from clusters.backends.windows.observing.source_status import SourceStatus
 from clusters.backends.windows.observing.timetable import lane_of
 from clusters.backends.windows.observing.timing import DEFAULT_LIMIT_S, LIMITS_S, Timing
-from clusters.backends.windows.options import Settings
+from clusters.backends.windows.options import Address, Settings
 from clusters.backends.windows.reads import Part, Planned, Read, Reply
 from clusters.backends.windows.remoting.errors import CallRefused, Lost, RemotingError
 from clusters.backends.windows.remoting.pool import SessionPool
@@ -22,6 +23,7 @@ from clusters.domain.messages import say
 
 MAX_GROUPS = 200  # for more roles, a complete read is faster
 MAX_RECONNECT_S = 10.0
+CHANGES = "changes"  # the line of the session that reads changed roles
 REST_FACTORS = {Part.CLUSTER: 1, Part.STORAGE: 1, Part.MACHINES: 1, Part.ROLES: 10}
 """After a read, its lane rests so many times as long: a flood of notifications must not keep the node busy."""
 CHANGED_GROUPS = Read(Part.GROUPS)
@@ -57,6 +59,12 @@ class Reader:
                 self.lanes.plan(CHANGED_GROUPS, entry.after_s)
             else:
                 self.lanes.plan(entry.read, entry.after_s)
+
+    async def prepare_for_changes(self, address: Address) -> None:
+        """Open the session for changed roles before the first notification, because that takes a second."""
+        with suppress(RemotingError):
+            async with self._pool.session(address, CHANGES):
+                pass
 
     async def _carry_out(self, read: Read) -> None:
         if read.part is Part.CLUSTER:
@@ -95,7 +103,7 @@ class Reader:
         try:
             if address is None:
                 raise Lost(say("windows-node-without-address", node=read.node))
-            line = "changes" if read.part is Part.GROUPS else ""
+            line = CHANGES if read.part is Part.GROUPS else ""
             tables = await self._pool.read(address, read, LIMITS_S.get(read.part, DEFAULT_LIMIT_S), line)
         except RemotingError as error:
             self._fail(read, error)
