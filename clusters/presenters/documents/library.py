@@ -16,7 +16,7 @@ from clusters.presenters.documents.rendering import SECTION, render
 
 GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
     (lazy("Clusters"), ("terms", "actions", "machines", "walls", "alerts", "behaviours", "parity")),
-    (lazy("Real clusters"), ("pacemaker", "pacemaker-agent", "patch-command", "lab")),
+    (lazy("Real clusters"), ("windows", "winlab", "pacemaker", "pacemaker-agent", "patch-command", "lab")),
     (lazy("Training"), ("simulator", "scenarios")),
     (lazy("Console"), ("operations", "monitoring", "benchmarks")),
     (lazy("For developers"), ("architecture", "live", "states", "usability")),
@@ -28,6 +28,7 @@ OF_PAGES: Mapping[str, str] = {
     "walls": "walls",
     "break": "simulator",
     "connection": "pacemaker", "add": "pacemaker", "add-step": "pacemaker",
+    "connection-self-test": "windows#run-the-self-test",
     "patching": "actions#patch-several-nodes", "patching-run": "actions#patch-several-nodes",
     "new-machine": "machines", "machine-settings": "machines",
     "health": "monitoring",

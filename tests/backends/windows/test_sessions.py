@@ -182,15 +182,16 @@ async def test_a_refused_password_is_withheld_while_the_refusal_cannot_be_stored
     assert server.refused_logons == 1
 
 
-async def test_open_sessions_send_a_changed_password_once_after_their_connections_broke(server):
+async def test_open_sessions_send_a_changed_password_once_after_their_connections_broke(server, monkeypatch):
+    for limit in ("OVERDUE_S", "TRUSTED_OVERDUE_S"):
+        monkeypatch.setattr(f"clusters.backends.windows.remoting.account.{limit}", 600)
     account = StoredPassword(PASSWORD).account(options(server))
     node = account.settings.nodes[0]
     async with short_session(node, account) as first, short_session(node, account) as second:
         server.users = {USER: "changed"}
         server.drop_connections()
-        for session in (first, second):
-            with pytest.raises(errors.RemotingError):
-                await session.call(SIGN_OF_LIFE)
+        results = await asyncio.gather(first.call(SIGN_OF_LIFE), second.call(SIGN_OF_LIFE), return_exceptions=True)
+    assert all(isinstance(result, errors.RemotingError) for result in results)
     assert server.refused_logons == 1
 
 

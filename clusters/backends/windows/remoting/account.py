@@ -17,13 +17,14 @@ from clusters.domain.messages import say
 MarkRefused = Callable[[str, str], Awaitable[object]]
 """Store that the password with this name and value was refused: `Secrets` then raises until a password is saved."""
 
-TRUSTED_S = 10  # after an accepted logon, several may run at the same time
 OVERDUE_S = 2.0  # a logon on a node that hangs does not hold up the others for longer
+# With HTTPS, a logon includes its request, which may take seconds. A refusal comes much sooner.
+TRUSTED_S, TRUSTED_OVERDUE_S = 10, 0.5  # for so long after an accepted logon, the next one waits only this time
 MAX_LOGONS = 4  # at the same time, including overdue ones: fewer than the usual limit of 5 wrong passwords
 
 
 class Logons:
-    """All logons with one password, in the threads of the sessions. The first one runs alone."""
+    """All logons with one password, in the threads of the sessions. They run one after the other."""
 
     def __init__(self, user: str, password: str, on_refusal: Callable[[], object]) -> None:
         self.user = user
@@ -64,9 +65,9 @@ class Logons:
 
     def _may_begin(self) -> bool:
         now = time.monotonic()
-        running = sum(now - began < OVERDUE_S for began in self._begun)
-        allowed = MAX_LOGONS - 1 if now - self._accepted_at < TRUSTED_S else 1
-        return running < allowed and len(self._begun) < (MAX_LOGONS if self._accepted_at > -math.inf else 2)
+        overdue_s = TRUSTED_OVERDUE_S if now - self._accepted_at < TRUSTED_S else OVERDUE_S
+        limit = MAX_LOGONS if self._accepted_at > -math.inf else 2
+        return len(self._begun) < limit and all(now - began > overdue_s for began in self._begun)
 
 
 class Account:
