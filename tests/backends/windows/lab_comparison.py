@@ -106,11 +106,11 @@ def _plain(state, value, field=""):
         return _resolved(state, REFERENCES[field], value)
     if not is_dataclass(value) or isinstance(value, Message):
         return dict(value) if field == "properties" else value
-    values = {each.name: _plain(state, getattr(value, each.name), each.name) for each in fields(value)}
+    values = {own.name: _plain(state, getattr(value, own.name), own.name) for own in fields(value)}
     if "checkpoints" in values:
         names = {checkpoint.id: checkpoint.name for checkpoint in value.checkpoints} | {"": ""}
         values["checkpoint"] = names[value.checkpoint]
-        values["checkpoints"] = [each | {"parent": names[each["parent"]]} for each in values["checkpoints"]]
+        values["checkpoints"] = [point | {"parent": names[point["parent"]]} for point in values["checkpoints"]]
     if len(values.get("depends_on_any", ())) == 1:  # a single alternative is needed, too
         values |= {"depends_on": sorted(values["depends_on"] + values["depends_on_any"]), "depends_on_any": []}
     if field == "machine":
@@ -118,7 +118,7 @@ def _plain(state, value, field=""):
     if "LowerQuorumPriorityNodeId" in values.get("properties", ()):
         node = state.find(Node, values["properties"]["LowerQuorumPriorityNodeId"])
         values["properties"] |= {"LowerQuorumPriorityNodeId": node.name} if node else {}
-    return {name: each for name, each in values.items() if name != "id"}
+    return {name: own for name, own in values.items() if name != "id"}
 
 
 def _compare(field, name, ours, theirs):

@@ -36,7 +36,7 @@ class LabReader:
         events = [self._events.popleft() for _ in range(len(self._events))]
         for node in self.lab.nodes.values():
             node.subscriptions[id(self)] = self._events
-        names = {each.EventObjectName if each.EventObjectType == GROUP else each.EventGroup for each in events}
+        names = {event.EventObjectName if event.EventObjectType == GROUP else event.EventGroup for event in events}
         if names and self.members():
             is_of_roles = None not in names and self.state.cluster.has_quorum
             self.read(Read(Part.GROUPS, groups=tuple(sorted(names))) if is_of_roles else Read(Part.CLUSTER))
@@ -63,7 +63,7 @@ class LabReader:
             if not waiting:
                 return
             planned = self._call(waiting.pop(0))
-            waiting += [each.read for each in planned if not each.after_s and each.read not in waiting]
+            waiting += [plan.read for plan in planned if not plan.after_s and plan.read not in waiting]
         raise AssertionError(f"the reads do not end: {waiting}")
 
     def reply_to(self, read):

@@ -122,9 +122,9 @@ def test_an_incomplete_table_keeps_what_was_known(part, table):
     before, restarted = observed.state, Observed(observed.state)
     if part is not Part.CLUSTER:
         restarted.take(Part.CLUSTER, small())
-    for each in (observed, restarted):
-        each.take(part, Recording(name).incomplete(table))
-        assert not diff(before, each.state)
+    for console in (observed, restarted):
+        console.take(part, Recording(name).incomplete(table))
+        assert not diff(before, console.state)
 
 
 @pytest.mark.parametrize(

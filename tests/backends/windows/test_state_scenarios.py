@@ -12,11 +12,28 @@ from tests.backends.windows.unreported import ALLOWED, unexplained
 from tests.winlab.lab import Lab
 
 SELECTION = (
-    "C03-maintenance-of-an", "D04-a-migration-is-can", "F04-live-migration-is-", "F21-settings-changed-o",
-    "P08-the-failover-thres",
+    "C03-maintenance", "D04-a-migration", "F04-live-migration", "F21-settings", "P08-the-failover-threshold",
 )  # fmt: skip
 """The beginnings of the names of those that are among the fast tests."""
-EXAMPLES = ()
+EXAMPLES = (
+    ("C03-maintenance-of-an-ordinary-disk", "2025"),
+    ("D10-all-nodes-are-drained", "2025"),
+    ("F04-a-disconnected-target-gets-nothing", "2025"),
+    ("F22-settings-changed-through-the-cluster", "2012R2"),
+    ("INCIDENT-an-isolated-node-gets-worse", "2025"),
+    ("INCIDENT-settings-changed-outside", "2025"),
+    ("L01-the-life-of-a-machine", "2025"),
+    ("L02-a-creation-that-is-refused", "2012R2"),
+    ("L05-disks-move-while-the-machine-runs", "2025"),
+    ("P18-a-single-possible-owner", "2025"),
+    ("Q14-disk-only-the-disk-decides", "2025"),
+    ("R07-a-machine-that-loses-its-storage-waits", "2012R2"),
+    ("S-a-disk-that-is-offline-can-fail", "2025"),
+    ("S-a-start-that-is-interrupted-has-failed", "2012R2"),
+    ("S-nodes-are-added-also-after-an-eviction", "2025"),
+    ("S-values-that-only-scenarios-set", "2025"),
+    ("S-versions-before-2016-do-not-balance", "2012R2"),
+)
 """Together with the demo cluster, these scenarios have every listed difference."""
 
 
@@ -64,7 +81,7 @@ def test_a_scenario_gives_the_same_state(path, version):
 @pytest.mark.simulation
 def test_every_listed_difference_occurs():
     used = compare_demo()[1].union(*(compare(FOLDER / f"{name}.txt", version) for name, version in EXAMPLES))
-    assert not ALLOWED.keys() - used
+    assert sorted(ALLOWED.keys() - used) == []
 
 
 def test_the_demo_cluster_has_the_same_state():

@@ -10,6 +10,7 @@ from clusters.domain.items import Disk, Node, Resource, Role, Witness
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.states import AccessState, DiskState, DiskUse, DrainState
 from tests.backends.windows.lab_comparison import ABSENT, differences
+from vms.backends.hyperv.summaries import TOLERANCE
 from vms.domain.items import Heartbeat, Power, UnclusteredMachine
 
 
@@ -45,7 +46,8 @@ def _is_target(difference, state):
 
 def _counts_another_drain(difference, state):
     is_repeated = not difference.simulated and _named(state, Node, difference.name).drain is DrainState.DRAINED
-    return is_repeated or sum(node.drain is not DrainState.NONE for node in state.all(Node)) > 1
+    is_shared = sum(node.drain is not DrainState.NONE for node in state.all(Node)) > 1
+    return is_repeated or is_shared or _is_target(difference, state)
 
 
 def _is_unread_node(difference, state):
@@ -54,6 +56,12 @@ def _is_unread_node(difference, state):
 
 def _is_unread_machine(difference, state):
     return is_empty(difference, state) and _named(state, UnclusteredMachine, difference.name) is not None
+
+
+def _has_uncertain_start(difference, state):
+    if difference.read is None:
+        return _is_unread_machine(difference, state)
+    return abs(difference.simulated - difference.read) < TOLERANCE
 
 
 def _witness_differs_from_its_disk(difference, state):
@@ -99,6 +107,7 @@ STEPS = {
     "off": ("starting",),
 }
 """For statuses of the simulator, those that Windows may show instead."""
+UNASSIGNED = (DiskUse.AVAILABLE, DiskUse.WITNESS)
 FROM_LOGS = Allowed("the history adds it, from the logs of the nodes", is_empty)
 OF_SIMULATOR = Allowed("only simulated clusters have it", is_empty)
 OF_COMMANDS = "only the sender of a command knows it"
@@ -114,7 +123,7 @@ DISK_WITNESS = Allowed("in Windows, a disk witness and its disk are one resource
 UNREPORTED = {
     **dict.fromkeys(("host-offer", "node.cpus", "node.hardware", "node.memory_mb"), UNREAD_NODE),
     **dict.fromkeys(("vm.boot_order", "vm.checkpoints.has_memory", "vm.disks.size_mb"), UNREAD_MACHINE),
-    **dict.fromkeys(("vm.disks.used_mb", "vm.dvd", "vm.secure_boot", "vm.started_at"), UNREAD_MACHINE),
+    **dict.fromkeys(("vm.disks.used_mb", "vm.dvd", "vm.secure_boot"), UNREAD_MACHINE),
     **dict.fromkeys(("cluster.survives", "cluster.votes_present", "witness.checked_at", "witness.state"), DISK_WITNESS),
     "access.reason": Allowed(
         "Windows gives reasons only for redirected access",
@@ -129,8 +138,8 @@ UNREPORTED = {
     "cluster.traits": Allowed("one is simulated, the other is not"),
     "disk.capacity_mb": UNREADABLE_DISK,
     "disk.owner": Allowed(
-        "Windows keeps all available disks on one node",
-        lambda found, state: not found.simulated or _named(state, Disk, found.name).use is DiskUse.AVAILABLE,
+        "Windows keeps all available disks on one node, and the witness with the core resources",
+        lambda found, state: not found.simulated or _named(state, Disk, found.name).use in UNASSIGNED,
     ),
     "disk.state": Allowed(
         "only shared volumes report their maintenance mode, and the disk of a role is offline with its resource",
@@ -191,6 +200,7 @@ UNREPORTED = {
         lambda found, state: found.read is Power.UNKNOWN and _owner_is_out(found, state),
     ),
     "vm.protected_network": Allowed("Windows names the virtual switch, and the simulator a network of the cluster"),
+    "vm.started_at": Allowed("a new start within 10 s of the last one is not noticed", _has_uncertain_start),
     "vm.tags": WITHOUT_SOURCE,
 }  # fmt: skip
 """What the simulator has, and Windows does not report."""
@@ -201,7 +211,7 @@ ONLY_IN_WINDOWS = {
         (
             "cluster.properties.Description", "cluster.properties.Domain", "cluster.properties.RecentEventsResetTime",
             "cluster.remarks",
-            "disk.number", "disk.path", "resource.setting", "unclustered-disk.number", "vm.adapters.mac",
+            "disk.number", "disk.path", "resource.setting", "vm.adapters.mac",
             "vm.created_at", "vm.disks.path", "vm.firmware", "vm.has_tpm", "vm.integration_services",
             "vm.processor_compatibility", "vm.remarks", "vm.start_delay_s", "vm.uuid", "vm.warnings",
         ),
@@ -221,5 +231,5 @@ def unexplained(lab, reader):
     answers for the cluster, nothing is compared."""
     state = lab.engine.state()
     found = differences(state, reader.state) if reader.members() else []
-    wrong = [each for each in found if each.field not in ALLOWED or not ALLOWED[each.field].applies(each, state)]
-    return wrong, {each.field for each in found if each not in wrong}
+    allowed = [part for part in found if part.field in ALLOWED and ALLOWED[part.field].applies(part, state)]
+    return [part for part in found if part not in allowed], {part.field for part in allowed}

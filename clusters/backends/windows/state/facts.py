@@ -1,4 +1,4 @@
-"""What has been read about a cluster, and the items that were made from it."""
+"""The rows that were read about a cluster, and the items that were made from them."""
 
 from collections.abc import Iterable
 
