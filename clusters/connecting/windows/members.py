@@ -48,10 +48,17 @@ def first_name(draft: Draft) -> str:
 
 
 def first_error(draft: Draft) -> Message:
-    """Return why the console cannot connect to that node, or NOTHING."""
+    """Return why the console cannot connect to that node, or NOTHING. Its address is its only name so far."""
     error = contacts(draft).get(first_name(draft), Contact()).error
-    is_unknown = error.code == "windows-name-unknown"
-    return say("check-name-unknown", host=dict(error.params)["host"]) if is_unknown else error
+    params = dict(error.params)
+    match error.code:
+        case "windows-name-unknown":
+            return say("check-name-unknown", host=params["host"])
+        case "windows-winrm-stopped":
+            return say("check-winrm-stopped", node=params["host"], port=params["port"])
+        case "windows-no-response":
+            return say("check-no-response", node=params["host"], port=params["port"])
+    return error
 
 
 def all_members(draft: Draft) -> tuple[Member, ...]:

@@ -24,6 +24,7 @@ CHECKS = {
     "check-clock": lazy("Clocks"),
 }
 COMMANDS = {
+    "check-winrm-stopped": "Start-Service WinRM; winrm enumerate winrm/config/listener",
     "check-https-missing": "winrm quickconfig -transport:https",
     "check-cluster-right-missing": "Grant-ClusterAccess -User {user} -ReadOnly",
     # By their numbers, because the names of these groups depend on the language of Windows.

@@ -34,6 +34,7 @@ def error_of(run, *arguments, **options):
     return str(caught.value)
 
 
+@pytest.mark.simulation
 def test_thumbprints_are_confirmed_before_the_password_is_sent(add, windows):
     first = re.findall(r"--thumbprint \w+", error_of(add))
     assert (first, windows.total("logons")) == ([f"--thumbprint {thumbprint(windows.nodes['N1'])}"], 0)
@@ -48,6 +49,7 @@ def test_thumbprints_are_confirmed_before_the_password_is_sent(add, windows):
     assert windows.password not in output
 
 
+@pytest.mark.simulation
 def test_authority_endpoint_and_a_password_file_from_powershell(add, windows, tmp_path):
     windows.password = " pässword 1 "
     (tmp_path / "ca.pem").write_text(windows.sign_certificates())
@@ -68,6 +70,7 @@ def test_http_with_another_address_and_a_prompt(add, windows, dns, monkeypatch):
     assert cluster.options["nodes"]["N2"] == {"host": address, "port": 5985}
 
 
+@pytest.mark.simulation
 def test_a_script_that_repeats_a_wrong_password_sends_it_once(add, windows):
     assert "Windows refused the account" in error_of(add, "--http", password=StringIO("wrong"))
     assert "--retry-password" in error_of(add, "--http", password=StringIO("wrong"))
@@ -76,6 +79,7 @@ def test_a_script_that_repeats_a_wrong_password_sends_it_once(add, windows):
     assert "LAB was added." in add("--http", "--retry-password")
 
 
+@pytest.mark.simulation
 def test_failed_tests_add_nothing_without_unseen(add, windows):
     windows.nodes["N2"].denied = {"hyperv"}
     assert "Some tests failed" in error_of(add, "--http")
@@ -91,6 +95,7 @@ def test_a_cluster_that_does_not_respond_is_added_with_unseen_and_named_nodes(ad
     assert Cluster.objects.get().options["nodes"] == {"N1": {"host": "n1.contoso.test", "port": 5985}}
 
 
+@pytest.mark.simulation
 def test_check_stores_nothing(add):
     assert "Read the event logs: passed on 3 of 3 nodes" in add("--http", "--check")
     assert not Cluster.objects.exists()

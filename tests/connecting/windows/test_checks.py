@@ -32,6 +32,7 @@ def problems(lab, options=None):
 
 
 @pytest.mark.parametrize(("version", "german"), [("2012R2", False), ("2025", True)])
+@pytest.mark.simulation
 def test_a_healthy_cluster_passes_and_keeps_no_session(winlab, version, german):
     lab = winlab(version, nodes=2, machines=1, german=german)
     assert problems(lab) == {}
@@ -73,6 +74,7 @@ def test_faults_of_the_endpoint_are_found(windows):
     }
 
 
+@pytest.mark.simulation
 def test_confirmed_certificates_warn_before_and_after_they_expire(windows):
     windows.nodes["N1"].renew_certificate(valid_days=-1)
     windows.nodes["N2"].renew_certificate(valid_days=10)

@@ -29,6 +29,13 @@ CONNECTION = {
         "The name %(host)s is not known on the console's server. Check its spelling, add it to DNS, or enter the IP "
         "address of the node."
     ),
+    "check-winrm-stopped": lazy(
+        "%(node)s refuses connections on port %(port)s. The WinRM service is stopped, or has no listener on this port."
+    ),
+    "check-no-response": lazy(
+        "%(node)s does not respond on port %(port)s. Check the address, that the server runs, and that no firewall "
+        "blocks the port."
+    ),
     "check-https-missing": lazy(
         "%(node)s does not accept HTTPS on port %(port)s. Remote management is on, but WinRM has no HTTPS listener, or "
         "a firewall blocks it. A listener needs a server certificate on the node."
