@@ -92,7 +92,8 @@ def test_failures_appear_on_open_pages_and_in_alerts(sign_in, lab, webhook):
 
     page.goto("/incidents/")
     page.locator("main").get_by_role("link", name=re.compile("N1")).first.click()
-    shows(page, "incident", "1135", "web01", "sql01")
+    shows(page, "incident", "web01", "sql01", "removed from the active cluster membership")
+    expect(page.get_by_text("removed from the active cluster membership")).to_have_count(1)
 
     page.goto("/alerts/")
     while not any("N1" in message["title"] for message in webhook.received):

@@ -16,7 +16,7 @@ from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
 from clusters.domain.state import State
 
-INTERVAL_S = 5.0  # between observations while nothing changes: they bring readings and the age of the data
+INTERVAL_S = 3.0  # between observations while nothing changes: they bring readings and the age of the data
 READ_ONLY = say("windows-read-only")
 
 

@@ -18,6 +18,8 @@ from clusters.presenters.words.states import LEVEL, mark
 
 MARGIN = timedelta(minutes=1)  # the first signs come before the failure
 MAX_EVENTS = 30
+SAME_MOMENT = timedelta(seconds=10)  # every node of a Windows cluster logs the loss of another one; it is shown once
+MAX_READ = 300
 MAX_ROLES = 20  # whose events are shown: those that do not run
 
 
@@ -51,9 +53,13 @@ def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happ
     period = Q(at__gte=incident.began_at - MARGIN)
     if incident.ended_at:
         period &= Q(at__lte=incident.ended_at + MARGIN)
-    for entry in LogEntry.objects.filter(about, period, cluster=cluster).order_by("-at", "-id")[:MAX_EVENTS]:
-        state = mark(LEVEL, entry.level)
-        yield Happening(entry.at, state.shape, state.tone, event_text(entry, names))
+    latest: dict[str, LogEntry] = {}
+    for entry in LogEntry.objects.filter(about, period, cluster=cluster).order_by("-at", "-id")[:MAX_READ]:
+        text = event_text(entry, names)
+        shown = latest.get(text)
+        if shown is None or shown.node == entry.node or shown.at - entry.at > SAME_MOMENT:
+            latest[text], state = entry, mark(LEVEL, entry.level)
+            yield Happening(entry.at, state.shape, state.tone, text)
 
 
 def _restarts(incident: Incident, names: Names) -> Iterator[Happening]:

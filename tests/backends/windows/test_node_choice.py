@@ -51,6 +51,22 @@ async def test_another_node_is_read_when_the_node_leaves(winlab, line):
 
 
 @longer
+async def test_roles_do_not_fail_over_before_their_node_is_down(winlab):
+    async with observed(lab := winlab("2012R2"), collect_s=0.25) as console:
+        node = next(name for name in lab.nodes if name != console.backend.node)
+        lost = console.find(Node, node).id
+        roles = {role.id for role in console.state.roles_on(lost)}
+        lab.set(hanging={"nodes"})  # the complete read is slow, as in a large cluster
+        lab.run(f"fail power {node}\nsettle")
+        asked = len(console.observations)
+        await until(lambda: len(console.observations) > asked + 2)
+        assert roles == {role.id for role in console.state.roles_on(lost)} != set()
+        lab.set(hanging=())
+        await until(lambda: not console.state.roles_on(lost))
+        assert console.find(Node, node).state is NodeState.DOWN
+
+
+@longer
 @pytest.mark.parametrize("loss", ["drop_connections", "lose_sessions"])
 async def test_a_change_during_a_lost_connection_to_the_only_node_is_found(winlab, loss):
     async with observed(lab := winlab(nodes=1)) as console:

@@ -16,6 +16,7 @@ class Needed:
 
     parts: set[Part] = field(default_factory=set)
     groups: set[str] = field(default_factory=set)
+    has_node_changed: bool = False
 
 
 class Names:
@@ -46,8 +47,11 @@ class Names:
         for event in events:
             if (kind := event.get("EventObjectType")) in (GROUP, RESOURCE):
                 self._add_role(event, needed)
+            elif kind == NODE:
+                needed.parts |= {Part.CLUSTER, Part.STORAGE, Part.MACHINES}
+                needed.has_node_changed = True
             elif kind != REGISTRY:
-                needed.parts |= {Part.CLUSTER, Part.STORAGE, Part.MACHINES} if kind == NODE else {Part.CLUSTER}
+                needed.parts.add(Part.CLUSTER)
         return needed
 
     def _add_role(self, event: Row, needed: Needed) -> None:

@@ -139,6 +139,8 @@ class Observer:
             freshness.beat()
             return
         needed = self.interpreter.names.needed_after(table.rows())
+        if needed.has_node_changed:
+            self._reader.hold_back_groups()
         for part in needed.parts | ({Part.GROUPS} if needed.groups else set()):
             freshness.announce(part)
             groups = tuple(needed.groups) if part is Part.GROUPS else ()

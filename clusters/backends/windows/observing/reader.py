@@ -49,6 +49,7 @@ class Reader:
         self._searched = searched
         self._changed = changed
         self._groups: set[str] = set()
+        self._node_changed_at: float | None = None  # until a complete read shows it
         self._order = count(1)
         self._failures = Counter[tuple[Part, str]]()
 
@@ -59,6 +60,10 @@ class Reader:
                 self.lanes.plan(CHANGED_GROUPS, entry.after_s)
             else:
                 self.lanes.plan(entry.read, entry.after_s)
+
+    def hold_back_groups(self) -> None:
+        """Use no reads of single roles until the next complete read: they would fail over before their node is down."""
+        self._node_changed_at = time.monotonic()
 
     async def prepare_for_changes(self, address: Address) -> None:
         """Open the session for changed roles before the first notification, because that takes a second."""
@@ -84,12 +89,17 @@ class Reader:
         tables = await self.choice.read_cluster()
         if tables is not None and self.choice.current:
             self._accept(Reply(read, tables, order, datetime.now(UTC)), self.choice.current.name, began)
+            if self._node_changed_at is not None and self._node_changed_at < began:
+                self._node_changed_at = None
+                self.lanes.plan(CHANGED_GROUPS)
         else:
             self.lanes.pause(CLUSTER, self._timing.retry_after_s(self._count_failure(read), MAX_RECONNECT_S))
             self.lanes.plan(read)
         self._searched(began)
 
     async def _read_changed_groups(self) -> None:
+        if self._node_changed_at is not None:
+            return
         names, self._groups = self._groups, set()
         if len(names) > MAX_GROUPS:
             self.lanes.plan(Read(Part.CLUSTER))
@@ -111,6 +121,9 @@ class Reader:
             self._interpreter.add(Missed(read))
             raise
         else:
+            if read.part is Part.GROUPS and self._node_changed_at is not None:
+                self._groups.update(read.groups)
+                return
             self._accept(Reply(read, tables, order, datetime.now(UTC)), address.name, began)
 
     def _accept(self, reply: Reply, node: str, began: float) -> None:

@@ -110,7 +110,7 @@ POWERSHELL = {
     ),
     "windows-call-refused": lazy("%(node)s refused a request of the console: %(reason)s"),
     "windows-call-too-slow": lazy(
-        "%(node)s did not complete a request within %(seconds)s seconds. A failed disk or another node may delay it."
+        "%(node)s did not complete a request within %(seconds)s. A failed disk or another node may delay it."
     ),
     "windows-reply-unreadable": lazy("The console cannot read a reply of %(node)s: %(reason)s"),
 }
