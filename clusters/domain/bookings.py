@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 from clusters.domain.items import Resource, Role
 from clusters.domain.state import State
-from clusters.domain.states import RoleState, RoleType
+from clusters.domain.states import INTERNAL_ROLES, RoleState, RoleType
 
 INACTIVE = frozenset({RoleState.OFFLINE, RoleState.FAILED, RoleState.UNKNOWN})
 """A role in these states uses no memory."""
@@ -65,7 +65,7 @@ class Bookings:
     def add_on_node(self, role: Role, node: str, sign: int = 1) -> None:
         """Add the use of the role on that node."""
         self.memory_mb[node] += sign * (role.memory_mb or 0)
-        self.roles[node] += sign
+        self.roles[node] += sign * (role.type not in INTERNAL_ROLES)
         self.machines[node] += sign * _machines(role)
         # A name in both lists counts once. Otherwise a role would conflict with itself.
         for name in {*role.anti_affinity, *role.apart_always} if role.apart_always else role.anti_affinity:

@@ -29,7 +29,9 @@ def is_interrupted(before: Role | None, after: Role) -> bool:
         return False
     if not is_running(after):
         return True
-    return after.owner != before.owner and not (before.status == MIGRATING and before.target == after.owner)
+    # Windows does not report the target of a live migration.
+    has_migrated = before.status == MIGRATING and before.target in (after.owner, "")
+    return after.owner != before.owner and not has_migrated
 
 
 def follow(affected: AffectedRole, role: Role | None, last: Transition | None, now: datetime) -> AffectedRole | None:

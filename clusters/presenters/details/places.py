@@ -159,7 +159,7 @@ def node_disks(subject: Subject) -> Table:
         )
         for disk in sorted(owned, key=lambda disk: disk.name)
     ]
-    for access in sorted(subject.state.all(VolumeAccess), key=lambda access: access.disk):
+    for access in sorted(subject.state.all(VolumeAccess), key=lambda access: subject.names.get(access.disk, "")):
         if access.node == subject.id and not any(disk.id == access.disk for disk in owned):
             name, mark = subject.names.get(access.disk, access.disk), states.mark(states.ACCESS, access.state)
             use = Cell(values.word(values.DISK_USES, DiskUse.SHARED_VOLUME))

@@ -147,7 +147,7 @@ def role_meters(subject: Subject) -> tuple[Meter, ...]:
 
 def resources(subject: Subject) -> Table:
     """Return the resources of the role with their states and dependencies."""
-    own = subject.state.resources_of(subject.id)
+    own = sorted(subject.state.resources_of(subject.id), key=lambda resource: resource.name.casefold())
     names = {resource.id: resource.name for resource in own}
     rows = tuple(
         TableRow((

@@ -40,6 +40,7 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
         ("drain-stopped", "drain-stopped-by-several", "drain-held", "incident-drain-failed"),
         (lazy("The drain of %(name)s stopped"),) * 2,
     ),
+    **dict.fromkeys(("windows-drain-failed", "windows-drain-error"), (lazy("The drain of %(name)s stopped"),) * 2),
     RuleCode.VOLUME_FAILED: (lazy("The volume %(name)s has failed"), lazy("The volume %(name)s had failed")),
     RuleCode.VOLUME_REDIRECTED: (
         lazy("The volume %(name)s is in redirected access"),

@@ -24,7 +24,8 @@ from clusters.presenters.lists.rows import href
 from clusters.presenters.pages.start import ClusterLine, present_line
 from clusters.presenters.pages.validation import mark_of
 from clusters.presenters.words import states, values
-from clusters.presenters.words.names import names_of
+from clusters.presenters.words.names import Names, names_of
+from clusters.presenters.words.resources import type_text
 from clusters.presenters.words.sentences import sentence
 from clusters.runs.validation import run_of
 
@@ -59,7 +60,9 @@ def present_overview(cluster: Cluster) -> Overview:
     panels = tuple(address(cluster.slug) for address in PANELS)
     line = present_line(cluster, max_issues=MAX_ISSUES)
     facts = Facts(()) if info is None else Facts((_quorum(subject, info), _host_and_networks(subject, line)))
-    return Overview(line, facts, _core_resources(subject), _core_owner(subject), _properties(info), notes, panels)
+    return Overview(
+        line, facts, _core_resources(subject), _core_owner(subject), _properties(info, subject.names), notes, panels
+    )
 
 
 def _notes(subject: Subject, info: ClusterInfo) -> tuple[Note, ...]:
@@ -134,11 +137,15 @@ def _recent_events(line: ClusterLine) -> tuple[Fact, ...]:
     return (Fact(_("Recent Cluster Events"), text, events.href, hint=hint),)
 
 
-def _properties(info: ClusterInfo | None) -> Facts:
+def _properties(info: ClusterInfo | None, names: Names) -> Facts:
     if info is None:
         return Facts(())
     facts = tuple(
-        Fact(name, value or "–", hint="" if has_effect(info, name) else _("not simulated"))
+        Fact(
+            name,
+            (names.get(value, value) if name == "LowerQuorumPriorityNodeId" else value) or "–",
+            hint="" if has_effect(info, name) else _("not simulated"),
+        )
         for name, value in info.properties
     )
     half = (len(facts) + 1) // 2
@@ -156,13 +163,13 @@ def _core_resources(subject: Subject) -> Table:
             (
                 Cell(resource.name, "name"),
                 Cell(mark=states.mark(states.RESOURCE, resource.state)),
-                Cell(values.word(values.RESOURCE_TYPES, resource.type)),
+                Cell(type_text(resource)),
                 Cell(sentence(resource.information, subject.names), "info"),
             ),
             menu_href=reverse("menu", args=[subject.slug, "resource", resource.id]),
         )
         for role in core_roles
-        for resource in subject.state.resources_of(role)
+        for resource in sorted(subject.state.resources_of(role), key=lambda resource: resource.name.casefold())
     ]
     heads = (_("Name"), _("Status"), _("Type"), _("Information"))
     return Table(_("Cluster Core Resources"), heads, tuple(rows), _("This cluster reports no core resources."))

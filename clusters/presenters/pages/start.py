@@ -122,7 +122,7 @@ def _description(summary: Summary) -> str:
 
 def _roles(summary: Summary) -> str:
     total = counts.count_text("roles", summary.roles)
-    statuses = sorted(summary.statuses.items(), key=lambda pair: -pair[1])[:MAX_STATUSES]
+    statuses = sorted(summary.statuses.items(), key=lambda pair: (-pair[1], pair[0]))[:MAX_STATUSES]
     parts = [f"{count} {_status_word(status)}" for status, count in statuses]
     if others := summary.roles - sum(count for _status, count in statuses):
         parts.append(ngettext("%(count)s other", "%(count)s others", others) % {"count": others})

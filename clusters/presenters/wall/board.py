@@ -157,5 +157,6 @@ def _summary(clusters: Sequence[Cluster]) -> str:
     statuses = Counter[str]()
     for cluster in clusters:
         statuses.update(summarize(cluster).statuses)
-    parts = (f"{count} {states.mark(states.ROLE, status).word}" for status, count in statuses.most_common())
+    by_count = sorted(statuses.items(), key=lambda pair: (-pair[1], pair[0]))
+    parts = (f"{count} {states.mark(states.ROLE, status).word}" for status, count in by_count)
     return f"{counts.count_text('roles', statuses.total())}: {', '.join(parts)}"

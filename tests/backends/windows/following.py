@@ -74,9 +74,9 @@ class Follower:
         self._run_until(until)
 
     def _plan(self, planned):
-        for each in planned:
-            at = self.lab.engine.now + round(each.after_s * 1000)
-            self._due[each.read] = min(at, self._due.get(each.read, at))
+        for plan in planned:
+            at = self.lab.engine.now + round(plan.after_s * 1000)
+            self._due[plan.read] = min(at, self._due.get(plan.read, at))
 
     def _read_due(self, until, once=False):
         while reads := [read for read, at in self._due.items() if at <= until]:

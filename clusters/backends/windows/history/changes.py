@@ -93,6 +93,8 @@ class Step:
     def _follow_node(self, before: Node, after: Node) -> None:
         if self._is_running and (before.state, before.drain) != (after.state, after.drain):
             self._roles.lost_unobserved.discard(after.id)
+            if before.state is not after.state:
+                self._past.add_beginning(after, after.state, self._at, self._new)
             for episode in self._roles.add_node(NodeChange(before, after), self._at):
                 self._note_drain(episode)
 

@@ -71,7 +71,7 @@ class Episode:
             return False
         if role.status in PLANNED_MOVES and not self.is_planned:
             return not self.is_over and not self.is_manual and self.reason is None
-        # The cluster restarts a failed role at once, or only much later.
+        # The cluster restarts a failed role immediately, or only much later.
         return not self.is_over or (self.has_failed and at - self.changed_at <= SAME_MOMENT)
 
     def is_explained_by(self, evidence: RoleEvidence) -> bool:

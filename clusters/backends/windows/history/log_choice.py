@@ -46,6 +46,8 @@ def logs_of_episode(episode: Episode, role: Role) -> Iterator[Choice]:
         yield episode.source, MACHINE_MANAGEMENT
     if is_machine and (episode.has_failed or (episode.is_planned and episode.is_over and not episode.has_moved)):
         yield role.owner, HIGH_AVAILABILITY
+    if role.status == "paused-critical":
+        yield role.owner, MACHINE_MANAGEMENT  # says which volume is full or lost
     if episode.has_failed:
         yield role.owner, SYSTEM
 

@@ -6,8 +6,9 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from clusters.backends.windows.history.evidence import FAILOVER, ISOLATED, QUARANTINED, RESOURCE_FAILED
+from clusters.backends.windows.history.explanations import SAME_MOMENT
 from clusters.domain.changes import diff
-from clusters.domain.items import Item, Node, Resource, Role
+from clusters.domain.items import Item, Node, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import LogEntry
 from clusters.domain.recovery import recent
@@ -15,11 +16,9 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 
 FIELDS = {Node.kind: ("until",), Role.kind: ("failovers", "home"), Resource.kind: ("restarts",)}
-DURATIONS = {
-    QUARANTINED: (NodeState.QUARANTINED, "QuarantineDuration"),
-    ISOLATED: (NodeState.ISOLATED, "ResiliencyDefaultPeriod"),
-}
-"""By event ID: the state that begins, and the property of the cluster with its duration in seconds."""
+BEGINNINGS = {QUARANTINED: NodeState.QUARANTINED, ISOLATED: NodeState.ISOLATED}
+DURATIONS = {NodeState.QUARANTINED: "QuarantineDuration", NodeState.ISOLATED: "ResiliencyDefaultPeriod"}
+"""The property of the cluster that says for how many seconds a node has this state."""
 UNLIMITED = 4294967295
 
 
@@ -63,8 +62,20 @@ class Past:
             # After that many, a failure is not followed by a restart.
             if item.restart_action and len(restarts) < item.restart_threshold:
                 self._set(key, "restarts", tuple(sorted({*restarts, entry.at})))
-        elif key and isinstance(item, Node) and entry.code in DURATIONS:
-            self._add_end(key, item, entry, state)
+        elif key and isinstance(item, Node) and entry.code in BEGINNINGS:
+            self.add_beginning(item, BEGINNINGS[entry.code], entry.at, state)
+
+    def add_beginning(self, node: Node, begins: NodeState, at: datetime, state: State) -> None:
+        """Note when a node got this state, as an event says or as the console saw."""
+        seconds = dict(state.cluster.properties).get(DURATIONS.get(begins, ""), "")
+        if not (seconds.isdecimal() and 0 < int(seconds) < UNLIMITED):
+            return
+        key, end = key_of(node), at + timedelta(seconds=int(seconds))
+        known = self._ends.get((key, begins), end)
+        # Of two reports about the same moment, the earlier one is more exact.
+        self._ends[key, begins] = end = min(end, known) if abs(end - known) <= SAME_MOMENT else max(end, known)
+        if node.state is begins:
+            self._set(key, "until", end)
 
     def add_drained(self, role: Key, node: Node) -> None:
         """Note that a drain has moved the role from this node."""
@@ -85,20 +96,11 @@ class Past:
             elif isinstance(item, Node) and (until := self._get(key, "until")) and until <= now:
                 self._set(key, "until", None)
 
-    def _add_end(self, key: Key, node: Node, entry: LogEntry, state: State) -> None:
-        begins, name = DURATIONS[entry.code]
-        seconds = dict(state.cluster.properties).get(name, "")
-        if seconds.isdecimal() and 0 < int(seconds) < UNLIMITED:
-            end = entry.at + timedelta(seconds=int(seconds))
-            self._ends[key, begins] = end = max(end, self._ends.get((key, begins), end))
-            if node.state is begins:
-                self._set(key, "until", end)
-
     def _follow_node(self, key: Key, before: Item | None, node: Node) -> None:
         if isinstance(before, Node) and before.state is not node.state:
             self._ends.pop((key, before.state), None)
             self._set(key, "until", self._ends.get((key, node.state)))
-        elif node.state not in (NodeState.ISOLATED, NodeState.QUARANTINED):
+        elif node.state not in DURATIONS:
             self._set(key, "until", None)
         if node.state is NodeState.UP and not node.paused:
             for role in [role for role, values in self._values.items() if values.get("home") == node.id]:

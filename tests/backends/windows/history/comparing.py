@@ -38,7 +38,7 @@ class Comparison:
             self._names.setdefault(change.key, getattr(observation.state.get(change.key), "name", ""))
 
     def _with_true_causes(self):
-        """Yield each transition with the causes of the object's changes since the console last saw that field change."""
+        """Yield each transition with the causes of the object's changes since that field last changed."""
         seen_at, simulated = {}, {}
         for change in self.lab.script.transitions:
             item = self.lab.engine.facts.get(change.key)

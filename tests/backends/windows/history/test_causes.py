@@ -14,6 +14,7 @@ from tests.backends.windows.history.logging_cluster import (
     RESOURCE,
     RUNNING,
     STARTING,
+    VM_ID,
     WEB,
 )
 
@@ -124,6 +125,13 @@ def test_no_node_is_asked_why_a_role_cannot_be_read(cluster):
     assert not cluster.planned
 
 
+def test_hyper_v_is_asked_why_it_paused_a_machine(cluster):
+    cluster.write("N1", 16060, "web server", VM_ID, log=MACHINE_MANAGEMENT, names=("VmName", "VmId"))
+    cluster.change(WEB, status="paused-critical")
+    cluster.read_planned()
+    assert [(event.code, event.subject.id) for event in cluster.events] == [(16060, WEB.id)]
+
+
 def test_a_failed_read_is_tried_once_more(cluster):
     cluster.change(N1, state=NodeState.DOWN)
     for expected in (1, 0):
@@ -211,9 +219,12 @@ def test_restarts_and_failovers_are_counted_during_their_periods(cluster):
     assert counts == [(1, 1), (0, 1), (0, 0)]
 
 
-def test_a_quarantine_ends_after_the_duration_that_the_cluster_has(cluster):
+@pytest.mark.parametrize("is_logged", [True, False])
+def test_a_quarantine_ends_after_the_duration_that_the_cluster_has(cluster, is_logged):
     began_at = cluster.now
-    cluster.write("N3", 1672, "N1", "3")
+    if is_logged:
+        cluster.write("N3", 1672, "N1", "3")
+        cluster.wait(3)
     cluster.change(N1, state=NodeState.QUARANTINED)
     cluster.read_planned()
     assert cluster.present(N1).until == began_at + timedelta(hours=2)

@@ -1,0 +1,42 @@
+"""The incidents of a Windows cluster show its events, although the console reads them after the state."""
+
+from dataclasses import replace
+
+import pytest
+
+from clusters.domain.incidents.outcomes import is_interrupted
+from clusters.domain.items import Role
+from clusters.domain.states import RoleState
+from clusters.models import Incident
+from tests.backends.windows.lab_comparison import SCENARIOS, lab_of
+from tests.live.simulated_browser import read
+from tests.winlab.lab import Lab
+
+CLUSTER = "cluster profile=2012R2 nodes=3 witness=share\ncsv vol1 on=N1\nvm web on=N2 csv=vol1\n----\nok\n\n"
+
+
+@pytest.mark.parametrize(
+    ("lines", "rule", "name", "event"),
+    [
+        ("fail power N2\nrun 60s", "node-down", "N2", "Node N2 was removed from the active cluster membership."),
+        ("fail guest-crash web\nrun 60s", "role-failed", "web", "Resource Virtueller Computer web of role web failed."),
+        ("fail resource-fails web.vm\nrun 60s", "role-failed", "web", "Role web fails over to N1."),
+        ("fail volume vol1\nrun 60s", "volume-failed", "vol1", "Volume vol1 "),
+    ],
+)
+def test_an_incident_opens_and_shows_its_events(twins_after, lines, rule, name, event):
+    twins = twins_after(Lab.scenario(CLUSTER + lines, german=True))
+    console = twins.windows
+    assert console.incidents() == twins.simulated.incidents()
+    incident = Incident.objects.get(cluster=console.cluster, rule=rule, name=name)
+    assert event in read(console.get(f"{console.root}incidents/{incident.pk}/")).find("main").text()
+
+
+def test_a_full_volume_is_an_incident(twins_after):
+    (path,) = (path for path in SCENARIOS if path.stem == "C16-a-volume-becomes-full")
+    assert twins_after(lab_of(path, "2025")).windows.incidents() == [("volume-full", "vol1", True, 0)]
+
+
+def test_a_live_migration_is_no_interruption_although_its_target_is_unknown():
+    migrating = Role("a1", "web", state=RoleState.ONLINE, status="live-migrating", owner="1")
+    assert not is_interrupted(migrating, replace(migrating, status="running", owner="2"))

@@ -1,0 +1,53 @@
+"""A scenario gives the same pages on a simulated cluster and through the lab, apart from what Windows does not report.
+
+Every scenario is compared on the overview, the wall, the board and the lists of roles and disks. Some are compared on
+all pages.
+"""
+
+import re
+
+import pytest
+
+from tests.backends.windows.lab_comparison import SCENARIOS, VERSIONS, differences, lab_of
+from tests.backends.windows.pages.permitted import OTHER_INCIDENTS, UNANNOUNCED, unexplained
+
+GUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", re.IGNORECASE)
+FAST = {("INCIDENT-a-role-that-fails", "2025"), ("P12-a-preferred-owner-that-is-set-later", "2012R2")}
+THOROUGH = {
+    "INCIDENT-a-role-that-fails", "P12-a-preferred-owner-that-is-set-later", "C01-lost-storage-link-redirects",
+    "D01-two-run-and-the-third-waits", "Q03-two-nodes-and-witness-lose-one", "INCIDENT-a-network-that-fails",
+}  # fmt: skip
+
+
+def cases():
+    """A quarter of the cases runs with the simulations, and the others with the storms."""
+    for number, path in enumerate(SCENARIOS):
+        for place, version in enumerate(VERSIONS):
+            is_early = path.stem in THOROUGH or number % 4 == 2 * place
+            marks = () if (path.stem, version) in FAST else pytest.mark.simulation if is_early else pytest.mark.storm
+            yield pytest.param(path, version, marks=marks, id=f"{path.stem}-{version}")
+
+
+@pytest.mark.parametrize(("path", "version"), [*cases()])
+def test_a_scenario_gives_the_same_pages(twins_after, path, version):
+    lab = lab_of(path, version)
+    if lab is None:
+        pytest.skip("this version cannot have the cluster")
+    twins = twins_after(lab)
+    if not twins.follower.is_current:
+        pytest.skip("no node answers for the cluster")
+    consoles = twins.simulated, twins.windows
+    simulated, windows = (console.pages(is_thorough=path.stem in THOROUGH) for console in consoles)
+    is_unannounced = any(line.verb in UNANNOUNCED for block in lab.script.blocks for line in block.lines)
+    wrong, same = unexplained(
+        simulated,
+        windows,
+        twins.simulated.reasons() | twins.windows.reasons(),
+        [(found.field, found.name) for found in differences(lab.engine.state(), twins.follower.state)],
+        has_other_incidents=is_unannounced or path.stem in OTHER_INCIDENTS,
+    )
+    assert not wrong, "\n".join(wrong)
+    assert same
+    assert not [
+        line for title, lines in windows.items() for line in lines if GUID.search(line) and "event" not in title
+    ]
