@@ -195,6 +195,7 @@ _NETWORK_COLUMNS = (
         "num",
     ),
 )
+NODE_NAME = "node_name"  # to sort by; it is no field of events
 _EVENT_COLUMNS = (
     Column(
         "level",
@@ -210,8 +211,9 @@ _EVENT_COLUMNS = (
         "node",
         lazy("Node"),
         lambda event, names: names.get(event.node, event.node),
-        ("node", "-at", "-id"),
+        (NODE_NAME, "-at", "-id"),
         "cell-node",
+        ("node",),
     ),
     Column("text", lazy("Description"), events.event_text, (), "info"),
     Column("log", lazy("Log"), lambda event, names: events.log_name(log_of(event.code)), fields=("code",)),

@@ -10,7 +10,8 @@ from functools import reduce
 from operator import or_
 from typing import Any
 
-from django.db.models import BigIntegerField, Count, Model, Q, QuerySet
+from django.db.models import BigIntegerField, Case, Count, F, Model, Q, QuerySet, Value, When
+from django.db.models.functions import Lower
 
 from clusters.domain.amounts import is_between
 from clusters.domain.keys import Key
@@ -18,7 +19,7 @@ from clusters.models import Cluster, LogEntry, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.definition import Chip
 from clusters.presenters.lists.event_objects import naming
-from clusters.presenters.lists.kinds import KINDS
+from clusters.presenters.lists.kinds import KINDS, NODE_NAME
 from clusters.presenters.lists.role_counts import count_roles
 from clusters.presenters.lists.sorted_objects import SORTED_LISTS
 from clusters.presenters.lists.specification import ListSpec
@@ -70,7 +71,15 @@ def stored(cluster: Cluster, spec: ListSpec) -> QuerySet[Any]:
         )
     except ValueError:  # the page says what is wrong
         return table.none()
+    if NODE_NAME in spec.order:
+        table = table.alias(**{NODE_NAME: _node_name(cluster)})
     return table.filter(*words, chips, conditions).order_by(*_order(spec))
+
+
+def _node_name(cluster: Cluster) -> Lower:
+    """Return the name that the list shows for the node of a row, which contains only its id."""
+    names = (When(node=node.id, then=Value(node.name)) for node in state_of(cluster).nodes())
+    return Lower(Case(*names, default=F("node")))
 
 
 def _word_condition(cluster: Cluster, kind: str, word: str) -> Q:
