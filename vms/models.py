@@ -55,6 +55,7 @@ class VirtualMachine(Observed):
     secure_boot = models.CharField(max_length=20, default="off", null=True)  # noqa: DJ001
     is_hardware_known = models.BooleanField(default=True)
     computer_name = models.CharField(max_length=255, blank=True, default="")
+    integration_version = models.CharField(max_length=255, blank=True, default="")
     start_delay_s = models.BigIntegerField(null=True)
     has_tpm = models.BooleanField(null=True)
     processor_compatibility = models.BooleanField(null=True)

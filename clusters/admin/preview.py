@@ -14,7 +14,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.ledger import snapshots
 from clusters.models import Cluster, Observed
-from clusters.presenters.actions.current_values import current, value_text
+from clusters.presenters.actions.current_values import current_text, value_text
 from clusters.presenters.words.actions import question_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -98,7 +98,7 @@ def _of_one(
         return tuple(
             Setting(
                 question_label(question.name),
-                value_text(question, current(question, action, state, [key]), names),
+                current_text(question, action, state, key, names),
                 "" if answers is None else value_text(question, answers.get(question.name), names),
             )
             for question in action.questions

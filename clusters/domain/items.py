@@ -73,6 +73,8 @@ class ClusterInfo(Named):
     remarks: tuple[Message, ...] = ()  # other information from the cluster: work in progress, tickets, mixed versions
     traits: tuple[Trait, ...] = ()  # its differences from a Windows failover cluster
     address: str = ""  # IP address of the cluster itself; "" if it has none, or if that is unknown
+    read_only_properties: tuple[str, ...] = ()  # names of those that the cluster does not let the console set
+    empty_sites: tuple[str, ...] = ()  # names of sites without nodes
 
     @property
     def is_frozen(self) -> bool:
@@ -263,6 +265,7 @@ class Resource(Named):
     owner: str = ""  # its node, if that is not the owner of its role
     depends_on_any: tuple[str, ...] = ()  # also one of these
     setting: str = ""  # the service, command line, script, address or client access name
+    separate_monitor: bool = False  # it runs in a Resource Monitor of its own
 
 
 @dataclass(frozen=True, slots=True)

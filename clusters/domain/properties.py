@@ -94,6 +94,8 @@ def has_effect(info: ClusterInfo, name: str) -> bool:
 
 def can_be_set(info: ClusterInfo, name: str) -> bool:
     """Return whether administrators can set the property."""
+    if name in info.read_only_properties:
+        return False
     definition = PROPERTIES.get(name)
     return not is_windows(info) or definition is None or definition.kind is not Kind.READ_ONLY
 
@@ -128,7 +130,8 @@ def refusal(state: State, command: Command) -> Message:
     if not isinstance(command, SetCluster) or not is_windows(state.cluster):
         return NOTHING
     reasons = (value_refusal(state, name, text) for name, text in command.values if name in PROPERTIES)
-    return next(filter(None, reasons), NOTHING)
+    fixed = (name for name, _text in command.values if name in state.cluster.read_only_properties)
+    return next(filter(None, (*reasons, *(say("windows-property-read-only", name=name) for name in fixed))), NOTHING)
 
 
 def value_refusal(state: State, name: str, text: str) -> Message:

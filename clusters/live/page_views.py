@@ -280,9 +280,14 @@ regions.register(
         otherwise=GONE,
     ),
     Region("rules", "placement/_rules.html", EVERY_KIND, _presented("rules", present_rules)),
-    Region("sites", "placement/_sites.html", frozenset({"node"}), _presented("sites", present_sites)),
     Region(
-        "start-sets", "placement/_sets.html", frozenset({"set", "role"}), _presented("start_order", present_start_order)
+        "sites", "placement/_sites.html", frozenset({"node", "cluster", "limits"}), _presented("sites", present_sites)
+    ),
+    Region(
+        "start-sets",
+        "placement/_sets.html",
+        frozenset({"set", "role", "limits"}),
+        _presented("start_order", present_start_order),
     ),
     Region("handover", "clusters/_handover.html", EVERY_KIND, _presented("sections", present_handover), personal=True),
     Region("incidents", "incidents/_list.html", frozenset({"incident", "cluster", SOURCE}), _incidents, personal=True),

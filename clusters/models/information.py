@@ -23,6 +23,8 @@ class ClusterInfo(Observed):
     remarks = models.JSONField(default=list)
     traits = models.JSONField(default=list)
     address = models.CharField(max_length=64, blank=True, default="")
+    read_only_properties = models.JSONField(default=list)
+    empty_sites = models.JSONField(default=list)
 
 
 class Limits(Observed):

@@ -44,6 +44,7 @@ class Resource(Observed):
     depends_on = models.JSONField(default=list)
     depends_on_any = models.JSONField(default=list)
     setting = models.CharField(max_length=255, blank=True, default="")
+    separate_monitor = models.BooleanField(default=False)
     possible_owners = models.JSONField(null=True)
     restart_action = models.SmallIntegerField()
     restart_threshold = models.BigIntegerField()

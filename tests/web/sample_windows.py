@@ -35,6 +35,7 @@ DETAILS = {
     "adapters": (NetworkAdapter("a", "Production", "00:15:5D:01:02:03", 0, "", VlanMode.TRUNK, ADDRESSES),),
     "checkpoints": (Checkpoint("c1", "Before the update", has_memory=None), Checkpoint("c2", "After", "c1", size_mb=9)),
     "integration_services": (IntegrationService("Heartbeat", True, True), IntegrationService("VSS", False)),
+    "integration_version": "6.3.9600.16384",
     "has_tpm": True,
     "processor_compatibility": True,
     "start_delay_s": 120,

@@ -141,6 +141,7 @@ class VirtualMachine(Named):
     has_tpm: bool | None = None
     processor_compatibility: bool | None = None  # it can migrate to nodes with another version of the processor
     integration_services: tuple[IntegrationService, ...] = ()
+    integration_version: str = ""  # of the integration services in the guest
     remarks: tuple[Message, ...] = ()  # other information from its host: replication, running jobs
     warnings: tuple[Message, ...] = ()  # likewise, but somebody should look at it
 

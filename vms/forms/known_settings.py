@@ -3,15 +3,20 @@
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Role
+from clusters.domain.state import State
+from clusters.domain.unread import has_unread_services
+from clusters.presenters.words import values
 from vms.domain.items import VirtualMachine
 from vms.domain.settings import unknown_settings
 from vms.forms.settings import SETTINGS
 
 
-def known_settings(vm: VirtualMachine, role: Role) -> tuple[tuple[str, str], ...]:
+def known_settings(state: State, vm: VirtualMachine, role: Role) -> tuple[tuple[str, str], ...]:
     """Return the label and the value of each setting."""
-    unknown = unknown_settings(vm)
+    missing = dict.fromkeys(unknown_settings(vm), _("unknown"))
+    if has_unread_services(state):
+        missing["monitored_services"] = str(values.NOT_READ)
     return tuple(
-        (str(setting.label), _("unknown") if setting.name in unknown else setting.show(setting.read(vm, role)) or "–")
+        (str(setting.label), missing.get(setting.name) or setting.show(setting.read(vm, role)) or "–")
         for setting in SETTINGS
     )

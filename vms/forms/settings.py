@@ -20,6 +20,7 @@ from clusters.domain.items import Network, Role
 from clusters.domain.log import field_text
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
+from clusters.domain.unread import has_unread_services
 from clusters.domain.versions import known_priorities, not_in_version
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
@@ -185,6 +186,11 @@ class MachineSettingsForm(forms.Form):
         Such a machine keeps its name and firmware, and has no actions for the start and stop of its host.
         """
         return Trait.MACHINE_FILES in self.state.cluster.traits
+
+    @property
+    def has_unread_services(self) -> bool:
+        """Return whether the console does not read the monitored services."""
+        return has_unread_services(self.state)
 
     @property
     def why_no_secure_boot(self) -> str:

@@ -24,6 +24,8 @@ def guest_facts(info: ClusterInfo, vm: VirtualMachine) -> Iterator[Fact]:
         yield Fact(_("IP addresses"), ", ".join([*addresses[:MAX_ADDRESSES], *more]), long=True)
     if is_windows(info) and vm.power is Power.RUNNING:
         yield Fact(_("Integration services"), _integration_state(vm), hint=_disabled_services(vm))
+    if vm.integration_version:
+        yield Fact(_("Integration services version"), legible(vm.integration_version))
 
 
 def _integration_state(vm: VirtualMachine) -> str:

@@ -40,7 +40,7 @@ FIELDS |= {
     "stop_action": lazy("automatic stop action"), "computer_name": lazy("computer name"),
     "start_delay_s": lazy("automatic start delay (s)"), "processor_compatibility": lazy("processor compatibility"),
     "integration_services": lazy("integration services"), "is_hardware_known": lazy("hardware was read"),
-    "warnings": lazy("warnings"),
+    "integration_version": lazy("version of the integration services"), "warnings": lazy("warnings"),
 }  # fmt: skip
 
 

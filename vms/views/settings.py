@@ -87,7 +87,7 @@ def _crumbs(visit: Visit, vm: VirtualMachine) -> tuple[Crumb, ...]:
 
 def _show_known(request: UserRequest, visit: Visit, vm: VirtualMachine, role: Role) -> HttpResponse:
     """Show the settings without a form, whose fields would have to invent values."""
-    context = {"vm": vm, "settings": known_settings(vm, role)}
+    context = {"vm": vm, "settings": known_settings(visit.state, vm, role)}
     status = 409 if request.method == "POST" else 200
     return render_page(request, visit, "vms/knownsettings.html", _crumbs(visit, vm), context, status)
 

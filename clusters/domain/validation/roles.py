@@ -20,6 +20,7 @@ from clusters.domain.name_lists import listed
 from clusters.domain.node_losses import losses, without_memory
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleState
+from clusters.domain.unread import has_unread_owners
 from clusters.domain.validation.definition import (
     Category,
     Findings,
@@ -50,6 +51,8 @@ def enough_possible_owners(state: State, at: datetime) -> Findings:
     found = [role for role in _roles(state) if len(possible.get(role.id, nodes) & nodes) < LEAST_OWNERS]
     if found:
         yield failed(say("found-single-owner", roles=listed(found), count=len(found)), found)
+    if unread := [role for role in _roles(state) if has_unread_owners(state, role.id)]:
+        yield unknown(say("windows-owners-not-read"), unread)
 
 
 def existing_preferred_owners(state: State, at: datetime) -> Findings:

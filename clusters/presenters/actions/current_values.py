@@ -20,6 +20,7 @@ from clusters.domain.scores import INFINITY
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
 from clusters.domain.unclustered_disks import UnclusteredDisk
+from clusters.domain.unread import has_unread_owners
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import choice_label
 from clusters.presenters.words.fields import TYPED
@@ -34,6 +35,11 @@ def _limit(resource: Resource | None) -> int | None:
 def _possible(state: State, resource: Resource | None) -> tuple[str, ...]:
     listed = resource.possible_owners if resource else ()
     return tuple(node.id for node in state.nodes()) if listed is None else listed
+
+
+def _has_unread_owners(state: State, key: Key) -> bool:
+    resource = state.find(Resource, key.id)
+    return resource is not None and has_unread_owners(state, resource.role)
 
 
 def _member_names(state: State, group: AffinityRule | GroupSet | None) -> tuple[str, ...]:
@@ -95,6 +101,11 @@ READS: dict[tuple[str, str], Read] = {
 }
 """Functions that read the current value, by action and question."""
 
+UNREAD: dict[tuple[str, str], Callable[[State, Key], bool]] = {
+    ("set-possible-owners", "possible_owners"): _has_unread_owners,
+}
+"""By action and question: whether the console does not read the value of an object."""
+
 KNOWN: dict[tuple[str, str], Callable[[State, Key], Sequence[tuple[str, str]]]] = {
     ("set-cluster", "property"): lambda state, key: [
         (name, _property(state.cluster, name, value))
@@ -111,10 +122,25 @@ KNOWN: dict[tuple[str, str], Callable[[State, Key], Sequence[tuple[str, str]]]] 
 """By action and question: the only possible answers, with their labels."""
 
 
+def is_read(question: Question, action: Action, state: State, keys: Sequence[Key]) -> bool:
+    """Return whether the console reads the value of all these objects from the cluster."""
+    is_unread = UNREAD.get((action.name, question.name))
+    return is_unread is None or not any(is_unread(state, key) for key in keys)
+
+
 def current(question: Question, action: Action, state: State, keys: Sequence[Key]) -> Any:
-    """Return the current value of the objects; None if they have none, or different values."""
+    """Return the current value of the objects; None if they have none or different values, or if it is not read."""
+    if not is_read(question, action, state, keys):
+        return None
     values = [_value(question, action, state, key) for key in keys]
     return values[0] if all(value == values[0] for value in values) else None
+
+
+def current_text(question: Question, action: Action, state: State, key: Key, names: Mapping[str, str]) -> str:
+    """Return the text of the object's current value."""
+    if not is_read(question, action, state, [key]):
+        return str(values.NOT_READ)
+    return value_text(question, current(question, action, state, [key]), names)
 
 
 def value_text(question: Question, value: Any, names: Mapping[str, str]) -> str:

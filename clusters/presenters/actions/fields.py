@@ -11,8 +11,9 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.domain.versions import not_in_version
-from clusters.presenters.actions.current_values import KNOWN, current
+from clusters.presenters.actions.current_values import KNOWN, current, is_read
 from clusters.presenters.actions.targets import Option, node_options
+from clusters.presenters.words import values
 from clusters.presenters.words.actions import CHOICES, QUESTIONS, choice_label, question_label
 from clusters.presenters.words.sentences import sentence
 
@@ -49,6 +50,7 @@ def dialog_field(
     empty = question.accepts("")
     selected = present if isinstance(present, tuple) else ()
     none = str(text.none) if text else ""
+    none = none if is_read(question, action, state, keys) else str(values.NOT_READ)
     match question.answer:
         case Answer.NODE:
             has_ranking = keys[0].kind in ("role", "vm") and len(keys) == 1 and not question.optional

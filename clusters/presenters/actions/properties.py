@@ -16,7 +16,7 @@ from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.cluster_settings import label_and_hint
 from clusters.presenters.actions.conflicts import with_values
-from clusters.presenters.actions.current_values import current, value_text
+from clusters.presenters.actions.current_values import current, is_read, value_text
 from clusters.presenters.actions.dialog import Dialog, dialog
 from clusters.presenters.actions.fields import Field
 from clusters.presenters.actions.links import PAGES, address, properties_address
@@ -170,6 +170,8 @@ def _setting(field: Field, question: Question, part: Part, state: State, names: 
     if part.group:
         label, hint = label_and_hint(state.cluster, part.group, question.name)
         field = replace(field, label=label, hint=hint, widget="number" if field.value.isdigit() else "text")
+    if not is_read(question, part.action, state, part.keys):
+        return Setting(replace(field, widget="unread", options=(), hint=""), field.hint, is_mixed=False)
     stored = field.stored[0] if field.stored else ""
     is_mixed = not stored and _differs(question, part, state)
     text = _("different") if is_mixed else value_text(question, stored, names) if stored else _("empty")

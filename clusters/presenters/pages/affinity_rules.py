@@ -12,7 +12,9 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.registry import ACTIONS, check_action
 from clusters.domain.affinity import OF_SITES, AffinityRule, anti_affinity_rules, is_kept, places_of
 from clusters.domain.commands import CLUSTER
-from clusters.domain.items import Node, Role
+from clusters.domain.items import Node, Role, key_of
+from clusters.domain.keys import Key
+from clusters.domain.limits import Refusals
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
@@ -25,8 +27,16 @@ MAX_NAMED_ROLES = 4
 
 
 @dataclass(frozen=True, slots=True)
+class Button:
+    """A button that opens a dialog. With a `refusal`, it is disabled."""
+
+    href: str
+    refusal: str
+
+
+@dataclass(frozen=True, slots=True)
 class RuleRow:
-    """One rule. Without addresses it comes from anti-affinity names, which are settings of the roles."""
+    """One rule. Without buttons it comes from anti-affinity names, which are settings of the roles."""
 
     name: str
     type: str
@@ -34,8 +44,8 @@ class RuleRow:
     strength: str
     mark: StateMark
     hint: str
-    change_href: str = ""
-    remove_href: str = ""
+    change: Button | None = None
+    remove: Button | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,8 +82,8 @@ def _row(rule: AffinityRule, state: State, slug: str = "") -> RuleRow:
         choice_label("strength", rule.strength),
         mark,
         hint if slug else " · ".join(filter(None, (hint, _("set as anti-affinity of the roles")))),
-        dialog_address(slug, "set-affinity-rule", "rule", rule.id) if slug else "",
-        dialog_address(slug, "remove-affinity-rule", "rule", rule.id) if slug else "",
+        button(state, slug, "set-affinity-rule", key_of(rule)) if slug else None,
+        button(state, slug, "remove-affinity-rule", key_of(rule)) if slug else None,
     )
 
 
@@ -96,6 +106,12 @@ def role_names(members: Iterable[str], state: State) -> str:
     shown = ", ".join(names[:MAX_NAMED_ROLES])
     more = len(names) - MAX_NAMED_ROLES
     return _("%(names)s and %(count)s more") % {"names": shown, "count": more} if more > 0 else shown
+
+
+def button(state: State, slug: str, action: str, key: Key) -> Button:
+    """Return the button for an action on one object, with the reason if the cluster does not accept it."""
+    refusal = Refusals(state).reason(ACTIONS[action].command, key)
+    return Button(dialog_address(slug, action, key.kind, key.id), sentence(refusal, names_of(state)))
 
 
 def dialog_address(slug: str, action: str, kind: str, identity: str) -> str:

@@ -3,10 +3,11 @@
 from dataclasses import dataclass
 
 from clusters.domain.commands import SetSite
+from clusters.domain.items import key_of
 from clusters.domain.versions import missing_feature
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
-from clusters.presenters.pages.affinity_rules import dialog_address
+from clusters.presenters.pages.affinity_rules import Button, button
 from clusters.presenters.words.sentences import sentence
 
 
@@ -14,7 +15,7 @@ from clusters.presenters.words.sentences import sentence
 class NodeSite:
     node: str
     site: str
-    change_href: str
+    change: Button
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +23,7 @@ class Sites:
     """The content of `placement/_sites.html`. `refusal` says why the cluster has no sites."""
 
     nodes: tuple[NodeSite, ...]
+    empty: tuple[str, ...]  # sites without nodes
     refusal: str
 
 
@@ -30,8 +32,9 @@ def present_sites(cluster: Cluster) -> Sites:
     state = state_of(cluster)
     return Sites(
         tuple(
-            NodeSite(node.name, node.site, dialog_address(cluster.slug, "set-site", "node", node.id))
+            NodeSite(node.name, node.site, button(state, cluster.slug, "set-site", key_of(node)))
             for node in state.nodes()
         ),
+        state.cluster.empty_sites,
         sentence(missing_feature(state, SetSite)),
     )

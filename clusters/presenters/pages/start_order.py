@@ -7,13 +7,13 @@ from django.utils.translation import gettext as _
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.registry import ACTIONS, check_action
 from clusters.domain.commands import CLUSTER
-from clusters.domain.items import GroupSet
+from clusters.domain.items import GroupSet, key_of
 from clusters.domain.start_sets import in_order
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.summary import shown_roles
-from clusters.presenters.pages.affinity_rules import dialog_address, role_names
+from clusters.presenters.pages.affinity_rules import Button, button, dialog_address, role_names
 from clusters.presenters.words import counts
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import sentence
@@ -28,8 +28,8 @@ class SetCard:
     roles: str
     begins: str
     ready: str
-    change_href: str
-    remove_href: str
+    change: Button
+    remove: Button
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,8 +67,8 @@ def _card(group: GroupSet, groups: tuple[GroupSet, ...], state: State, slug: str
         role_names(group.members, state),
         _("Starts after %(sets)s") % {"sets": providers} if providers else _("Starts immediately"),
         _ready(group) if is_provider else "",
-        dialog_address(slug, "change-start-set", "set", group.id),
-        dialog_address(slug, "remove-start-set", "set", group.id),
+        button(state, slug, "change-start-set", key_of(group)),
+        button(state, slug, "remove-start-set", key_of(group)),
     )
 
 

@@ -9,8 +9,10 @@ from clusters.domain.actions.definition import Action
 from clusters.domain.items import Network, Witness
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.presenters.actions.current_values import KNOWN, current, value_text
+from clusters.presenters.actions.current_values import KNOWN, current, is_read, value_text
 from clusters.presenters.lists.quorum import quorum_words
+from clusters.presenters.words import values
+from clusters.presenters.words.actions import question_label
 from clusters.presenters.words.names import names_of
 
 
@@ -45,5 +47,7 @@ def _values(action: Action, state: State, key: Key) -> Iterator[str]:
     names = names_of(state)
     for question in action.questions:
         value = current(question, action, state, [key])
-        if value not in (None, "", ()) and (action.name, question.name) not in KNOWN:
+        if not is_read(question, action, state, [key]):
+            yield f"{question_label(question.name)}: {values.NOT_READ}"
+        elif value not in (None, "", ()) and (action.name, question.name) not in KNOWN:
             yield value_text(question, value, names)

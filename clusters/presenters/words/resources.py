@@ -9,9 +9,11 @@ from clusters.presenters.words import values
 
 
 def type_text(resource: Resource) -> str:
-    """Return the type of a resource with what it runs or provides, unless its name already says that."""
+    """Return the type of a resource with what it runs or provides, unless its name already says that, and whether it
+    has its own Resource Monitor."""
     word = values.word(values.RESOURCE_TYPES, resource.type)
-    return word if not resource.setting or resource.setting in resource.name else f"{word}: {resource.setting}"
+    text = word if not resource.setting or resource.setting in resource.name else f"{word}: {resource.setting}"
+    return _("%(type)s (separate Resource Monitor)") % {"type": text} if resource.separate_monitor else text
 
 
 def dependency_text(resource: Resource, names: Mapping[str, str]) -> str:

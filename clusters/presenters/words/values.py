@@ -77,6 +77,7 @@ QUORUM_MODELS: Words = {
     "disk-only": lazy("No Majority: Disk Only"),
     "majority": lazy("Majority"),
 }
+NOT_READ = lazy("Not read from Windows")
 DYNAMIC_QUORUM = lazy("dynamic quorum")
 CAUSES: dict[str, tuple[str, str, Promise]] = {
     "user": ("user", "", lazy("Manual")),

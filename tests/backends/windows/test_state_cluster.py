@@ -4,8 +4,10 @@ import pytest
 
 from clusters.backends.windows.reads import Part, Read
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
+from clusters.domain.commands import SetCluster
 from clusters.domain.items import Disk, GroupSet, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.messages import say
+from clusters.domain.properties import can_be_set, refusal
 from clusters.domain.states import AccessState, DiskState, DiskUse, DrainState, NetworkState, NodeState, RoleType
 from clusters.domain.traits import Trait
 from clusters.domain.unclustered_disks import UnclusteredDisk
@@ -28,6 +30,39 @@ def test_properties_come_from_three_tables():
     assert properties["QuarantineDuration"] == "7200"
     assert (properties["MoveTypeThreshold"], properties["MaximumVirtualMachineMigrations"]) == ("2000", "2")
     assert properties["Description"] == ""
+
+
+def test_only_properties_that_the_table_marks_can_be_set():
+    state = Observed().take_everything().state
+    names = ("QuarantineDuration", "Description", "MoveTypeThreshold", "MaximumVirtualMachineMigrations")
+    assert [can_be_set(state.cluster, name) for name in names] == [True, False, False, False]
+    command = SetCluster((("QuarantineDuration", "60"),))
+    assert not refusal(state, command)
+    state = seen(small().change("cluster", "QuarantineDuration", CanChange=False)).state
+    assert not can_be_set(state.cluster, "QuarantineDuration")
+    assert refusal(state, command) == say("windows-property-read-only", name="QuarantineDuration")
+
+
+def test_sites_without_nodes_are_kept_until_their_table_is_read_again():
+    recording = small().change("nodes", None, FaultDomain=["Site:AMSTERDAM"]).add("sites", Name="Rack 1", Type=2000)
+    observed = seen(recording)
+    assert observed.state.cluster.empty_sites == ("Utrecht",)
+    restarted = Observed(observed.state).take_snapshot(recording.incomplete("sites"))
+    assert restarted.state.cluster.empty_sites == ("Utrecht",)
+
+
+def test_a_role_for_cluster_aware_updating_is_remarked_while_it_exists():
+    observed = seen(small())
+    observed.take_groups(small().add("groups", Id=guid("99"), Name="CAU", GroupType=117, OwnerNode="N1"), "CAU")
+    assert observed.state.cluster.remarks == (say("windows-cluster-aware-updating"),)
+    observed.take_groups(small(), "CAU")
+    assert observed.state.cluster.remarks == ()
+
+
+def test_a_resource_has_its_separate_monitor():
+    recording = small().change("resources", None, SeparateMonitor=False)
+    state = seen(recording.change("resources", guid("72"), SeparateMonitor=True)).state
+    assert [resource.id for resource in state.all(Resource) if resource.separate_monitor] == [guid("72")]
 
 
 def test_the_oldest_node_decides_the_version():

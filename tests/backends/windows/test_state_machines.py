@@ -10,6 +10,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.states import RoleState
+from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.recorded_replies import (
     NOW,
     OLD,
@@ -195,7 +196,31 @@ def test_critical_replication_is_a_warning():
     machine = (
         Observed().take_snapshot(small().change("machines", "web 2", ReplicationHealth=3)).find(VirtualMachine, WEB_2)
     )
-    assert (machine.remarks, machine.warnings) == ((say("hyperv-replica-primary"),), (say("hyperv-replica-critical"),))
+    assert [remark.code for remark in machine.remarks] == ["hyperv-replica-primary"]
+    assert machine.warnings == (say("hyperv-replica-critical"),)
+
+
+@pytest.mark.parametrize(
+    ("mode", "state", "health", "note"),
+    [
+        (1, 3, 1, "to another server. Replication is enabled. The replication health is normal."),
+        (2, 7, 2, "on another server. Replication is paused."),
+        (1, 8, 3, "to another server. Replication has stopped after an error."),
+        (1, None, None, "to another server. The replication state is unknown."),
+    ],
+)
+def test_the_note_about_replication_has_mode_state_and_health(mode, state, health, note):
+    rows = small().change("machines", "web 2", ReplicationMode=mode, ReplicationState=state, ReplicationHealth=health)
+    (remark,) = Observed().take_snapshot(rows).find(VirtualMachine, WEB_2).remarks
+    assert sentence(remark).endswith(note)
+
+
+@pytest.mark.parametrize(("reported", "version"), [("6.3.9600.16384", "6.3.9600.16384"), ("0.0", ""), (None, "")])
+def test_integration_services_have_a_version_unless_it_is_zero(reported, version):
+    observed = Observed().take_snapshot()
+    recording = Recording("machines-of-node").change("hardware", None, IntegrationServicesVersion=reported)
+    observed.take(Part.HOST, recording, node="N1")
+    assert web(observed).integration_version == version
 
 
 def load(seconds, read, received):

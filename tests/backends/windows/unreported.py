@@ -210,7 +210,7 @@ ONLY_IN_WINDOWS = {
     **dict.fromkeys(
         (
             "cluster.properties.Description", "cluster.properties.Domain", "cluster.properties.RecentEventsResetTime",
-            "cluster.remarks",
+            "cluster.read_only_properties", "cluster.remarks",
             "disk.number", "disk.path", "resource.setting", "vm.adapters.mac",
             "vm.created_at", "vm.disks.path", "vm.firmware", "vm.has_tpm", "vm.integration_services",
             "vm.processor_compatibility", "vm.remarks", "vm.start_delay_s", "vm.uuid", "vm.warnings",

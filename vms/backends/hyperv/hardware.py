@@ -66,8 +66,14 @@ def _with_settings(machine: VirtualMachine, row: Record) -> VirtualMachine:
         firmware=firmware, secure_boot=SecureBoot.OFF if firmware is Firmware.BIOS else machine.secure_boot,
         start_action=START_ACTIONS.get(row.code("AutomaticStartAction")),
         stop_action=STOP_ACTIONS.get(row.code("AutomaticStopAction")),
-        start_delay_s=row.number("AutomaticStartDelay", UNLIMITED),
+        start_delay_s=row.number("AutomaticStartDelay", UNLIMITED), integration_version=_integration_version(row),
     )  # fmt: skip
+
+
+def _integration_version(row: Record) -> str:
+    """Return the version, or "". Windows writes 0.0 if it has none."""
+    version = row.text("IntegrationServicesVersion")
+    return version if version.strip("0.") else ""
 
 
 def _with_details(machine: VirtualMachine, rows: dict[str, list[Record]]) -> VirtualMachine:

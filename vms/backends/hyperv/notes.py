@@ -7,14 +7,23 @@ from clusters.backends.windows.state.answers import Answer, Rows
 from clusters.backends.windows.state.facts import Facts
 from clusters.backends.windows.state.records import UNLIMITED, Record
 from clusters.domain.changed import updated
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from vms.backends.hyperv.moves import EVERY_S
 from vms.domain.items import VirtualMachine
 
 RUNNING, FAILED = range(2, 7), 10
 MERGES, EXPORT, DISK_MOVES = (5, 50), 62, (306, 307)
 PRIMARY, REPLICAS = 1, (2, 3, 4)
-WARNING, CRITICAL = 2, 3
+NORMAL, WARNING, CRITICAL = 1, 2, 3
+# The numbers of Msvm_SummaryInformation. Those of the cmdlets differ.
+REPLICATION_STATES = {
+    **dict.fromkeys((1, 2), say("hyperv-replica-initial")), 3: say("hyperv-replica-replicating"),
+    4: say("hyperv-replica-prepared"), 5: say("hyperv-replica-failover-waits"), 6: say("hyperv-replica-failed-over"),
+    7: say("hyperv-replica-paused"), 8: say("hyperv-replica-error"), 9: say("hyperv-replica-needs-resync"),
+    10: say("hyperv-replica-resyncing"), 11: say("hyperv-replica-resync-paused"),
+    12: say("hyperv-replica-failing-over"), 13: say("hyperv-replica-failing-back"),
+    14: say("hyperv-replica-failed-back"),
+}  # fmt: skip
 KEPT_S = 300.0  # Hyper-V keeps a job for so long after its end
 OF_JOBS, OF_REPLICATION, SHIELDED = "hyperv-job-", "hyperv-replica", "hyperv-shielded"
 
@@ -111,9 +120,16 @@ def _failure(job: Record) -> Message:
 
 def _replication(row: Record) -> Iterator[Message]:
     if row.code("ReplicationMode") == PRIMARY:
-        yield say("hyperv-replica-primary")
+        yield say("hyperv-replica-primary", why=to_parameter(_replication_state(row)))
     elif row.code("ReplicationMode") in REPLICAS:
-        yield say("hyperv-replica-copy")
+        yield say("hyperv-replica-copy", why=to_parameter(_replication_state(row)))
+
+
+def _replication_state(row: Record) -> Iterator[Message]:
+    """Yield the state, and the health unless it is a warning of its own."""
+    yield REPLICATION_STATES.get(row.code("ReplicationState")) or say("hyperv-replica-state-unknown")
+    if row.code("ReplicationHealth") == NORMAL:
+        yield say("hyperv-replica-healthy")
 
 
 def _replication_health(row: Record) -> Iterator[Message]:

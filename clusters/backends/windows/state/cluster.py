@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from clusters.backends.windows.state.facts import Facts
-from clusters.backends.windows.state.groups import CORE, DISK_TYPE, Group
+from clusters.backends.windows.state.groups import CORE, DISK_TYPE, UPDATING, Group
 from clusters.backends.windows.state.records import MAX_TEXT, Record, safe_text
 from clusters.backends.windows.state.resources import state_of
 from clusters.domain import quorum
@@ -33,6 +33,7 @@ WITNESS_STATES = {
     ResourceState.OFFLINE: WitnessState.OFFLINE, ResourceState.UNKNOWN: WitnessState.UNKNOWN,
 }  # fmt: skip
 DISK_ONLY = 2
+SITE = 1000  # other fault domains are racks, chassis and nodes
 MAX_ADDRESS = 64
 SHOWN_ELSEWHERE = frozenset({"Name", "Id", "FixQuorum"})
 HOST_MIGRATIONS, MOVE_THRESHOLD = "MaximumVirtualMachineMigrations", "MoveTypeThreshold"
@@ -58,6 +59,7 @@ def update_cluster(facts: Facts, core: Group | None, began: datetime) -> None:
         current_host=facts.node_id(core.row.text("OwnerNode")) if core else "", address=_address(core) or old.address,
     )  # fmt: skip
     info = updated(info, properties=_properties(facts, info, dict(old.properties)))
+    info = updated(info, read_only_properties=_read_only(facts, info), empty_sites=_empty_sites(facts, old, nodes))
     info = updated(info, remarks=tuple(filter(None, (unknown_version, *_remarks(facts, info, builds)))))
     facts.draft.put(_with_votes(info, nodes, witness))
 
@@ -121,6 +123,18 @@ def _properties(facts: Facts, info: ClusterInfo, old: dict[str, str]) -> tuple[t
     return tuple((name, values[name]) for name in order if name in values and name not in hidden)
 
 
+def _read_only(facts: Facts, info: ClusterInfo) -> tuple[str, ...]:
+    """Return the properties that cannot be set. These include the two that come from other tables."""
+    return tuple(name for name, _text in info.properties if not facts.setting(name).is_on("CanChange"))
+
+
+def _empty_sites(facts: Facts, old: ClusterInfo, nodes: tuple[Node, ...]) -> tuple[str, ...]:
+    names = {row.text("Name") for row in facts.rows("sites") if row.code("Type") == SITE}
+    used = {"", *(node.site.casefold() for node in nodes)}
+    sites = names if "sites" in facts.tables else set(old.empty_sites)
+    return tuple(sorted(name for name in sites if name.casefold() not in used))
+
+
 def _value(row: Record) -> str:
     value = row.raw("Value")
     if isinstance(value, int | float):
@@ -144,3 +158,5 @@ def _remarks(facts: Facts, info: ClusterInfo, builds: set[int]) -> Iterator[Mess
         yield say("windows-versions-differ", versions=", ".join(names))
     elif builds and level is not None and level < int(usual):
         yield say("windows-functional-level", level=level, highest=usual)
+    if any(group.type == UPDATING for group in facts.groups.by_id.values()):
+        yield say("windows-cluster-aware-updating")

@@ -13,7 +13,7 @@ from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.state import State
 
 TABLES = {
-    Part.CLUSTER: ("cluster", "nodes", "networks", "interfaces", "quorum", "migration", "sets", "rules"),
+    Part.CLUSTER: ("cluster", "nodes", "networks", "interfaces", "quorum", "migration", "sites", "sets", "rules"),
     Part.ROLES: ("preferred", "types", "dependencies"),
     Part.STORAGE: ("disks", "volumes", "access", "available"),
 }

@@ -7,7 +7,7 @@ from clusters.backends.windows.state.answers import Answer
 from clusters.backends.windows.state.plans import Plans
 from clusters.backends.windows.state.records import NO_RECORD, Record
 
-CORE, AVAILABLE_STORAGE = 1, 2
+CORE, AVAILABLE_STORAGE, UPDATING = 1, 2, 117  # the last is Cluster-Aware Updating
 NO_ROLES = frozenset({3, 4, 5})  # temporary groups, shared volumes and storage pools
 DISK_TYPE = "physical disk"
 

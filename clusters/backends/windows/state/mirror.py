@@ -8,7 +8,7 @@ from clusters.backends.windows.state.answers import Answer, Rows
 from clusters.backends.windows.state.cluster import core_group, update_cluster
 from clusters.backends.windows.state.disks import Disks, witness_resource
 from clusters.backends.windows.state.facts import TABLES, Facts
-from clusters.backends.windows.state.groups import CORE, Differences, Group
+from clusters.backends.windows.state.groups import CORE, UPDATING, Differences, Group
 from clusters.backends.windows.state.networks import update_networks
 from clusters.backends.windows.state.nodes import Usage, node_of, with_usage
 from clusters.backends.windows.state.plans import SOON_S
@@ -126,7 +126,8 @@ class ClusterMirror:
             update_rules(facts)
         elif len(groups) < len(differences):
             remove_deleted_members(facts)
-        if part in (Part.CLUSTER, Part.HOST) or any(noted) or any(group.type == CORE for group in groups):
+        types = {group.type for group in (*groups, *differences.values()) if group}
+        if part in (Part.CLUSTER, Part.HOST) or any(noted) or types & {CORE, UPDATING}:
             update_cluster(facts, core_group(facts), answer.began)
         if part is Part.HOST:
             return set(self._with_names)

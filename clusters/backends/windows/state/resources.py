@@ -63,7 +63,7 @@ def _resource(facts: Facts, group: Group, member: Member) -> Resource:
         looks_alive_ms=_interval(facts, member, "LooksAlivePollInterval", old.looks_alive_ms),
         is_alive_ms=_interval(facts, member, "IsAlivePollInterval", old.is_alive_ms),
         locked=bool(row.flags("StatusInformation") & LOCKED), setting=member.parameters.text("Setting"),
-        information=_error(row, state) or _expression_note(old),
+        separate_monitor=bool(row.is_on("SeparateMonitor")), information=_error(row, state) or _expression_note(old),
     )  # fmt: skip
 
 

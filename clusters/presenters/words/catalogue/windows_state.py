@@ -12,6 +12,10 @@ CLUSTER = {
         "The cluster has functional level %(level)s, but its nodes support %(highest)s. To finish the upgrade, run "
         "Update-ClusterFunctionalLevel. This cannot be undone."
     ),
+    "windows-cluster-aware-updating": lazy(
+        "This cluster has a role for Cluster-Aware Updating, which can drain and restart nodes on its own schedule."
+    ),
+    "windows-property-read-only": lazy("The console cannot change the property %(name)s of this cluster."),
 }
 NODES = {
     "windows-node-quarantined": lazy("The node left the cluster too often within an hour."),
@@ -27,6 +31,7 @@ ROLES = {
     "windows-role-network-failure": lazy("A protected network of this role has failed."),
     "windows-role-failure-inside": lazy("A monitored application in this role has failed."),
     "windows-resource-error": lazy("The resource failed with Windows error %(error)s."),
+    "windows-owners-not-read": lazy("The possible owners of virtual machines are not read from Windows."),
     "windows-dependencies": lazy("Depends on %(expression)s"),
 }
 

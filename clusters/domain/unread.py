@@ -1,0 +1,20 @@
+"""Settings that a cluster has, but that the console does not read. Their fields keep their defaults."""
+
+from clusters.domain.items import Role
+from clusters.domain.state import State
+from clusters.domain.states import RoleType
+from clusters.domain.traits import Trait
+
+
+def has_unread_owners(state: State, role: str) -> bool:
+    """Return whether the possible owners of the role's resources are not read.
+
+    Windows needs a call for each resource, and a cluster may have thousands of virtual machines.
+    """
+    found = state.find(Role, role)
+    return Trait.WINDOWS in state.cluster.traits and found is not None and found.type is RoleType.VIRTUAL_MACHINE
+
+
+def has_unread_services(state: State) -> bool:
+    """Return whether the monitored services of virtual machines are not read."""
+    return Trait.WINDOWS in state.cluster.traits
