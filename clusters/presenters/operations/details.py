@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import codec
+from clusters.domain.legible import legible
 from clusters.models import LogEntry, Operation, Transition
 from clusters.presenters.details.details import Subject, TabSpec, add_tabs
 from clusters.presenters.details.tables import FACTS, table_tab
@@ -17,7 +18,6 @@ from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, Note
 from clusters.presenters.operations.pane import present_op
 from clusters.presenters.words import events, states
-from clusters.presenters.words.durations import parameter
 from clusters.presenters.words.fields import field_word, value_word
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import original_message, sentence
@@ -59,7 +59,9 @@ def _before_and_after(change: Transition, names: Names) -> str:
 
 
 def _figure(subject: Subject, name: str, value: str) -> Fact:
-    return Fact(capfirst(field_word(name)), parameter(name, subject.names.get(value, value)))
+    if name == "text":  # the message of Windows
+        return Fact(capfirst(field_word(name)), legible(" ".join(value.split())), long=True)
+    return Fact(capfirst(field_word(name)), events.parameter_text(name, value, subject.names))
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +97,7 @@ def event_facts(subject: Subject) -> Facts:
     return Facts(
         (
             (
-                Fact(_("Event ID"), str(entry.code), hint=events.event_name(entry.code)),
+                Fact(_("Event ID"), str(entry.code), hint=events.entry_name(entry)),
                 Fact(_("When"), at=entry.at),
                 Fact(_("Node"), subject.names.get(entry.node, entry.node) or "–"),
                 Fact(_("Task Category"), events.category_name(entry.code)),

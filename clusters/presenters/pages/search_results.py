@@ -29,7 +29,7 @@ from clusters.presenters.lists.role_counts import count_roles
 from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.words import states, values
 from clusters.presenters.words.counts import count_text
-from clusters.presenters.words.events import event_name, event_text
+from clusters.presenters.words.events import entry_name, event_text
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.searching import events_with, words_of
 from clusters.presenters.words.states import StateMark
@@ -222,7 +222,7 @@ def _event(cluster: Cluster, entry: LogEntry) -> Hit:
     where = selected("events", cluster.slug, str(entry.pk))
     text = Truncator(event_text(entry, names_of(state_of(cluster)))).chars(EVENT_LETTERS)
     # Real clusters have events that the console does not know.
-    title = event_name(entry.code)
+    title = entry_name(entry)
     name = _("Event %(code)s") % {"code": entry.code} + f": {title or text}"
     mark = states.mark(states.LEVEL, entry.level)
     return Hit(name, "calendar-event", mark, cluster.name, where, at=entry.at, note=text if title else "")

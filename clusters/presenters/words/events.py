@@ -24,6 +24,10 @@ CATEGORIES: dict[str, Promise] = {
 """Names of the sources and task categories of events. `vms` adds its own."""
 
 
+OTHER_MEANING = frozenset({1125, 1126, 1131, 1568, 21501})
+"""In Windows these IDs do not mean what they mean on simulated clusters: 1125 is an adapter that works again."""
+
+
 def log_name(log: str) -> str:
     """Return the name of a log."""
     return str(LOGS[log])
@@ -44,6 +48,11 @@ def event_name(code: int) -> str:
     return str(EVENTS[code][0]) if code in EVENTS else ""
 
 
+def entry_name(entry: LogEntry) -> str:
+    """Return the name of this event; "" if a real cluster means something else by its ID."""
+    return "" if entry.text and entry.code in OTHER_MEANING else event_name(entry.code)
+
+
 def event_text(entry: LogEntry, names: Mapping[str, str]) -> str:
     """Return the description of the event. Real clusters have their own."""
     if entry.text:
@@ -51,7 +60,7 @@ def event_text(entry: LogEntry, names: Mapping[str, str]) -> str:
     params = entry.params if isinstance(entry.params, dict) else dict(entry.params)
     shown = _Params(
         {
-            name: reasons(str(value), names) if name == REASONS else _parameter_text(name, str(value), names)
+            name: reasons(str(value), names) if name == REASONS else parameter_text(name, str(value), names)
             for name, value in params.items()
         }
     )
@@ -61,6 +70,6 @@ def event_text(entry: LogEntry, names: Mapping[str, str]) -> str:
     return ", ".join(f"{name} {value}" for name, value in sorted(shown.items()))
 
 
-def _parameter_text(name: str, value: str, names: Mapping[str, str]) -> str:
+def parameter_text(name: str, value: str, names: Mapping[str, str]) -> str:
     is_figure = value.isdecimal() and name not in OBJECTS  # nodes can have numbers as ids
     return parameter(name, value if is_figure else names.get(value, legible(value)))

@@ -41,9 +41,8 @@ class Console:
         self.root = f"/clusters/{backend}/"
         self._term, self._pace = lease.acquire(self.cluster.pk, backend, at), Pace()
         self._worker, self.client = IncidentWorker(backend), Client()
-        user = User.objects.create_user(backend, first_name="Reader")
-        Grant.objects.create(user=user, cluster=self.cluster, tier=Grant.Tier.READER)
-        self.client.force_login(user)
+        self.user = User.objects.create_user(backend, first_name="Reader")
+        Grant.objects.create(user=self.user, cluster=self.cluster, tier=Grant.Tier.READER)
         Wall.objects.create(slug=backend, name=f"Wall of {backend}", all_clusters=False).clusters.add(self.cluster)
 
     def store(self, observation):
@@ -125,6 +124,8 @@ class Twins:
         at = self.lab.engine.moment()
         self._store(Observation(at, self.follower.state, sources=(Source(MAIN_SOURCE, at),), has_own_log=True))
         self._evaluate()
+        for console in (self.simulated, self.windows):
+            console.client.force_login(console.user)  # only now, because a scenario can outlast a session
 
     def _evaluate(self):
         for console in (self.simulated, self.windows):

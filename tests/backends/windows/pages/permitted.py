@@ -85,6 +85,6 @@ def _cleaned(title, lines, reasons):
     patterns = [re.escape(reason) for reason in sorted(reasons, key=len, reverse=True)]
     patterns += [permitted.text for permitted in PERMITTED if re.match(permitted.pages, title)]
     for pattern in map(re.compile, patterns):
-        lines = [pattern.sub("", line) for line in lines]
+        lines = [pattern.sub("", line).strip() for line in lines]
     # A fact or a cell without a value is not shown.
     return [" ".join(line.split()) for line in lines if line.strip() and not line.rstrip().endswith(":")]

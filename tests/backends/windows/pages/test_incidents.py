@@ -7,8 +7,9 @@ import pytest
 from clusters.domain.incidents.outcomes import is_interrupted
 from clusters.domain.items import Role
 from clusters.domain.states import RoleState
-from clusters.models import Incident
+from clusters.models import Incident, LogEntry
 from tests.backends.windows.lab_comparison import SCENARIOS, lab_of
+from tests.backends.windows.pages.visible import visible_lines
 from tests.live.simulated_browser import read
 from tests.winlab.lab import Lab
 
@@ -40,3 +41,13 @@ def test_a_full_volume_is_an_incident(twins_after):
 def test_a_live_migration_is_no_interruption_although_its_target_is_unknown():
     migrating = Role("a1", "web", state=RoleState.ONLINE, status="live-migrating", owner="1")
     assert not is_interrupted(migrating, replace(migrating, status="running", owner="2"))
+
+
+def test_the_details_of_an_event_have_the_message_of_windows_and_no_wrong_name(twins_after):
+    console = twins_after(Lab.scenario(CLUSTER + "fail link N2@lan\nrun 60s\nheal\nrun 60s", german=True)).windows
+    shown = {}
+    for entry in LogEntry.objects.filter(cluster=console.cluster, code__in=(1125, 1135)):
+        shown[entry.code] = visible_lines(console.get(f"{console.root}selection/?kind=event&sel={entry.pk}"), "details")
+    assert "Event ID: 1125" in shown[1125]
+    assert "Event ID: 1135 Node removed" in shown[1135]
+    assert any(line.startswith("Text: Der Clusterknoten") for line in shown[1135])
