@@ -88,7 +88,14 @@ def test_failures_appear_on_open_pages_and_in_alerts(sign_in, lab, webhook):
     page.goto("/clusters/rtm/disks/")
     lab.run("checkpoint web01 name=monday\nsettle\nmove-disk vol1 to=N3\nsettle")  # the move is announced
     shows(page, "full-volume", "full")
-    shows(wall, "wall", "N1", "erp01", "vol1")
+    for name in ("N1", "erp01", "vol1"):
+        expect(wall.locator("#wall-problems")).to_contain_text(name)
+
+    page.goto("/clusters/rtm/roles/")
+    page.get_by_role("row").filter(has_text="dc01").dblclick()
+    while not any("Files" in steps[0][1] for node in lab.nodes.values() for steps in list(node.calls)):
+        page.wait_for_timeout(200)  # only an open machine causes this read
+    shows(page, "machine", "dc01")
 
     page.goto("/incidents/")
     page.locator("main").get_by_role("link", name=re.compile("N1")).first.click()
