@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import astuple
 from datetime import datetime
 from functools import partial
+from weakref import WeakValueDictionary
 from zoneinfo import ZoneInfo
 
 from clustermgr import simulated_clusters
@@ -30,7 +31,7 @@ from clusters.backends.windows.backend import Windows
 from clusters.backends.windows.checks.access import WindowsAccess
 from clusters.backends.windows.endpoint.files import Endpoint, write_endpoint
 from clusters.backends.windows.options import parse_options
-from clusters.backends.windows.remoting.account import Account
+from clusters.backends.windows.remoting.account import Account, SharedLogons
 from clusters.backends.windows.selftest.run import run_self_test
 from clusters.connecting import credentials
 from clusters.domain import codec
@@ -53,6 +54,8 @@ __all__ = [
     "BACKENDS", "CONNECTION_TESTS", "MAX_BYTES", "Endpoint", "Result", "ScenarioError", "connect", "decoded",
     "run_scenario", "write_endpoint",
 ]  # fmt: skip
+
+WINDOWS_LOGONS: SharedLogons = WeakValueDictionary()
 
 
 def connect(cluster: Cluster, secrets: Secrets | None = None) -> Backend:
@@ -84,7 +87,8 @@ def windows(cluster: Cluster, secrets: Secrets) -> Backend:
         return (await in_database_thread(snapshots.current, cluster.pk)).state if cluster.pk else State()
 
     mark_refused = partial(credentials.amark_refused, cluster) if cluster.pk else None
-    return Windows(Account(parse_options(cluster.options), secrets, mark_refused), HyperVMirror, last_seen)
+    account = Account(parse_options(cluster.options), secrets, mark_refused, WINDOWS_LOGONS if cluster.pk else None)
+    return Windows(account, HyperVMirror, last_seen)
 
 
 def create_simulator(

@@ -6,6 +6,7 @@ the console's attempts would lock the account out.
 
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import datetime
 
 from channels.db import database_sync_to_async
 from django.db import transaction
@@ -17,6 +18,7 @@ from clusters.backends.base import Refused
 from clusters.backends.ssh.keys import PrivateKey
 from clusters.connecting import keyring
 from clusters.connecting.keyring import Encrypted, Unreadable
+from clusters.domain.domain_accounts import domain_account
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.models import Cluster, Credential
 
@@ -53,6 +55,8 @@ def save(cluster: Cluster, name: str, secret: Secret) -> Credential:
             "refused_at": None,
         },
     )
+    if isinstance(secret, Password):
+        _mark(cluster, name, secret.text, None)  # the account was only locked: other clusters may use it again, too
     return stored
 
 
@@ -71,13 +75,25 @@ def missing(name: str) -> Message:
 
 @sensitive_variables()
 def mark_refused(cluster: Cluster, name: str, password: str) -> None:
-    """Record that a node has refused this password, unless somebody has stored another one meanwhile."""
+    """Record that a node has refused this password, in every cluster that has stored it for the same account."""
+    _mark(cluster, name, password, timezone.now())
+
+
+@sensitive_variables()
+def _mark(cluster: Cluster, name: str, password: str, refused_at: datetime | None) -> None:
+    account = _account(cluster)
     with transaction.atomic():
-        stored = Credential.objects.select_for_update().filter(cluster=cluster, name=name, refused_at=None).first()
-        with suppress(Unreadable):  # then no process can send it
-            if stored and _decrypt(stored) == password:
-                stored.refused_at = timezone.now()
-                stored.save(update_fields=["refused_at"])
+        candidates = Credential.objects.filter(name=name, refused_at__isnull=refused_at is not None)
+        for stored in candidates.select_for_update(of=["self"]).select_related("cluster").order_by("pk"):
+            is_same_account = stored.cluster_id == cluster.pk or (account and _account(stored.cluster) == account)
+            with suppress(Unreadable):  # then no process can send it
+                if is_same_account and _decrypt(stored) == password:
+                    stored.refused_at = refused_at
+                    stored.save(update_fields=["refused_at"])
+
+
+def _account(cluster: Cluster) -> str:
+    return domain_account(str(cluster.options.get("user", ""))) if isinstance(cluster.options, dict) else ""
 
 
 @sensitive_variables()

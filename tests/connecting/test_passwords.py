@@ -10,6 +10,7 @@ from clusters.backends.base import Refused
 from clusters.connecting import credentials
 from clusters.connecting.credentials import PASSWORD, Password
 from clusters.models import Credential
+from clusters.operations import services
 
 SECRET = "Wachtwoord €1 "
 
@@ -42,6 +43,29 @@ def test_a_refused_password_is_not_handed_out_until_it_is_saved_again(stored):
 def test_the_refusal_of_a_former_password_does_not_block_the_new_one(stored):
     credentials.mark_refused(stored, PASSWORD, "the former one")
     assert credentials.decrypt(stored, PASSWORD) == SECRET
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "password", "is_blocked"),
+    [
+        ("CORP\\console", "Console@corp.example", SECRET, True),
+        ("CORP\\console", "CORP\\console", "the new one", False),
+        ("CORP\\console", "CORP\\other", SECRET, False),
+        (".\\admin", ".\\admin", SECRET, False),
+        ("admin", "admin", SECRET, False),
+    ],
+)
+def test_a_refusal_holds_for_all_clusters_with_that_domain_account(db, first, second, password, is_blocked):
+    refusing, other = (
+        services.add_cluster(slug, slug, "windows", {"user": user}) for slug, user in (("a", first), ("b", second))
+    )
+    credentials.save(refusing, PASSWORD, Password(SECRET))
+    credentials.save(other, PASSWORD, Password(password))
+    credentials.mark_refused(refusing, PASSWORD, SECRET)
+    credentials.save(refusing, PASSWORD, Password("a third one"))
+    assert bool(credentials.first_error(other)) is is_blocked
+    credentials.save(refusing, PASSWORD, Password(SECRET))
+    assert not credentials.first_error(other)
 
 
 def test_a_refused_password_stays_refused_after_key_rotation(stored):

@@ -58,7 +58,7 @@ class Windows:
         if failure := observer.failure:
             raise Unreachable(failure)
         if observer.interpreter.snapshot is None:
-            raise Unreachable(say("windows-first-read"))
+            raise Unreachable(say("windows-still-reading"))
         self._has_state, self._at = True, max(self._at, datetime.now(UTC))
         sources = observer.sources(INTERVAL_S)
         snapshot, report = await observer.interpreter.report(cursor, self._at)
@@ -89,7 +89,7 @@ class Windows:
         observer.read_everything()
         await self._wait_for_reads(observer)
         errors = filter(None, (observer.failure, *(source.error for source in observer.sources(INTERVAL_S))))
-        return Answer(tuple(errors) or (say("windows-all-read"),))
+        return Answer(tuple(errors) or (say("windows-all-read" if observer.is_idle else "windows-still-reading"),))
 
     async def open_screen(self, role: str, state: State) -> Stream:
         raise Refused(READ_ONLY)

@@ -15,6 +15,7 @@ from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.connecting import until
 from tests.backends.windows.observed_lab import NEVER, observed
 from tests.winlab.lab import READER
+from tests.winlab.server.output import thrown
 from vms.domain.items import Power, VirtualMachine
 
 longer = pytest.mark.simulation
@@ -119,6 +120,16 @@ async def test_a_node_that_cannot_be_read_is_named_and_its_machines_are_kept(win
         assert diff(before, console.state) == ()
         lab.nodes["N2"].start_service()
         await until(lambda: not console.errors())
+
+
+@longer
+async def test_a_log_that_cannot_be_read_is_reported_although_the_others_can(winlab):
+    async with observed(lab := winlab(nodes=1), retry_s=0.05) as console:
+        node = lab.nodes["N1"]
+        respond, refusal = node.respond, [thrown("There is no such log.")]
+        node.respond = lambda session, steps: refusal if steps[0][1].get("Log") == "System" else respond(session, steps)
+        lab.run("fail resource-fails VM-0001.vm\nsettle")
+        assert "There is no such log." in sentence((await until(console.errors))["node N1"])
 
 
 @longer

@@ -156,7 +156,7 @@ async def test_without_a_fingerprint_the_certificate_must_be_valid(server, name,
 
 @TRANSPORTS
 async def test_a_wrong_password_is_sent_once_until_one_is_saved(servers, transport, monkeypatch):
-    monkeypatch.setattr("clusters.backends.windows.remoting.account.OVERDUE_S", 600)
+    monkeypatch.setattr("clusters.backends.windows.remoting.logons.OVERDUE_S", 600)
     stored = StoredPassword("wrong")
     account = stored.account(options(*servers, transport=transport))
     pool = SessionPool(account, 60)
@@ -168,6 +168,28 @@ async def test_a_wrong_password_is_sent_once_until_one_is_saved(servers, transpo
     stored.save("wrong")
     assert "end" in await pool.read(account.settings.nodes[0], READ, 60)
     await pool.close()
+
+
+async def test_clusters_with_the_same_account_send_a_wrong_password_once(servers, monkeypatch):
+    monkeypatch.setattr("clusters.backends.windows.remoting.logons.OVERDUE_S", 600)
+    shared, stored = {}, StoredPassword("wrong")
+
+    async def connect(server):
+        account = Account(parse_options(options(server)), stored.read, stored.mark_refused, shared)
+        with pytest.raises(errors.WrongPassword):
+            async with short_session(account.settings.nodes[0], account):
+                pass
+
+    await asyncio.gather(*map(connect, servers))
+    assert sum(server.refused_logons for server in servers) == 1
+
+
+async def test_a_password_that_cannot_be_read_now_is_a_failure_of_one_session(server):
+    async def database_is_away(name):
+        raise OSError
+
+    with pytest.raises(errors.Lost):
+        await Account(parse_options(options(server)), database_is_away).logons()
 
 
 async def test_a_refused_password_is_withheld_while_the_refusal_cannot_be_stored(server):
@@ -184,7 +206,7 @@ async def test_a_refused_password_is_withheld_while_the_refusal_cannot_be_stored
 
 async def test_open_sessions_send_a_changed_password_once_after_their_connections_broke(server, monkeypatch):
     for limit in ("OVERDUE_S", "TRUSTED_OVERDUE_S"):
-        monkeypatch.setattr(f"clusters.backends.windows.remoting.account.{limit}", 600)
+        monkeypatch.setattr(f"clusters.backends.windows.remoting.logons.{limit}", 600)
     account = StoredPassword(PASSWORD).account(options(server))
     node = account.settings.nodes[0]
     async with short_session(node, account) as first, short_session(node, account) as second:

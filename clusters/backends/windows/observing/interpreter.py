@@ -32,6 +32,7 @@ class Result:
     planned: Sequence[Planned]
     malformed: Sequence[tuple[Read, str]]
     has_news: bool
+    has_cluster: bool = False  # a complete read was among them
 
 
 class Interpreter:
@@ -95,7 +96,8 @@ class Interpreter:
         planned += self._history.see(state, datetime.now(UTC))
         self.snapshot = replace(read, state=state)
         has_events = any(isinstance(news, Reply) and rows_of(news.tables, "log") for news in batch)
-        return Result(planned, malformed, has_news=has_events or before is None or before.state is not state)
+        has_cluster = any(isinstance(news, Reply) and news.read.part is Part.CLUSTER for news in batch)
+        return Result(planned, malformed, has_events or before is None or before.state is not state, has_cluster)
 
     def _take(self, news: Reply | Missed | Stopped) -> Sequence[Planned]:
         match news:

@@ -67,7 +67,7 @@ class NodeChoice:
         waiting, tries = self.candidates(), dict[asyncio.Task[Tables], tuple[Address, float]]()
         try:
             while waiting or tries:
-                if waiting and len(tries) < MAX_TRIES and all(self._is_slow(*started) for started in tries.values()):
+                if waiting and len(tries) < MAX_TRIES and self._are_slow(tries.values()):
                     address = waiting.pop(0)
                     tries[asyncio.create_task(self._read(address))] = address, time.monotonic()
                 done, _ = await asyncio.wait(tries, timeout=0.1, return_when=asyncio.FIRST_COMPLETED)
@@ -96,9 +96,12 @@ class NodeChoice:
             raise Lost(say("windows-node-in-other-cluster", node=address.name))
         return tables
 
-    def _is_slow(self, address: Address, began: float) -> bool:
-        """WinRM also responds while PowerShell hangs, so the usual time of a read counts as well."""
-        return self._pool.is_late(address) or time.monotonic() - began > self._pool.patience_s + 2 * self.took_s
+    def _are_slow(self, tries: Collection[tuple[Address, float]]) -> bool:
+        """WinRM also responds while PowerShell hangs, so the usual time of a read counts as well. A large cluster is
+        slow on every node: each further try waits longer."""
+        responding = [began for address, began in tries if not self._pool.is_late(address)]
+        expected_s = self._pool.patience_s + 2 * self.took_s * 3 ** (len(responding) - 1)
+        return all(time.monotonic() - began > expected_s for began in responding)
 
     def _choose(self, address: Address, began: float, slower: list[Address]) -> None:
         self.current = self._pool.kept = address

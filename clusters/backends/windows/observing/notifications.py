@@ -49,7 +49,7 @@ class Names:
                 self._add_role(event, needed)
             elif kind == NODE:
                 needed.parts |= {Part.CLUSTER, Part.STORAGE, Part.MACHINES}
-                needed.has_node_changed = True
+                needed.has_node_changed |= not event.get("EventProperty")
             elif kind != REGISTRY:
                 needed.parts.add(Part.CLUSTER)
         return needed

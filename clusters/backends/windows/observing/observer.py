@@ -22,6 +22,7 @@ from clusters.domain.states import NodeState
 
 OF_THE_CLUSTER = (Part.CLUSTER, Part.STORAGE, Part.MACHINES, Part.ROLES)
 OF_EACH_NODE = (Part.HOST, Part.LOG, Part.LOAD)
+SHORT_WATCH_S = 15
 POLLING_FACTOR = 4  # without notifications, the pause between complete reads is so many times as long as one
 
 
@@ -40,7 +41,10 @@ class Observer:
         self._watch: Watch | None = None
         self._watching: asyncio.Task[None] | None = None
         self._nodes: tuple[Node, ...] = ()
-        self._failure = NOTHING
+        self._failure = NOTHING  # of the last search for a node
+        self._unreadable = NOTHING  # why the last complete read could not be used
+        self._is_stopped = False
+        self._short_watches = 0  # in a row
         self._reader.lanes.plan(Read(Part.CLUSTER))
 
     @property
@@ -57,8 +61,8 @@ class Observer:
         """Why the cluster cannot be read, or NOTHING."""
         silence_s = time.monotonic() - self._reader.freshness.sign_of_life
         expected_s = self._timing.unreachable_s + (self._poll_s() if self.node and not self.is_notified else 0)
-        is_gone = silence_s > expected_s and not self._pool.is_receiving()
-        return self._failure or (self._reader.choice.reason() if is_gone else NOTHING)
+        is_gone = silence_s > expected_s and not self._is_stopped and not self._pool.is_receiving()
+        return self._failure or self._unreadable or (self._reader.choice.reason() if is_gone else NOTHING)
 
     @property
     def is_idle(self) -> bool:
@@ -81,6 +85,7 @@ class Observer:
     def read_everything(self) -> None:
         """Read the cluster and all its nodes now, also those that have failed lately."""
         self._reader.lanes.timetable.end_pauses()
+        self._reader.reports_first_failure = True
         self._plan(*OF_THE_CLUSTER)
         for node in self._nodes:
             self._plan(*OF_EACH_NODE, node=node.name)
@@ -97,7 +102,7 @@ class Observer:
     def _searched(self, began: float) -> None:
         """Follow the node that has returned the complete read, or note that there is none."""
         choice, before = self._reader.choice, self._failure
-        is_stopped = choice.is_service_stopped([node.name for node in self._nodes])
+        self._is_stopped = is_stopped = choice.is_service_stopped([node.name for node in self._nodes])
         self._failure = NOTHING if choice.current or is_stopped else choice.reason()
         if is_stopped:
             self.interpreter.add(Stopped())
@@ -121,7 +126,11 @@ class Observer:
             self._plan(Part.STORAGE, Part.MACHINES, Part.ROLES)
 
     async def _follow(self, watch: Watch) -> None:
+        if self._short_watches > 1:  # each new watch costs complete reads
+            await asyncio.sleep(self._timing.retry_after_s(self._short_watches))
+        began = time.monotonic()
         await watch.run()
+        self._short_watches = self._short_watches + 1 if time.monotonic() - began < SHORT_WATCH_S else 0
         self._watch = self._watching = None
         self._reader.choice.avoid(watch.address)
         self._reader.lanes.cancel_cluster_reads()
@@ -132,7 +141,7 @@ class Observer:
         if table.name == "beat":
             if not self.is_notified:  # changes since the last read were not announced
                 freshness.announce(Part.CLUSTER)
-                self._plan(Part.CLUSTER)
+                self._reader.lanes.resume(Read(Part.CLUSTER))
                 self._wake()
                 if address := self._reader.choice.current:
                     self._tasks.create_task(self._reader.prepare_for_changes(address))
@@ -150,10 +159,14 @@ class Observer:
         if self.interpreter.snapshot:
             self._follow_nodes(self.interpreter.snapshot.state.all(Node))
         self._reader.plan(result.planned)
+        self._reader.reports_first_failure &= not self.is_idle
+        self._unreadable = NOTHING if result.has_cluster else self._unreadable
         for read, reason in result.malformed:
             error = say("windows-reply-unreadable", node=read.node or self.node, reason=shortened(reason))
             if read.part is Part.CLUSTER:
-                self._failure = error
+                self._unreadable = error
+                if address := self._reader.choice.current:
+                    self._reader.choice.avoid(address)
             self._reader.status.record(read, error)
             if not read.node:
                 self._plan(Part.CLUSTER if read.part is Part.GROUPS else read.part, after_s=self._poll_s())

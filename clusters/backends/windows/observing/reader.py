@@ -42,6 +42,7 @@ class Reader:
         self.freshness = Freshness()
         self.status = SourceStatus()
         self.running_nodes: frozenset[str] = frozenset()  # in small letters; others are not read
+        self.reports_first_failure = False
         self._settings = settings
         self._timing = timing
         self._pool = pool
@@ -51,7 +52,8 @@ class Reader:
         self._groups: set[str] = set()
         self._node_changed_at: float | None = None  # until a complete read shows it
         self._order = count(1)
-        self._failures = Counter[tuple[Part, str]]()
+        self._failures = Counter[Read]()
+        self._took_s: dict[Read, float] = {}
 
     def plan(self, planned: Iterable[Planned]) -> None:
         for entry in planned:
@@ -63,6 +65,8 @@ class Reader:
 
     def hold_back_groups(self) -> None:
         """Use no reads of single roles until the next complete read: they would fail over before their node is down."""
+        if self._node_changed_at is None:
+            self.lanes.pause(CLUSTER, 0)
         self._node_changed_at = time.monotonic()
 
     async def prepare_for_changes(self, address: Address) -> None:
@@ -92,6 +96,8 @@ class Reader:
             if self._node_changed_at is not None and self._node_changed_at < began:
                 self._node_changed_at = None
                 self.lanes.plan(CHANGED_GROUPS)
+            elif self._node_changed_at is not None:
+                self.lanes.pause(CLUSTER, 0)
         else:
             self.lanes.pause(CLUSTER, self._timing.retry_after_s(self._count_failure(read), MAX_RECONNECT_S))
             self.lanes.plan(read)
@@ -102,6 +108,7 @@ class Reader:
             return
         names, self._groups = self._groups, set()
         if len(names) > MAX_GROUPS:
+            self.freshness.give_up_groups()
             self.lanes.plan(Read(Part.CLUSTER))
             self.lanes.plan(Read(Part.MACHINES))
         elif names:
@@ -129,31 +136,38 @@ class Reader:
     def _accept(self, reply: Reply, node: str, began: float) -> None:
         read, took_s = reply.read, time.monotonic() - began
         self._interpreter.add(reply)
-        self._failures.pop((read.part, read.node), None)
+        self._failures.pop(_source(read), None)
         if not read.node:
             self.freshness.confirm(read.part, began)
+        # The shorter of two times: a single read can be slow because of a new session or a node that hangs.
+        usual_s, self._took_s[_source(read)] = min(took_s, self._took_s.get(_source(read), 0.0)), took_s
         if read.part in REST_FACTORS:
-            # Time in which a node did not respond was no work for it.
-            took_s = self.choice.took_s if read.part is Part.CLUSTER else took_s
-            self.lanes.pause(lane_of(read), took_s * REST_FACTORS[read.part])
-        if not read.log and (interval_s := self._timing.interval_s(read.part, took_s)):
+            self.lanes.pause(lane_of(read), usual_s * REST_FACTORS[read.part])
+        if not read.log and (interval_s := self._timing.interval_s(read.part, usual_s)):
             self.lanes.plan(read, interval_s)
         if self.status.record_reply(read, reply.tables, node):
             self._changed()
 
     def _fail(self, read: Read, error: RemotingError) -> None:
         self._interpreter.add(Missed(read))
-        retry_s = self._timing.retry_after_s(self._count_failure(read))
+        retry_s = self._timing.retry_after_s(failures := self._count_failure(read))
         if read.part in self._timing.intervals_s:
-            self.lanes.plan(Read(read.part, read.node), retry_s)
+            self.lanes.plan(read, retry_s)
         if read.node and not isinstance(error, CallRefused):
             self.lanes.pause(lane_of(read), retry_s)
+        if read.part is Part.GROUPS:
+            self.freshness.give_up_groups()
         if not read.node and (read.part is Part.GROUPS or isinstance(error, Lost)):
             self.lanes.plan(Read(Part.CLUSTER))  # makes up for it, if necessary on another node
         # A single failure is usual: a node that fails stops responding before the cluster notices it.
-        if self._failures[read.part, read.node] > 1 and self.status.record(read, error.message):
+        if (failures > 1 or self.reports_first_failure) and self.status.record(read, error.message):
             self._changed()
 
     def _count_failure(self, read: Read) -> int:
-        self._failures[read.part, read.node] += 1
-        return self._failures[read.part, read.node]
+        self._failures[_source(read)] += 1
+        return self._failures[_source(read)]
+
+
+def _source(read: Read) -> Read:
+    """Return the read without what differs each time."""
+    return Read(read.part, read.node, log=read.log)

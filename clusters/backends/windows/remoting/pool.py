@@ -44,8 +44,9 @@ class SessionPool:
         return max(self._min_patience_s, 2 * self._last_response_s)
 
     def is_late(self, address: Address) -> bool:
-        """Return whether a response of this node is late."""
-        return any(session.address == address and session.waiting_s > self.patience_s for session in self._busy)
+        """Return whether a response of this node is late. Windows may take twice as long to start a session."""
+        sessions = (session for session in self._busy if session.address == address)
+        return any(session.waiting_s > self.patience_s * (1 if session.is_open else 2) for session in sessions)
 
     def is_receiving(self) -> bool:
         """Return whether a call is in progress on a node that responds."""

@@ -12,9 +12,9 @@ from pypsrp.powershell import PowerShell, RunspacePool
 
 from clusters.backends.windows.options import Address, Settings
 from clusters.backends.windows.reads import Step
-from clusters.backends.windows.remoting.account import Logons
 from clusters.backends.windows.remoting.causes import refusal, shortened
 from clusters.backends.windows.remoting.errors import CallRefused, Lost, Unexpected
+from clusters.backends.windows.remoting.logons import Logons
 from clusters.backends.windows.remoting.parameters import sendable
 from clusters.backends.windows.remoting.transport import Transport
 from clusters.domain.messages import say

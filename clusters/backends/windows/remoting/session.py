@@ -12,9 +12,10 @@ from typing import Any
 
 from clusters.backends.windows.options import Address
 from clusters.backends.windows.reads import Read, Step
-from clusters.backends.windows.remoting.account import Account, Logons
+from clusters.backends.windows.remoting.account import Account
 from clusters.backends.windows.remoting.causes import failure, shortened
 from clusters.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, ServiceStopped, Unexpected
+from clusters.backends.windows.remoting.logons import Logons
 from clusters.backends.windows.remoting.runspace import Received, Runspace
 from clusters.backends.windows.remoting.transport import POLL_S, RESPONSE_S
 from clusters.backends.windows.tables import Malformed, Tables, parse_tables, rows_of

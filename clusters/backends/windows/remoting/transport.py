@@ -11,10 +11,11 @@ from requests.adapters import HTTPAdapter
 from urllib3 import HTTPSConnectionPool
 
 from clusters.backends.windows.options import Address, Authentication, Settings
-from clusters.backends.windows.remoting.account import Logons, kerberos_name
+from clusters.backends.windows.remoting.account import kerberos_name
 from clusters.backends.windows.remoting.causes import is_kerberos_refusal
 from clusters.backends.windows.remoting.certificates import CONNECT_S, unverified_context, verifying_context
 from clusters.backends.windows.remoting.errors import Lost
+from clusters.backends.windows.remoting.logons import Logons
 from clusters.domain.messages import say
 
 RESPONSE_S = 20  # for one request; a command that cannot be interrupted has this time to stop
@@ -53,6 +54,7 @@ class GuardedLogon(HTTPNegotiateAuth):
         user = kerberos_name(settings.user) if self._is_kerberos else settings.user
         super().__init__(user, logons.password, settings.authentication.value, wrap_required=not settings.is_https)
         self._address = address
+        self._settings = settings
         self._logons = logons
 
     def handle_401(self, response: requests.Response, **options: Any) -> requests.Response:
@@ -63,7 +65,7 @@ class GuardedLogon(HTTPNegotiateAuth):
             raise
 
     def _log_on(self, response: requests.Response, **options: Any) -> requests.Response:
-        with self._logons.attempt():
+        with self._logons.attempt(self._settings):
             try:
                 response = super().handle_401(response, **options)  # type: ignore[no-untyped-call]
             except Exception as error:

@@ -119,7 +119,7 @@ OBSERVING = {
     "windows-read-only": lazy(
         "The console only observes Windows clusters. Make changes in Failover Cluster Manager or PowerShell."
     ),
-    "windows-first-read": lazy("The first read of the cluster is still in progress."),
+    "windows-still-reading": lazy("The console is still reading the cluster."),
     "windows-all-read": lazy("The cluster and all its running nodes were read."),
     "windows-no-node-responds": lazy("No node of the cluster responds. Check the network and the servers."),
     "windows-no-node-usable": lazy("The cluster cannot be read from any node. %(why)s"),
@@ -134,4 +134,4 @@ OBSERVING = {
     "windows-node-outdated": lazy("The events of %(node)s and the details of its machines may be outdated. %(why)s"),
 }
 
-add(CONNECTION | CERTIFICATES | ACCOUNT | POWERSHELL | OBSERVING)
+add({**CONNECTION, **CERTIFICATES, **ACCOUNT, **POWERSHELL, **OBSERVING})
