@@ -85,7 +85,10 @@ def _removed(stored: Mapping[str, Source], observed: Sequence[base.Source], now:
     removed = [row for name, row in stored.items() if name not in {source.name for source in observed}]
     if unreported := [row.pk for row in removed if row.failing_since is None]:
         Source.objects.filter(pk__in=unreported).delete()
-    return [_updated(row, base.Source(row.name, None), {}, now) for row in removed if row.failing_since]
+    recovered = [_updated(row, base.Source(row.name, None), {}, now) for row in removed if row.failing_since]
+    for row in recovered:
+        row.seen_at = None  # otherwise it would be the oldest source of the cluster until it is deleted
+    return recovered
 
 
 def save(number: int, rows: Sequence[Source]) -> None:

@@ -14,7 +14,7 @@ from clusters.domain.log import Cause, Level, LogEntry, Transition
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
-from clusters.ledger import changes_since, lease, ledger, snapshots
+from clusters.ledger import changes_since, lease, ledger, positions, snapshots
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Change, Cluster, Ledger, Node, Operation
 from clusters.models import LogEntry as StoredEntry
@@ -160,11 +160,12 @@ def test_an_unreachable_source_is_one_commit_and_its_age_none(books: LedgerWrite
 
 
 def test_a_removed_source_is_deleted(books: LedgerWriter) -> None:
-    engine, removed = Source("engine", NOON), Source("n3", None, say("timeout"))
+    engine, removed = Source("engine", NOON), Source("n3", after(-600), say("timeout"))
     books.commit(Observation(NOON, State.of([N1]), sources=(engine, removed)))
     engine_only = Observation(NOON, State.of([N1]), sources=(engine,))
     assert books.commit(engine_only) == 2
     assert not StoredSource.objects.filter(failing_since__isnull=False).exists()
+    assert list(positions.ages(Cluster.objects.values_list("pk", flat=True)).values()) == [NOON]
     assert books.commit(engine_only) is None
     assert StoredSource.objects.get().name == "engine"
 

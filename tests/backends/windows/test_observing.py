@@ -110,6 +110,13 @@ async def test_the_data_gets_older_while_an_announced_change_cannot_be_read(winl
         assert console.main.seen_at < console.observations[asked].at
 
 
+async def test_heartbeats_keep_all_sources_current(winlab):
+    """Pages show the age of the oldest source."""
+    async with observed(winlab(nodes=1, machines=1)) as console:
+        read_at = console.observations[-1].at
+        await until(lambda: min(source.seen_at for source in console.observations[-1].sources) > read_at)
+
+
 @longer
 async def test_a_node_that_cannot_be_read_is_named_and_its_machines_are_kept(winlab):
     async with observed(lab := winlab(nodes=2), retry_s=0.05) as console:

@@ -71,7 +71,7 @@ class Observer:
 
     def sources(self, every_s: float) -> tuple[Source, ...]:
         main = Source(MAIN_SOURCE, self._reader.freshness.seen_at, every_s=every_s, pushed=self.is_notified)
-        return main, *self._reader.status.sources()
+        return main, *self._reader.status.sources(main.seen_at)
 
     async def run(self) -> None:
         """Observe until cancelled, then end all sessions."""

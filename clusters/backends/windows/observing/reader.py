@@ -17,7 +17,7 @@ from clusters.backends.windows.observing.timetable import lane_of
 from clusters.backends.windows.observing.timing import DEFAULT_LIMIT_S, LIMITS_S, Timing
 from clusters.backends.windows.options import Address, Settings
 from clusters.backends.windows.reads import Part, Planned, Read, Reply
-from clusters.backends.windows.remoting.errors import CallRefused, Lost, RemotingError
+from clusters.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, Unexpected
 from clusters.backends.windows.remoting.pool import SessionPool
 from clusters.domain.messages import say
 
@@ -160,7 +160,8 @@ class Reader:
         if not read.node and (read.part is Part.GROUPS or isinstance(error, Lost)):
             self.lanes.plan(Read(Part.CLUSTER))  # makes up for it, if necessary on another node
         # A single failure is usual: a node that fails stops responding before the cluster notices it.
-        if (failures > 1 or self.reports_first_failure) and self.status.record(read, error.message):
+        is_lasting = failures > 1 or isinstance(error, Unexpected)
+        if (is_lasting or self.reports_first_failure) and self.status.record(read, error.message):
             self._changed()
 
     def _count_failure(self, read: Read) -> int:

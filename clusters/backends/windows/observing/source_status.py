@@ -1,7 +1,7 @@
 """Which reads of a Windows cluster fail, and what is outdated because of that."""
 
 from collections.abc import Collection, Iterator
-from datetime import UTC, datetime
+from datetime import datetime
 
 from clusters.backends.base import Source
 from clusters.backends.windows.reads import Part, Read
@@ -35,18 +35,24 @@ class SourceStatus:
             return False
         errors = self._errors.setdefault(name, {})
         before, errors[read.part, read.log] = errors.get((read.part, read.log), NOTHING), error
-        self._seen_at[name] = self._seen_at.get(name) if error else datetime.now(UTC)
         return before != error
 
     def keep_nodes(self, nodes: Collection[str]) -> None:
         """Forget all other nodes. The state itself shows that they are down."""
         for name in self._errors.keys() - {*SOURCES.values(), *map(_node_source, nodes)}:
-            del self._errors[name], self._seen_at[name]
+            del self._errors[name]
+            self._seen_at.pop(name, None)
 
-    def sources(self) -> Iterator[Source]:
+    def sources(self, seen_at: datetime | None) -> Iterator[Source]:
+        """Return the parts, and the nodes that fail. Pages show the age of the oldest source that has no error, so a
+        part that is read as planned has the time of the whole cluster, `seen_at`."""
         for name, errors in sorted(self._errors.items()):
-            error = next(filter(None, errors.values()), NOTHING)
-            yield Source(name, self._seen_at[name], _with_consequence(name, error) if error else NOTHING)
+            if error := next(filter(None, errors.values()), NOTHING):
+                yield Source(name, self._seen_at.get(name), _with_consequence(name, error))
+                continue
+            self._seen_at[name] = seen_at
+            if name in SOURCES.values():
+                yield Source(name, seen_at)
 
 
 def _node_source(node: str) -> str:
