@@ -47,6 +47,11 @@ def test_settings_of_a_machine_say_that_monitored_services_are_not_read(alice, m
     assert "Monitored services Not read from Windows" in shown(alice, f"settings/{machine}")
 
 
+def test_possible_nodes_of_a_machine_say_that_its_possible_owners_are_not_read(bob):
+    assert "possible owners not read" in shown(bob, f"roles/{READ_MACHINE}?tab=where")
+    assert "possible owners not read" not in shown(bob, "roles/sofs-01?tab=where")
+
+
 def test_the_search_names_no_possible_owners_of_a_machine():
     state = sample_windows.state().with_changes([(key_of(MACHINE), MACHINE)])
     assert present_value(ACTIONS["set-possible-owners"], state, key_of(MACHINE)).endswith("Not read from Windows")
@@ -79,6 +84,12 @@ def test_placement_disables_changes_with_the_reason(alice, cluster, read_only):
     assert len(buttons) == 12  # of one rule, six nodes and two sets
     refused = 'disabled title="The console has read-only access to this cluster.'
     assert {refused in button for button in buttons} == {read_only}
+
+
+def test_settings_of_a_machine_cannot_be_applied_and_say_why(alice):
+    page = text(alice.get(f"/clusters/ams/settings/{IDS[READ_MACHINE]}"))
+    assert re.search(r"<button[^>]* disabled[^>]*>\s*Apply changes", page)
+    assert "The console has read-only access to this cluster." in page
 
 
 @pytest.mark.parametrize(("sort", "step"), [("node", 1), ("-node", -1)])

@@ -10,6 +10,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.domain.actions.definition import Tier
 from clusters.domain.items import Role
+from clusters.domain.limits import Refusals
 from clusters.live import page_views
 from clusters.operations import services
 from clusters.presenters.words import states
@@ -109,6 +110,7 @@ def _show(request: UserRequest, visit: Visit, form: MachineSettingsForm, status:
         "changes": present_changes(form) if form.is_bound else None,
         "token": uuid4().hex,
         "may_change": visit.tier >= Tier.OPERATOR,
+        "refusal": sentence(Refusals(visit.state).everything, visit.names),
     }
     return render_page(request, visit, "vms/settings.html", _crumbs(visit, form.vm), context, status)
 

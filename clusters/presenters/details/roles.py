@@ -11,8 +11,10 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain import placement
 from clusters.domain.items import Node, Resource, Role, key_of
 from clusters.domain.keys import Key
+from clusters.domain.messages import say
 from clusters.domain.share_changes import server_name
 from clusters.domain.states import RoleType
+from clusters.domain.unread import has_unread_owners
 from clusters.models import LogEntry
 from clusters.presenters.actions.critical_events import events_address
 from clusters.presenters.actions.links import properties_address
@@ -198,11 +200,13 @@ def possible_nodes(subject: Subject) -> Table:
     nodes = {node.id: node for node in subject.state.all(Node)}
     # All roles, as in the tree. The placement itself counts only those that use memory.
     role_counts = Counter(role.owner for role in shown_roles(subject.state))
+    unread = (say("windows-owner-not-read"),) if has_unread_owners(subject.state, role.id) else ()
+    notes = {fit.node: fit.notes if fit.node == role.owner else fit.notes + unread for fit in ranking.candidates}
     rows = [
         TableRow((
             Cell(subject.names.get(fit.node, fit.node), "name"),
             Cell(mark=_fit_mark(role, fit)),
-            Cell(" · ".join(sentence(note, subject.names) for note in fit.notes), "info"),
+            Cell(" · ".join(sentence(note, subject.names) for note in notes[fit.node]), "info"),
             Cell(_free(fit.free_after_mb, nodes[fit.node].memory_mb), "num"),
             Cell(str(role_counts[fit.node]), "num"),
         ))

@@ -33,6 +33,7 @@ PERMITTED = (
         _line(r"RootMemoryReserved:|Description:|Domain:|RecentEventsResetTime:|\d\d$"),
     ),
     Permitted("the simulator leaves it out", "role|disk", _line("Created:|Processor compatibility:|Path:|Firmware:")),
+    Permitted("those of machines are not read", "role .* where", "(?: · )?possible owners not read"),
     Permitted("the simulator invents it", "role", _line("Computer name:|Last pause:")),
     Permitted("causes have their own test", "role", _line(r"Reason:|Last move:|Moving|.* / Why:")),
     Permitted("the same holds for these lists of moves", "start|wall", _line(r"Moved |.* → .* Why$")),
