@@ -30,7 +30,7 @@ class Episode:
     is_in_drain: bool = False  # its source was being drained when it began
     was_waiting: bool = False  # before it began, the role was already waiting for a node
     was_unknown: bool = False  # nobody could read its status, such as without quorum
-    is_live: bool = False  # the role is being live migrated
+    is_live: bool = False  # the role is being live migrated, or waits for that
     has_moved: bool = False
     has_failed: bool = False  # the role is failed at its end
     is_over: bool = False
@@ -45,7 +45,7 @@ class Episode:
                 self.reason, self.failure = replace(self.failure, cause=Cause.FAILOVER), None
         self.owner, self.changed_at = role.owner, at
         self.is_planned |= role.status in PLANNED_MOVES
-        self.is_live = role.status == LIVE_MIGRATING
+        self.is_live = role.status in (LIVE_MIGRATING, QUEUED)
         self.was_unknown |= role.state is RoleState.UNKNOWN
         self.has_failed = role.state is RoleState.FAILED
         self.is_over = _is_lasting(role) or (self.has_moved and role.status == QUEUED)

@@ -1,7 +1,7 @@
 """Finds why roles changed. Events and the states of nodes can come before or after the change of a role.
 
-A transition is reported immediately, and again when its cause becomes known. A reported cause is never withdrawn, so a role
-rather has none than a likely one.
+A transition is reported immediately, and again when its cause becomes known. A reported cause is never withdrawn, so a
+role rather has none than a likely one.
 """
 
 from collections.abc import Iterator

@@ -11,11 +11,14 @@ from tests.winlab.lab import Lab
 SCENARIOS = {path.stem: path for path in sorted((Path(__file__).parents[3] / "scenarios").glob("*.txt"))}
 
 TOGETHER = "a user acts within seconds of a drain or failure, and Windows does not log what users do"
+REPAIRED = "the simulator names the user who ended the fault as the cause of what follows"
 INDISTINGUISHABLE = {
     "D11-a-role-that-was-moved-before-the-drain-stays": TOGETHER,
     "L02-a-creation-that-is-refused": TOGETHER,
     "S-one-of-several-dependencies-is-enough": TOGETHER,
     "S-resources-and-roles-are-removed": TOGETHER,
+    "R04-a-quarantined-node-fails-while-its-machines-leave": REPAIRED,
+    "R04-a-quarantined-node-is-shut-down": REPAIRED,
     "P07-pending-for-too-long": "the failure of a stop has the cause of that stop",
 }
 """The scenarios in which a change gets another cause than in the simulator, and why."""

@@ -39,6 +39,7 @@ PERMITTED = (
     Permitted("the same holds for these lists of moves", "start|wall", _line(r"Moved |.* → .* Why$")),
     Permitted("without its own operation, the console guesses why a role stayed", "board", r"(?<= GB) [A-Z].*\.$"),
     Permitted("Windows does not say why a node is down", "", r"The node is down\.|^Down$"),
+    Permitted("nor why it is in quarantine", "", r"The node left the cluster too often and may not return[^.]*\."),
     Permitted("the simulator has no functional level", "", _line("Note The cluster has functional level")),
     Permitted("only a simulator knows when a failure began", "", r"(?:after|[Ll]asted):? (?:[\d.]+ (?:s|min|h) ?)+"),
 )  # fmt: skip
@@ -56,9 +57,12 @@ SUMMARIES = re.compile("start|overview|wall|board|tree|capacity|incident")
 """These pages sum up all objects and incidents. They are not compared if one object or incident is excused."""
 UNANNOUNCED = frozenset({"stop-node", "shut-down-node", "stop-cluster", "patch", "patch-node"})
 """Commands of scenarios that are maintenance if a console sends them, and incidents if it only sees their effect."""
+OTHER_MOVES = {("P24-affinity-rules", "2012R2"): "a user moves a role at the moment when its node is drained"}
 OTHER_INCIDENTS = {
     "F21-settings-changed-outside-the-cluster": "Windows does not report settings that the cluster has not read",
     "F04-two-nodes-that-cannot-reach-each-other": "incidents that begin at the same moment have no certain order",
+    "P16-the-first-available-preferred-owner": "the role moves again before the console sees it running",
+    "S-nodes-are-added-also-after-an-eviction": "the role moves again before the console sees it running",
 }
 
 

@@ -9,7 +9,7 @@ import re
 import pytest
 
 from tests.backends.windows.lab_comparison import SCENARIOS, VERSIONS, differences, lab_of
-from tests.backends.windows.pages.permitted import OTHER_INCIDENTS, UNANNOUNCED, unexplained
+from tests.backends.windows.pages.permitted import OTHER_INCIDENTS, OTHER_MOVES, UNANNOUNCED, unexplained
 
 GUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", re.IGNORECASE)
 FAST = {("INCIDENT-a-role-that-fails", "2025"), ("P12-a-preferred-owner-that-is-set-later", "2012R2")}
@@ -46,7 +46,7 @@ def test_a_scenario_gives_the_same_pages(twins_after, path, version):
         [(found.field, found.name) for found in differences(lab.engine.state(), twins.follower.state)],
         has_other_incidents=is_unannounced or path.stem in OTHER_INCIDENTS,
     )
-    assert not wrong, "\n".join(wrong)
+    assert bool(wrong) is ((path.stem, version) in OTHER_MOVES), "\n".join(wrong)
     assert same
     assert not [
         line for title, lines in windows.items() for line in lines if GUID.search(line) and "event" not in title
