@@ -21,7 +21,7 @@ from benchmarks.server import Server, Visitor
 from benchmarks.windows_lab import WindowsLab
 
 SIZES = {"large": (1, 64, 8000), "many": (50, 4, 40)}  # clusters, and nodes and machines of each
-SETTLE_SECONDS = 60  # after a start, all logs are read, and every cluster is cleaned up and checked for incidents
+SETTLE_SECONDS = 40  # after a start, all logs are read, and every cluster is cleaned up and checked for incidents
 IDLE_SECONDS = 120  # contains one complete read
 CHANGES, PAUSE_SECONDS = 10, 2.0
 FAILURES = {"hangs": "fault {} is_silent", "dies": "fail power {}", "restarts": "shut-down-node {} restart"}

@@ -9,7 +9,7 @@ from clusters.backends.windows.options import parse_options
 from clusters.backends.windows.remoting.account import Account
 from clusters.domain.messages import say
 
-PATIENCE_S = 40  # only failing tests wait that long
+PATIENCE_S = 120  # only failing tests wait that long
 PATIENT = Timing(patience_s=60, heartbeat_s=1, collect_s=0.01, poll_s=600, unreachable_s=600, start_s=60, retry_s=0.2)
 """Reacts quickly, and has no time limit that a busy computer would exceed."""
 

@@ -68,7 +68,7 @@ def compare_demo():
 @pytest.mark.parametrize(
     "path",
     [
-        pytest.param(path, id=path.stem, marks=() if path.name.startswith(SELECTION) else pytest.mark.simulation)
+        pytest.param(path, id=path.stem, marks=() if path.name.startswith(SELECTION) else pytest.mark.storm)
         for path in SCENARIOS
     ],
 )
@@ -78,7 +78,7 @@ def test_a_scenario_gives_the_same_state(path, version):
         pytest.skip("this version lacks a feature of the cluster")
 
 
-@pytest.mark.simulation
+@pytest.mark.storm
 def test_every_listed_difference_occurs():
     used = compare_demo()[1].union(*(compare(FOLDER / f"{name}.txt", version) for name, version in EXAMPLES))
     assert sorted(ALLOWED.keys() - used) == []
