@@ -13,11 +13,12 @@ from clusters.presenters.words.sentences import CATALOGUE
 from tests.contract.cluster_under_test import ClusterUnderTest
 
 LAB = pytest.param("lab", marks=pytest.mark.lab)
+WINDOWS = pytest.param("windows", marks=pytest.mark.simulation)  # each test opens and closes real sessions
 RESPONSE_TIMEOUT_S = 5.0  # real time; longer than any test needs
 
-for_every_cluster = pytest.mark.parametrize("cluster", ["simulated", "replayed", "windows", LAB], indirect=True)
+for_every_cluster = pytest.mark.parametrize("cluster", ["simulated", "replayed", WINDOWS, LAB], indirect=True)
 with_commands = pytest.mark.parametrize("cluster", ["simulated", "replayed", LAB], indirect=True)
-with_several_sources = pytest.mark.parametrize("cluster", ["replayed", "windows", LAB], indirect=True)
+with_several_sources = pytest.mark.parametrize("cluster", ["replayed", WINDOWS, LAB], indirect=True)
 
 
 def _failures(cluster: str, failures: Sequence[str], *marks: pytest.MarkDecorator) -> list[object]:
@@ -30,8 +31,7 @@ for_every_failure = pytest.mark.parametrize(
     [
         *_failures("simulated", ("damaged", "another version")),
         *_failures("replayed", CONNECTION_FAILURES),
-        *_failures("windows", CONNECTION_FAILURES[:1]),
-        *_failures("windows", CONNECTION_FAILURES[1:], pytest.mark.simulation),
+        *_failures("windows", CONNECTION_FAILURES, pytest.mark.simulation),
         *_failures("lab", CONNECTION_FAILURES, pytest.mark.lab),
     ],
     indirect=["cluster"],

@@ -20,10 +20,10 @@ THOROUGH = {
 
 
 def cases():
-    """A quarter of the cases runs with the simulations, and the others with the storms."""
-    for number, path in enumerate(SCENARIOS):
-        for place, version in enumerate(VERSIONS):
-            is_early = path.stem in THOROUGH or number % 4 == 2 * place
+    """The thorough cases run with the simulations, and the others with the storms."""
+    for path in SCENARIOS:
+        for version in VERSIONS:
+            is_early = path.stem in THOROUGH
             marks = () if (path.stem, version) in FAST else pytest.mark.simulation if is_early else pytest.mark.storm
             yield pytest.param(path, version, marks=marks, id=f"{path.stem}-{version}")
 
