@@ -82,7 +82,7 @@ def failures(server: Server, lab: WindowsLab) -> Iterator[tuple[str, float]]:
     """Let the node fail from which the console reads. Return the time until it has stored a change of that moment."""
     for failure, line in FAILURES.items():
         nodes = {name: node for name, node in lab.nodes().items() if node["answers"] and node["service"] == "member"}
-        node = max(nodes, key=lambda name: nodes[name]["sessions"])
+        node = max(nodes, key=lambda name: nodes[name]["connections"])
         name = _running_machine(server, next(name for name in reversed(nodes) if name != node))
         began = time.monotonic()
         lab.send(line.format(node))

@@ -75,6 +75,13 @@ async def test_a_read_returns_whole_tables_and_ends_its_session(server, transpor
     await until(lambda: not server.sessions and not server.connections)
 
 
+async def test_a_new_session_leaves_the_xml_namespaces_of_other_threads_alone(server, monkeypatch):
+    registered = []
+    monkeypatch.setattr("xml.etree.ElementTree.register_namespace", lambda *namespace: registered.append(namespace))
+    assert "end" in await read(options(server))
+    assert not registered
+
+
 async def test_a_proxy_of_the_environment_is_not_used(server, servers, monkeypatch):
     monkeypatch.setenv("http_proxy", f"http://{servers[0].address}:5985")
     monkeypatch.setenv("no_proxy", "")

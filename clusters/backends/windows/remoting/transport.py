@@ -3,10 +3,11 @@
 import math
 import time
 from typing import Any
+from uuid import uuid4
 
 import requests
 from pypsrp.negotiate import HTTPNegotiateAuth
-from pypsrp.wsman import WSMan, WSManAction
+from pypsrp.wsman import WSMan, WSManAction, _TransportHTTP
 from requests.adapters import HTTPAdapter
 from urllib3 import HTTPSConnectionPool
 
@@ -20,16 +21,21 @@ from clusters.domain.messages import say
 
 RESPONSE_S = 20  # for one request; a command that cannot be interrupted has this time to stop
 POLL_S = 1  # a node responds to a request for output after this time, also without output
+DEFAULTS = WSMan("localhost")
+"""Never connects. The constructor of WSMan removes and adds the XML namespaces of the whole process, so a request that
+another thread writes at that moment is invalid. It therefore runs only once, and each transport is a copy."""
 
 
 class Transport(WSMan):
     """Knows since when the node owes a response, and how long the last one took."""
 
     def __init__(self, address: Address, settings: Settings, logons: Logons) -> None:
-        super().__init__(
+        vars(self).update(vars(DEFAULTS), session_id=str(uuid4()))
+        self.transport = _TransportHTTP(
             address.host, port=address.port, ssl=settings.is_https, auth=settings.authentication.value,
             connection_timeout=CONNECT_S, read_timeout=RESPONSE_S + 2,
         )  # fmt: skip
+        self.max_payload_size = self._calc_envelope_size(self.max_envelope_size)
         self.is_open = False
         self.owed_since = math.inf
         self.took_s = 0.0
