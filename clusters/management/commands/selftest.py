@@ -16,7 +16,7 @@ from clusters.backends.self_tests import LISTEN_S
 from clusters.connecting import self_tests
 from clusters.domain.messages import say
 from clusters.models import Cluster
-from clusters.presenters.pages.self_test import report_lines
+from clusters.presenters.pages.self_test import result_lines
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import sentence
 
@@ -51,7 +51,7 @@ class Command(BaseCommand):
             report = asyncio.run(self_tests.run(cluster, lambda _percent: None, listen_s))
         except BackendError as error:
             raise CommandError(sentence(error.message), returncode=NOT_RUN) from error
-        self.stdout.write("\n".join(report_lines(report.sections)))
+        self.stdout.write("\n".join(result_lines(report.sections)))
         try:
             path.write_text(report.recording, encoding="utf-8")
         except OSError as error:

@@ -66,7 +66,7 @@ def summary(sections: Sequence[Section]) -> ResultGroup | None:
     return _group(Section("", findings)) if findings else None
 
 
-def report_lines(sections: Sequence[Section]) -> Iterator[str]:
+def result_lines(sections: Sequence[Section]) -> Iterator[str]:
     """Yield the results as lines of text."""
     for group in result_groups(sections):
         yield group.name
