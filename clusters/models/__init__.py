@@ -3,8 +3,10 @@
 from clusters.models.access import Grant, GroupGrant
 from clusters.models.alerting import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
 from clusters.models.api_token import ApiToken
+from clusters.models.audit import AuditEntry
 from clusters.models.choice import HiddenColumns, SavedQuery
 from clusters.models.cluster import Cluster
+from clusters.models.company_account import CompanyAccount, DirectoryGroup
 from clusters.models.credential import Credential
 from clusters.models.history import Change, LogEntry, Transition
 from clusters.models.incident import Incident
@@ -19,6 +21,7 @@ from clusters.models.program import Program
 from clusters.models.reading import Gauge, Sample
 from clusters.models.role import AffinityRule, GroupSet, Resource, Role
 from clusters.models.run import PatchingRun, ValidationRun
+from clusters.models.secret import Secret
 from clusters.models.self_test import SelfTestRun
 from clusters.models.signin import RefusedSignIn, WrongTries
 from clusters.models.storage import Disk, StoragePool, UnclusteredDisk, VolumeAccess, Witness
@@ -32,12 +35,15 @@ __all__ = (
     "AlertMessage",
     "AlertRule",
     "ApiToken",
+    "AuditEntry",
     "Blob",
     "Change",
     "Claim",
     "Cluster",
     "ClusterInfo",
+    "CompanyAccount",
     "Credential",
+    "DirectoryGroup",
     "Disk",
     "Gauge",
     "Grant",
@@ -65,6 +71,7 @@ __all__ = (
     "Sample",
     "SavedQuery",
     "Screen",
+    "Secret",
     "SelfTestRun",
     "Silence",
     "Source",

@@ -3,7 +3,6 @@
 import sys
 from pathlib import Path
 
-from csp.decorators import csp_update
 from django.contrib.staticfiles import finders
 from django.contrib.staticfiles.storage import staticfiles_storage
 from django.http import HttpResponse, JsonResponse
@@ -15,6 +14,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusters.domain.messages import Message
 from clusters.presenters.words.sentences import sentence
+from clusters.views.content_policy import allow_also
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
 from vms.domain.remote_desktop import has_remote_desktop, remote_desktop_file
@@ -26,8 +26,6 @@ NOVNC = "novnc/core/rfb.js"
 
 
 @require_safe
-# noVNC draws some parts of the picture from data: addresses, and the mouse pointer of the machine.
-@csp_update({"img-src": "data:"})
 @cluster_page
 def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     """Show the screen of a virtual machine."""
@@ -44,7 +42,9 @@ def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
         "novnc": _novnc_address(),
         "install_command": f"{_program()} installnovnc",
     }
-    return render_page(request, visit, "vms/screen.html", crumbs, context, status=200 if screen else 404)
+    response = render_page(request, visit, "vms/screen.html", crumbs, context, status=200 if screen else 404)
+    # noVNC draws some parts of the picture from data: addresses, and the mouse pointer of the machine.
+    return allow_also(response, "img-src", "data:")
 
 
 @require_POST

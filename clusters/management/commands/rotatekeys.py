@@ -1,6 +1,6 @@
 """Encrypts stored secrets with a new key, and removes old keys that are no longer needed.
 
-These are the credentials of clusters and the addresses that receive alerts.
+These are the credentials of clusters, the addresses that receive alerts, and the secrets for signing in.
 
 If the command is interrupted, run it again: old keys are removed last. If the keys come from the environment, add the
 new key at the front there first. The command then encrypts everything with it.
@@ -13,8 +13,10 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
 from clusters.alerts import addresses
-from clusters.connecting import credentials, keyring
+from clusters.connecting import credentials, keyring, stored_secrets
 from clusters.presenters.words.sentences import sentence
+
+STORES = (credentials, addresses, stored_secrets)
 
 
 class Command(BaseCommand):
@@ -35,14 +37,14 @@ class Command(BaseCommand):
             keyring.add_key()
         except keyring.KeysInEnvironment:
             fixed = True
-        done, lost = credentials.encrypt_again()
-        done_addresses, lost_addresses = addresses.encrypt_again()
-        self.stdout.write(_("Credentials encrypted with the new key: %(count)s") % {"count": done + done_addresses})
-        for stored, reason in (*lost, *lost_addresses):
+        results = [store.encrypt_again() for store in STORES]
+        done, lost = sum(count for count, _lost in results), [one for _count, some in results for one in some]
+        self.stdout.write(_("Credentials encrypted with the new key: %(count)s") % {"count": done})
+        for stored, reason in lost:
             self.stderr.write(f"{stored}: {sentence(reason)}")
         # Remove only unused keys, and last. Credentials that could not be read keep their key.
         if not (keep_old or fixed):
-            dropped = keyring.delete_unused_keys({*credentials.keys_in_use(), *addresses.keys_in_use()})
+            dropped = keyring.delete_unused_keys({key for store in STORES for key in store.keys_in_use()})
             self.stdout.write(_("Old keys removed: %(count)s") % {"count": dropped})
-        if lost or lost_addresses:
+        if lost:
             raise CommandError(_("Some credentials could not be read. They were not changed."))

@@ -1,0 +1,1 @@
+"""The sealed record of who did what: sign-ins, refusals, operations, approvals, changed rights and settings."""

@@ -1,0 +1,1 @@
+"""The pages about access: rights, ways to sign in, approvals and the audit log."""
