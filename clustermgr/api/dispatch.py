@@ -14,6 +14,7 @@ from clustermgr.api.errors import as_problem
 from clustermgr.api.schema import schema_text
 from clusters.api.problems import Problem
 from clusters.domain.messages import say
+from clusters.views.content_policy import allow_also
 
 VIEWER_FOLDER = Path(ninja.__file__).parent / "static" / "ninja"
 VIEWER_FILES = {"docs/swagger-ui-bundle.js": "text/javascript", "docs/swagger-ui.css": "text/css"}
@@ -38,9 +39,8 @@ def _without_token(request: HttpRequest) -> HttpResponse | None:
     if name == "openapi.json":
         return HttpResponse(schema_text(), "application/json")
     if name == "docs":
-        page = HttpResponse(render_to_string("api/docs.html"))
-        vars(page)["_csp_update"] = {"img-src": ["data:"]}  # the icons in the style sheet of the viewer
-        return page
+        # For the icons in the style sheet of the viewer.
+        return allow_also(HttpResponse(render_to_string("api/docs.html")), "img-src", "data:")
     if name in VIEWER_FILES:
         content = (VIEWER_FOLDER / Path(name).name).read_bytes()
         return HttpResponse(content, f"{VIEWER_FILES[name]}; charset=utf-8", headers={"Cache-Control": "max-age=3600"})
