@@ -54,6 +54,7 @@ def _of_route(request: HttpRequest) -> HttpResponseBase:
         if any("\0" in text for text in texts):
             raise Problem(422, say("api-invalid-value", field=name, text="NUL"), field=name)
     found = request.resolver_match = resolve(request.path_info, urlconf=addresses.__name__)
+    found.tried = None  # 18 kB, which each open stream would keep
     response: HttpResponseBase = found.func(request, *found.args, **found.kwargs)
     if isinstance(response, HttpResponseNotAllowed):
         allowed = response["Allow"]
