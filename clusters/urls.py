@@ -2,7 +2,7 @@
 
 import re
 
-from django.urls import URLPattern, URLResolver, path, register_converter
+from django.urls import URLPattern, URLResolver, include, path, register_converter
 from django.urls.converters import PathConverter
 
 from clusters.views import (
@@ -68,6 +68,7 @@ register_converter(KeyConverter, "key")
 
 urlpatterns: list[URLPattern | URLResolver] = [
     path("", pages.start, name="start"),
+    path("access/", include("clusters.views.access.rights_urls")),
     path("find/", find.find, name="find"),
     path("help/terms/<slug:language>/", documents.terms, name="terms"),
     path("help/<slug:name>/", documents.document, name="document"),

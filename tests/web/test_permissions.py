@@ -22,6 +22,7 @@ from vms.urls import urlpatterns as machine_patterns
 
 USER_ADDRESSES = {"start": (), "find": (), "incidents": (), "sessions": (), "sessions-end": (), "columns": ("role",)}
 USER_ADDRESSES |= {"query-save": (), "query-delete": (1,), "handover": (), "document": ("terms",), "terms": ("en",)}
+USER_ADDRESSES |= {"access": ()}
 USER_ADDRESSES |= {"view": ("node",), "powershell-module": ()}
 USER_ADDRESSES |= {"tokens": (), "token-new": (), "token-renew": (1,), "token-end": (1,), "program-token": (1,)}
 CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
@@ -61,6 +62,8 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
 SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "add": (),
     "add-step": ("name",),
+    "access-sign-in": (),
+    "mapped-groups": ("proxy",),
     **dict.fromkeys(
         (
             "connection connection-name connection-tests connection-switch connection-patch-command connection-remove "
@@ -111,7 +114,10 @@ WALL_ADDRESSES = {"wall", "screen"}
 
 
 def test_the_table_contains_every_address() -> None:
-    assert {getattr(pattern, "name", None) for pattern in (*urlpatterns, *machine_patterns)} == {
+    patterns = (
+        inner for outer in (*urlpatterns, *machine_patterns) for inner in getattr(outer, "url_patterns", [outer])
+    )
+    assert {pattern.name for pattern in patterns} == {
         *USER_ADDRESSES, *CLUSTER_ADDRESSES, *SUPERUSER_ADDRESSES, *WALL_ADDRESSES
     }  # fmt: skip
 

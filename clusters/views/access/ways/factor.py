@@ -1,0 +1,10 @@
+"""The lines about the second factor on the page Sign-in."""
+
+from typing import Any
+
+from clusters.views.frame import UserRequest
+
+
+def context(request: UserRequest) -> dict[str, Any]:
+    """Return the values for access/ways/factor.html."""
+    return {}
