@@ -5,25 +5,69 @@ somebody who guesses the password elsewhere does not block a signed-in user.
 """
 
 from datetime import UTC, datetime, timedelta
+from enum import StrEnum
 from typing import Any
 
 from django.conf import settings
 from django.contrib.auth import authenticate
-from django.contrib.auth.models import AbstractBaseUser
+from django.contrib.auth.models import AbstractBaseUser, User
 from django.http import HttpRequest
 from django.utils import timezone
 
-from clusters.access import failed_logins, throttle
+from clusters.access import failed_logins, programs, throttle
 from clusters.access.throttle import Attempt, MustWait
+from clusters.audit.recording import record
 from clusters.domain import pauses
 from clusters.domain.actions.definition import Action
+from clusters.domain.audit_events import AuditEvent
+from clusters.models import CompanyAccount
 
 PROVED_AT = "proved_at"  # seconds of the epoch
 SEEN_AT = "seen_at"  # the same, of the last request that was recorded
+WAY = "way"  # a SignInWay
+FACTOR = "factor"  # what gave the second factor: "code", "passkey" or the way itself; "" if there was none
+
+
+class SignInWay(StrEnum):
+    """How a person was identified. The values are stored in sessions."""
+
+    PASSWORD = "password"
+    PASSKEY = "passkey"
+    DIRECTORY = "directory"
+    OPENID = "openid"
+    PROXY = "proxy"
+
+
+LOCAL_WAYS = frozenset({SignInWay.PASSWORD, SignInWay.PASSKEY})
+
+
+class DirectoryUnavailable(Exception):
+    """Raised by an authentication backend that cannot tell whether a password is right."""
 
 
 class WrongPassword(Exception):
     """This is not the password of the signed-in user."""
+
+
+def way_of(request: HttpRequest) -> SignInWay:
+    """Return how the user signed in. Sessions without a way began with a password."""
+    return SignInWay(request.session.get(WAY, SignInWay.PASSWORD))
+
+
+def may_sign_in(user: User, way: SignInWay) -> bool:
+    """Whether the account is open to this way. Company accounts never sign in without their source."""
+    if not user.is_active or programs.is_program(user):
+        return False
+    account = CompanyAccount.objects.filter(user=user).first()
+    if account is None:
+        return way in LOCAL_WAYS
+    return account.removed_at is None and account.source.partition("-")[0] == way
+
+
+def remember_confirmation(request: HttpRequest) -> None:
+    """Store and record that the signed-in user has just confirmed that it is them."""
+    request.session[PROVED_AT] = int(timezone.now().timestamp())
+    record(AuditEvent.IDENTITY_CONFIRMED, request.user)
 
 
 def remember_password_entry(sender: object, request: HttpRequest, user: AbstractBaseUser, **also: Any) -> None:
@@ -57,7 +101,7 @@ def check_password(request: HttpRequest, password: str) -> None:
         failed_logins.record(attempt, timezone.now())
         raise WrongPassword
     throttle.forget_failures(attempt)
-    remember_password_entry(None, request, request.user)
+    remember_confirmation(request)
 
 
 def address_of(request: HttpRequest) -> str:

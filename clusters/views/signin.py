@@ -27,6 +27,7 @@ from django.views.decorators.http import require_safe
 from clusters.access import failed_logins, programs, signin, throttle, token_lists, tokens
 from clusters.access.throttle import Attempt, MustWait
 from clusters.models import ApiToken
+from clusters.people import ways
 from clusters.views.frame import Crumb, render_denial, themes
 
 log = logging.getLogger(__name__)
@@ -51,6 +52,8 @@ def wait_message(seconds: int) -> str:
 
 def password_error(request: HttpRequest) -> str:
     """Check the password of the request, and return what is wrong with it, or ""."""
+    if other := ways.confirmation_of(signin.way_of(request)):
+        return other.error(request)
     if not (password := request.POST.get("password", "")):
         return _("Enter your password again to confirm this action.")
     try:

@@ -1,0 +1,37 @@
+"""Finishes every sign-in, in whichever way the person was identified. allauth then asks for the second factor."""
+
+from allauth.account.utils import perform_login
+from django.contrib.auth import logout
+from django.contrib.auth.models import User
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.utils.http import url_has_allowed_host_and_scheme
+
+from clusters.access import signin
+from clusters.access.signin import SignInWay
+
+SESSION_BACKEND = "django.contrib.auth.backends.ModelBackend"  # reads the user of a session, for all ways
+
+
+def sign_in(
+    request: HttpRequest, user: User, way: SignInWay, has_second_factor: bool = False, next_url: str = ""
+) -> HttpResponse:
+    """Return the redirect to `next_url`, to the second factor, or for a refused account to the sign-in page.
+
+    Write into the session only after this call, because it ends the session of a user who is signed in.
+    """
+    if request.user.is_authenticated:
+        logout(request)
+    if not signin.may_sign_in(user, way):
+        return redirect("login")
+    request.session.cycle_key()
+    request.session[signin.WAY] = way.value
+    request.session[signin.FACTOR] = way.value if has_second_factor else ""
+    vars(user)["backend"] = SESSION_BACKEND
+    response: HttpResponse = perform_login(request, user, redirect_url=own_path(next_url))
+    return response
+
+
+def own_path(url: str) -> str:
+    """Return the address if it is a path of the console, else that of the start page."""
+    return url if url.startswith("/") and url_has_allowed_host_and_scheme(url, allowed_hosts=None) else "/"
