@@ -13,6 +13,11 @@ class CompanyAccount(models.Model):
     identifier = models.CharField(max_length=255)  # never changes, unlike names and mail addresses
     checked_at = models.DateTimeField()  # when the source last confirmed the person and the groups
     removed_at = models.DateTimeField(null=True)  # since when the source no longer lets the person in
+    disabled_by_removal = models.BooleanField(default=False)  # else an administrator has disabled the user
+    source_groups = models.JSONField(default=list)  # the identifiers that the source last named
+    # What mappings gave, so that it is taken away with them, and what an administrator gave is not.
+    given_groups = models.JSONField(default=list)  # ids
+    given_flags = models.JSONField(default=list)  # "is_superuser", "is_staff"
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["source", "identifier"], name="one_account_per_identity")]
