@@ -28,6 +28,10 @@ class NoMappedGroup(Exception):
     """None of the person's groups is mapped to a group of the console."""
 
 
+class SourceUnavailable(Exception):
+    """A password could not be checked, so it is neither right nor wrong. The text is for the user."""
+
+
 @dataclass(frozen=True, slots=True)
 class MappedRights:
     """What the mappings of a source give. Without groups, the person may not sign in."""
