@@ -18,7 +18,7 @@ class ClustersConfig(AppConfig):
         """Register how each kind of item is stored, and load the modules that add texts and tabs."""
         from clusters import models
         from clusters.access import sessions, signin
-        from clusters.domain import affinity, items, storage_pools, unclustered_disks
+        from clusters.domain import affinity, items, protections, storage_pools, unclustered_disks
         from clusters.ledger import mapping
         from clusters.presenters.details import places, roles  # noqa: F401 (words, tabs)
         from clusters.presenters.operations import details  # noqa: F401 (words, tabs)
@@ -46,5 +46,6 @@ class ClustersConfig(AppConfig):
         mapping.register(items.Resource, models.Resource)
         mapping.register(items.GroupSet, models.GroupSet)
         mapping.register(affinity.AffinityRule, models.AffinityRule)
+        mapping.register(protections.Protection, models.Protection, has_history=False)
         mapping.register(items.ActiveFault, models.ActiveFault)
         mapping.register(items.Limits, models.Limits, volatile=("refuses",), has_history=False)

@@ -58,11 +58,12 @@ class VmsConfig(AppConfig):
 
 
 def _add_actions() -> None:
-    from clusters.domain import claims, synonyms
+    from clusters.domain import claims, protections, synonyms
     from clusters.domain.actions import changes, goals, origins, registry
     from vms.domain.actions import ACTIONS
     from vms.domain.actions.goals import GOALS
     from vms.domain.commands import SetMachine, SetOfflineAction
+    from vms.domain.protections import LOSSES, machines_on
     from vms.domain.synonyms import SYNONYMS
 
     registry.register(*ACTIONS)
@@ -70,6 +71,8 @@ def _add_actions() -> None:
     claims.SUPERSEDED.update(SUPERSEDED)
     claims.SETTINGS.update((SetMachine.name, SetOfflineAction.name))
     changes.MERGED.append(SetMachine)
+    protections.LOSSES.update(LOSSES)
+    protections.STORED_ON.append(machines_on)
     goals.GOALS.update(GOALS)
     origins.OF_FORMS[SetMachine.name] = "configure-machine"
 

@@ -11,7 +11,17 @@ from functools import cache, lru_cache
 from types import UnionType
 from typing import Any, Union, get_args, get_origin, get_type_hints
 
-from clusters.domain import affinity, commands, faults, items, keys, messages, storage_pools, unclustered_disks
+from clusters.domain import (
+    affinity,
+    commands,
+    faults,
+    items,
+    keys,
+    messages,
+    protections,
+    storage_pools,
+    unclustered_disks,
+)
 from clusters.domain.renamed_codes import current_code
 
 Json = Any
@@ -141,6 +151,7 @@ register(
     items.ClusterInfo, items.Node, items.Network, items.Interface, items.Disk, items.VolumeAccess, items.Witness,
     items.Role, items.Resource, items.GroupSet, items.ActiveFault, items.Limits, messages.Message,
     keys.Key, faults.Fault, affinity.AffinityRule, unclustered_disks.UnclusteredDisk, storage_pools.StoragePool,
+    protections.Protection,
 )  # fmt: skip
 register(*commands.COMMANDS)
 

@@ -21,8 +21,9 @@ from clusters.domain.keys import Key
 from clusters.domain.log import LogEntry, Transition
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import OPEN, Status
+from clusters.domain.protections import Protection, shares_objects, with_protections
 from clusters.domain.state import State
-from clusters.ledger import cluster_names, history, mapping, masked_numbers, snapshots, sources, totals
+from clusters.ledger import cluster_names, history, mapping, masked_numbers, protections, snapshots, sources, totals
 from clusters.ledger.lease import LeaseLost, revoke
 from clusters.ledger.pace import Pace, is_volatile
 from clusters.ledger.snapshots import Snapshot
@@ -81,14 +82,16 @@ def commit(
     """
     # Compare before the transaction begins, because its lock makes every request of this cluster wait.
     stored = snapshots.current(cluster_id)
-    changes = diff(stored.state, observation.state) if observation else ()
+    # No backend reports protections.
+    observed = with_protections(observation.state, stored.state.all(Protection)) if observation else stored.state
+    changes = diff(stored.state, observed)
     due_changes = [change for change in changes if pace.is_due(change, now)]
     content = (
         _Content(due_changes, updated)
         if observation is None
         else _content_of(cluster_id, stored, observation, due_changes, updated, possible_causes, now)
     )
-    state = stored.state if observation is None else _state_as_stored(observation.state, changes, due_changes)
+    state = _state_as_stored(observed, changes, due_changes)
     if not content:
         # The state is equal, but contains the backend's own objects: comparing identical objects is much faster.
         snapshots.remember(cluster_id, replace(stored, state=state))
@@ -97,6 +100,8 @@ def commit(
     with transaction.atomic():
         number = _next_seq_under_lease(cluster_id, term, observation, read_at)
         _write(cluster_id, number, observation, content, stored.at or now, now)
+        if number != stored.seq + 1:  # a request came in between
+            state = protections.with_stored(cluster_id, state)
     # After the transaction, because a change that was not written must not wait for another second.
     volatile = (change.key for change in due_changes if is_volatile(change))
     pace.record([*volatile, *(Key("operation", operation.key) for operation in updated)], now)
@@ -113,7 +118,7 @@ def is_stored(cluster_id: int, observation: Observation, now: datetime) -> bool:
     stored = snapshots.last_read(cluster_id)
     return (
         stored is not None
-        and stored.state is observation.state
+        and shares_objects(stored.state, observation.state)
         and not observation.transitions
         and not observation.explained
         and not observation.log

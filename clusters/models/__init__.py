@@ -18,6 +18,7 @@ from clusters.models.node import Interface, Network, Node
 from clusters.models.observed import Observed
 from clusters.models.operation import Claim, Operation
 from clusters.models.program import Program
+from clusters.models.protection import Protection
 from clusters.models.reading import Gauge, Sample
 from clusters.models.role import AffinityRule, GroupSet, Resource, Role
 from clusters.models.run import PatchingRun, ValidationRun
@@ -64,6 +65,7 @@ __all__ = (
     "PairingCode",
     "PatchingRun",
     "Program",
+    "Protection",
     "QuietHours",
     "RefusedSignIn",
     "Resource",

@@ -15,7 +15,7 @@ from django.utils import timezone
 from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.backends.base import MAIN_SOURCE
-from clusters.domain import codec, undo
+from clusters.domain import codec, protections, undo
 from clusters.domain.actions import admission
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.claims import SETTINGS, SUPERSEDED, claims
@@ -25,7 +25,8 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.state import State
 from clusters.ledger import clocks, lease, ledger, notify, snapshots
-from clusters.models import Claim, Cluster, Operation, PatchingRun, Source
+from clusters.ledger.protections import with_stored
+from clusters.models import Claim, Cluster, Ledger, Operation, PatchingRun, Source
 from clusters.operations import repeating, undoing
 
 # Only the context of the last request: an action on 900 objects needs the same one 900 times.
@@ -169,13 +170,24 @@ def add_cluster(slug: str, name: str, backend: str, options: dict[str, object] |
 
 
 def remove_cluster(cluster: Cluster) -> None:
-    """Delete a cluster with its history from the console. A real cluster is not changed, a simulated one is gone."""
+    """Delete a cluster with its history from the console. A real cluster is not changed, a simulated one is gone.
+
+    Raises Refused.
+    """
     with transaction.atomic():
-        # This lock waits for a commit in progress. Later commits find no ledger row.
-        ledger.next_seq(cluster.pk)
+        # Later commits find no ledger row.
+        require_unprotected(cluster)
         _notify_after_commit(cluster.pk, 0)
         transaction.on_commit(snapshots.forget_removed)
         cluster.delete()
+
+
+def require_unprotected(cluster: Cluster) -> None:
+    """Lock the cluster until the transaction ends. Raises Refused if it or one of its objects has delete protection."""
+    state = snapshots.current(cluster.pk).state
+    Ledger.objects.select_for_update().get(cluster=cluster)
+    if refusal := protections.cluster_refusal(with_stored(cluster.pk, state)):
+        raise Refused(refusal)
 
 
 def _find_request(cluster: Cluster, token: str) -> Operation | None:
@@ -190,6 +202,11 @@ def _store(cluster: Cluster, command: Command, user: User, reason: str, token: s
         raise Refused(refusal)
     number = ledger.next_seq(cluster.pk)
     if isinstance(command, StartUpdating) and (refusal := against_updating(cluster)):
+        raise Refused(refusal)
+    # Again under the lock, because a protection may have been set since the state was read.
+    if type(command) in protections.LOSSES and (
+        refusal := protections.refusal(with_stored(cluster.pk, state), command)
+    ):
         raise Refused(refusal)
     claimed = claims(command, state)
     if superseded := _find_superseded(cluster, command):

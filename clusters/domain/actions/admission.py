@@ -3,6 +3,7 @@
 The check is necessary because a page may show an older state than that of the cluster.
 """
 
+from clusters.domain import protections
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS
@@ -14,6 +15,8 @@ from clusters.domain.versions import not_in_version
 
 def refusal(command: Command, context: ActionContext) -> Message:
     """Return why no action allows the command now, or NOTHING."""
+    if reason := protections.refusal(context.state, command):
+        return reason
     rows = [row for row in ACTIONS.values() if row.command is type(command)]
     # Some actions exist for roles and for virtual machines. The object no longer exists if neither is found.
     objects = [key for key in _objects_of(command) if any(key.kind in row.kinds for row in rows)]

@@ -6,6 +6,7 @@ Menus, dialogs and the check of a request use the same functions. `vms` register
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
+from clusters.domain import protections
 from clusters.domain.actions import (
     cluster,
     cluster_identity,
@@ -140,7 +141,18 @@ def _check(action: Action, context: ActionContext, key: Key, tier: Tier) -> Mess
         return GONE
     # Reasons that always hold come first: "only in the simulator" is more useful than "not running".
     never = context.refusals.reason(action.command, key) or missing_feature(context.state, action.command)
-    return never or action.check(context, key)
+    return never or _against_protections(action, context.state, key) or action.check(context, key)
+
+
+def _against_protections(action: Action, state: State, key: Key) -> Message:
+    """Return which protection forbids the action whatever the answers are. `admission` checks the answers."""
+    if not protections.may_refuse(state, action.command):
+        return NOTHING
+    try:
+        unanswered = action.make(key, {question.name: "" for question in action.questions})
+    except ValueError:
+        return NOTHING
+    return protections.refusal(state, unanswered)
 
 
 def _entry(action: Action, context: ActionContext, keys: Sequence[Key], tier: Tier) -> Entry:

@@ -8,9 +8,12 @@ from argparse import ArgumentParser
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
+from django.db import transaction
 
 from clusters.ledger import ledger
 from clusters.models import Cluster
+from clusters.operations import services
+from clusters.presenters.words.sentences import sentence
 
 
 class Command(BaseCommand):
@@ -30,7 +33,16 @@ class Command(BaseCommand):
         for cluster in clusters:
             # Without --world, keep the observed rows. The next observation corrects them.
             if options["world"]:
-                ledger.reset(cluster.pk)
+                _reset(cluster)
             else:
                 ledger.start_new_history(cluster.pk)
             self.stdout.write(f"{cluster}: a new history was started.")
+
+
+def _reset(cluster: Cluster) -> None:
+    try:
+        with transaction.atomic():
+            services.require_unprotected(cluster)
+            ledger.reset(cluster.pk)
+    except services.Refused as refused:
+        raise CommandError(f"{cluster} was not reset. {sentence(refused.message)}") from refused

@@ -9,6 +9,7 @@ from zlib import crc32
 from clusters.domain.items import Limits
 from clusters.domain.keys import Key
 from clusters.domain.limits import ANY
+from clusters.domain.protections import Protection
 from clusters.domain.state import State
 from clusters.models import Operation
 from clusters.operations import undoing
@@ -19,7 +20,8 @@ def availability(state: State, keys: Sequence[Key]) -> str:
     limits = [state.find(Limits, subject) for subject in (ANY, *map(str, keys))]
     nodes = [(node.id, node.state, node.paused, node.drain) for node in state.nodes()]
     shares = [getattr(state.get(key), "shares", ()) for key in keys]
-    decisive = state.cluster.has_quorum, nodes, [limit.refuses for limit in limits if limit], shares
+    protected = sorted(key.id for key in state.kinds.get(Protection.kind, ()))
+    decisive = state.cluster.has_quorum, nodes, [limit.refuses for limit in limits if limit], shares, protected
     return f"{crc32(repr(decisive).encode()):x}"
 
 

@@ -1,0 +1,41 @@
+"""What commands for virtual machines delete or remove, for delete protection."""
+
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
+
+from clusters.domain.items import Disk, Role, key_of
+from clusters.domain.keys import Key
+from clusters.domain.protections import role_with_disks
+from clusters.domain.state import State
+from vms.domain.commands import DeleteMachine, DiscardMachine, RemoveMachine, SetMachine
+from vms.domain.items import VirtualMachine
+
+
+def machines_on(state: State, disk: str) -> Iterator[Key]:
+    """Yield the roles of the machines that have files on the disk, or may have."""
+    return (Key("role", machine.id) for machine in state.all(VirtualMachine) if _may_use(machine, disk))
+
+
+def _may_use(machine: VirtualMachine, disk: str) -> bool:
+    return not machine.is_hardware_known or disk in (machine.disk, *(part.volume for part in machine.disks))
+
+
+def _deleted(state: State, command: DeleteMachine) -> Iterator[Key]:
+    """Yield the role, and every disk from which files of the machine would be deleted."""
+    yield from role_with_disks(state, command.role)
+    machine = state.find(VirtualMachine, command.role)
+    yield from (key_of(disk) for disk in state.all(Disk) if machine is None or _may_use(machine, disk.id))
+
+
+def _discarded(state: State, command: DiscardMachine) -> Iterator[Key]:
+    """Yield the roles with the name of the incomplete machine, because its files are found by that name."""
+    yield command.subject
+    yield from (key_of(role) for role in state.all(Role) if role.name.casefold() == command.machine.casefold())
+
+
+LOSSES: dict[type, Callable[[State, Any], Iterable[Key]]] = {
+    DeleteMachine: _deleted,
+    RemoveMachine: lambda state, command: role_with_disks(state, command.role),
+    DiscardMachine: _discarded,
+    SetMachine: lambda state, command: (command.subject,) if command.detached_disks else (),
+}
