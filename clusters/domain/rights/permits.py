@@ -1,0 +1,109 @@
+"""Decides whether somebody may use an action on an object. `requests` decides about a command with its answers."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from enum import StrEnum
+
+from clusters.domain.actions.definition import Tier
+from clusters.domain.items import Resource, Role
+from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.state import State
+from clusters.domain.states import INTERNAL_ROLES, RoleType
+
+SCREEN = "open-screen"
+ACKNOWLEDGE = "acknowledge"
+"""Names of what can be permitted like an action, but sends no command."""
+
+
+class LimitKind(StrEnum):
+    """The values are stored."""
+
+    CLUSTER = "cluster"  # every object
+    NODE = "node"  # the node, and the roles that it owns at the moment
+    TAG = "tag"  # the machines that have the tag at the moment
+    MACHINE = "machine"
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class Limit:
+    """`value` is the id of a node, the id of a machine's role, or a tag in any letter case."""
+
+    kind: LimitKind
+    value: str = ""
+
+    def contains(self, state: State, key: Key) -> bool:
+        """Return whether the object is within the limit now. Resources belong to their role."""
+        if self.kind is LimitKind.CLUSTER:
+            return True
+        if key.kind == "node":
+            return self.kind is LimitKind.NODE and key.id == self.value
+        role = role_of(state, key)
+        if role is None or role.type in INTERNAL_ROLES or not self.value:
+            return False
+        if self.kind is LimitKind.TAG:
+            return self.value.casefold() in map(str.casefold, role.tags)
+        return self.value == (role.owner if self.kind is LimitKind.NODE else role.id)
+
+
+@dataclass(frozen=True, slots=True)
+class Permit:
+    """Actions within a limit. With `only_machines`, they are not for other roles that have the same actions."""
+
+    limit: Limit
+    actions: frozenset[str]
+    only_machines: bool = False
+
+    def covers(self, state: State, key: Key) -> bool:
+        """Return whether the actions are permitted on the object now."""
+        role = role_of(state, key) if self.only_machines else None
+        return (role is None or role.type is RoleType.VIRTUAL_MACHINE) and self.limit.contains(state, key)
+
+
+Rights = Tier | frozenset[Permit]
+"""What somebody may do in one cluster. With permits, they are a reader for everything else."""
+
+
+def tier_of(rights: Rights) -> Tier:
+    """Return the permission on the cluster as a whole."""
+    return rights if isinstance(rights, Tier) else Tier.READER
+
+
+def role_of(state: State, key: Key) -> Role | None:
+    """Return the role that the object is, or belongs to. A machine has the id of its role."""
+    if key.kind == Resource.kind:
+        resource = state.find(Resource, key.id)
+        return state.find(Role, resource.role) if resource else None
+    return state.find(Role, key.id) if key.kind in (Role.kind, "vm") else None
+
+
+def has_action(rights: Rights, action: str) -> bool:
+    """Return whether the action is permitted on any object."""
+    if isinstance(rights, Tier):
+        return rights >= Tier.OPERATOR
+    return any(action in permit.actions for permit in rights)
+
+
+def refusal(rights: Rights, action: str, state: State, key: Key) -> Message:
+    """Return why the action is not permitted on the object, or NOTHING."""
+    if isinstance(rights, Tier):
+        return NOTHING if rights >= Tier.OPERATOR else say("needs-operator")
+    with_action = [permit for permit in rights if action in permit.actions]
+    if any(permit.covers(state, key) for permit in with_action):
+        return NOTHING
+    if not with_action:
+        return say("action-not-permitted")
+    if any(permit.limit.contains(state, key) for permit in with_action):
+        return say("only-for-machines")
+    return _outside(permit.limit for permit in with_action)
+
+
+def _outside(limits: Iterable[Limit]) -> Message:
+    """Return the message that names the limits."""
+    ordered = sorted(set(limits))
+    kinds, values = {limit.kind for limit in ordered}, ",".join(limit.value for limit in ordered)
+    if kinds == {LimitKind.TAG}:
+        return say("only-with-tag", tags=values)
+    if kinds == {LimitKind.NODE}:
+        return say("only-on-node", nodes=values)
+    return say("only-for-machine", roles=values) if kinds == {LimitKind.MACHINE} else say("outside-limits")

@@ -1,0 +1,81 @@
+"""What limited permissions allow for virtual machines, and where their commands affect more than one machine."""
+
+from collections.abc import Iterator
+
+from clusters.domain.commands import CLUSTER, Command
+from clusters.domain.messages import say
+from clusters.domain.rights import action_sets, reach
+from clusters.domain.rights.reach import Need
+from clusters.domain.state import State
+from vms.domain import commands
+from vms.domain.items import FileType, OfflineAction, StoredFile, VirtualMachine
+
+OF_MACHINES = frozenset({
+    "save", "shut-down", "shut-down-forced", "turn-off", "stop-machine", "pause-machine", "resume-machine",
+    "reset-machine", "delete-saved-state", "cancel-migration", "live-migrate", "live-migrate-best", "quick-migrate",
+    "quick-migrate-best", "move-machine", "move-machine-best", "configure-machine", "set-offline-action", "set-machine",
+    "set-monitoring", "refresh-configuration", "repair-machine", "reset-monitored", "remove-machine", "delete-machine",
+    "create-checkpoint", "apply-checkpoint", "rename-checkpoint", "delete-checkpoint", "move-storage",
+})  # fmt: skip
+
+CHANGE_FILES = (commands.DeleteMachine, commands.MoveStorage, commands.ApplyCheckpoint, commands.DeleteCheckpoint)
+
+
+def add_rights() -> None:
+    """Add the actions and commands of virtual machines to the tables of limited permissions."""
+    action_sets.OF_MACHINES.update(OF_MACHINES)
+    reach.MOVES.extend((commands.LiveMigrate, commands.QuickMigrate))
+    reach.FINDERS.extend((_turned_off_later, _foreign_files, _shared_disks))
+    reach.TAG_CHANGES.append(_changed_tags)
+
+
+def _changed_values(command: Command, state: State, field: str) -> Iterator[tuple[VirtualMachine | None, str]]:
+    if isinstance(command, commands.SetMachine | commands.ChangeOutside):
+        machine = state.find(VirtualMachine, command.role)
+        yield from ((machine, text) for name, text in command.values if name == field)
+
+
+def _changed_tags(command: Command, state: State) -> Iterator[str]:
+    for machine, text in _changed_values(command, state, "tags"):
+        present = {tag.casefold() for tag in machine.tags} if machine else set()
+        yield from (present ^ {tag.strip().casefold() for tag in text.split(",")}) - {""}
+
+
+def _turned_off_later(command: Command, state: State) -> Iterator[Need]:
+    """With this offline action, *Stop* and *Move* turn the machine off."""
+    wanted = [text.strip() for _, text in _changed_values(command, state, "offline_action")]
+    if isinstance(command, commands.SetOfflineAction):
+        wanted.append(str(int(command.action)))
+    harmless = {str(int(action)) for action in OfflineAction if action is not OfflineAction.TURN_OFF}
+    if set(wanted) - harmless:
+        machine = state.find(VirtualMachine, command.subject.id)
+        if machine is None or machine.offline_action is not OfflineAction.TURN_OFF:
+            yield Need(command.subject, say("offline-action-needs-turn-off"), "turn-off")
+
+
+def _foreign_files(command: Command, state: State) -> Iterator[Need]:
+    """A file that exists may contain the data of another machine, and a MAC address may be that of another one."""
+    if not isinstance(command, commands.SetMachine):
+        return
+    if any(disk.path for disk in command.new_disks):
+        yield Need(CLUSTER, say("file-needs-cluster"))
+    for machine, path in _changed_values(command, state, "dvd"):
+        file = state.find(StoredFile, path)
+        if path and not (machine and machine.dvd == path) and not (file and file.type is FileType.ISO):
+            yield Need(CLUSTER, say("file-needs-cluster"))
+    if command.macs or any(adapter.mac for adapter in command.new_adapters):
+        yield Need(CLUSTER, say("mac-address-needs-cluster"))
+
+
+def _shared_disks(command: Command, state: State) -> Iterator[Need]:
+    """A disk that several machines use changes for all of them."""
+    is_resized = isinstance(command, commands.SetMachine) and command.sizes_mb
+    machine = state.find(VirtualMachine, command.subject.id) if is_resized or type(command) in CHANGE_FILES else None
+    if machine:
+        files = _files(machine)
+        sharing = (other for other in state.all(VirtualMachine) if other is not machine and files & _files(other))
+        yield from map(reach.affected, sorted(other.id for other in sharing))
+
+
+def _files(machine: VirtualMachine) -> set[str]:
+    return {disk.path.casefold() for disk in machine.disks if disk.path}
