@@ -6,6 +6,17 @@
 # patch_command  a program that installs the updates; it runs on each node, over SSH
 # patch_restart  restart each node through the console (simulated clusters and Windows)
 # patch_reason   for the list of operations
+- name: Check the inventory # in a play of its own, because Ansible skips a play without hosts and reports success
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Check that the inventory has the cluster
+      ansible.builtin.fail:
+        msg: >-
+          The inventory has no nodes of the cluster {{ patch_cluster }}.
+          Set nodes to true in the inventory, and patch_cluster to the id of a cluster.
+      when: patch_cluster not in groups.cluster_nodes | default([]) | map('extract', hostvars, 'console_cluster') | list
+
 - name: Patch the nodes one by one
   hosts: cluster_nodes
   serial: 1
@@ -17,11 +28,6 @@
   vars:
     reason: "{{ patch_reason | default('Patching') }}"
   tasks:
-    - name: Check that the inventory has the cluster
-      ansible.builtin.fail:
-        msg: The inventory has no nodes of the cluster {{ patch_cluster }}. Set patch_cluster to the id of a cluster.
-      when: patch_cluster not in groups.cluster_nodes | map('extract', hostvars, 'console_cluster') | list
-
     - name: Leave out the nodes of other clusters
       ansible.builtin.meta: end_host
       when: console_cluster != patch_cluster

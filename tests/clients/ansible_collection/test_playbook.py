@@ -21,8 +21,10 @@ def test_six_nodes_are_patched_one_by_one_while_their_machines_run(ansible, clus
     } == before
 
 
-def test_a_mistyped_cluster_is_an_error_and_not_a_success_without_nodes(ansible, cluster):
-    inventory, variables = ansible.inventory(cluster.id, nodes=True), "patch_cluster=other patch_restart=true"
+@pytest.mark.parametrize("has_nodes", [True, False])
+def test_an_inventory_without_nodes_of_the_cluster_is_an_error(ansible, cluster, has_nodes):
+    name = "other" if has_nodes else cluster.id
+    inventory, variables = ansible.inventory(cluster.id, nodes=has_nodes), f"patch_cluster={name} patch_restart=true"
     done = ansible.run("ansible-playbook", "-i", inventory, "clustermgr.console.patch_nodes", "-e", variables)
     assert done.returncode != 0
-    assert "no nodes of the cluster other" in done.stdout
+    assert f"no nodes of the cluster {name}" in done.stdout
