@@ -31,6 +31,7 @@ class ClustersConfig(AppConfig):
         for changed in (post_save, post_delete):
             changed.connect(sessions.close_pages_on_account_change, sender=settings.AUTH_USER_MODEL)
             changed.connect(sessions.check_pages_on_group_change, sender=models.GroupGrant)
+            changed.connect(sessions.check_pages_on_group_change, sender=models.LimitedPermission)
             changed.connect(planned_work.show_change, sender=models.Silence)
         m2m_changed.connect(sessions.check_pages_on_group_change, sender=get_user_model().groups.through)
         mapping.register(items.ClusterInfo, models.ClusterInfo, volatile=("updating",))

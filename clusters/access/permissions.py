@@ -6,16 +6,30 @@ Users with the same permissions are the same Audience, so that a page fragment i
 from collections.abc import Iterable
 from copy import copy
 from dataclasses import dataclass
+from datetime import datetime
 
 from django.contrib.auth import models as auth_models
 from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
+from django.db.models import Q, QuerySet, Value
+from django.utils import timezone
 
 from clusters.domain.actions.definition import Tier
+from clusters.domain.commands import Command
+from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.rights import permits, reach, requests
+from clusters.domain.rights.permits import LimitKind, Permit, Rights
 from clusters.domain.scopes import Scope, included
-from clusters.models import ApiToken, Cluster, Grant, GroupGrant
+from clusters.domain.state import State
+from clusters.models import ApiToken, Cluster, Grant, GroupGrant, LimitedPermission
+from clusters.models.limited_permission import valid_at
 
 User = AbstractBaseUser | AnonymousUser
+Limits = frozenset[tuple[int | None, Permit]]
+"""Limited permissions, each with the id of its cluster, or None for all clusters."""
+
+LIMITED = 0
+"""In place of a tier: a limited permission."""
 
 
 class Denied(Exception):
@@ -33,6 +47,7 @@ class Audience:
     # None instead of all ids: otherwise each new cluster would change the audience and make cached fragments useless.
     reads: frozenset[int] | None
     operates: frozenset[int] | None
+    limits: Limits = frozenset()
 
     def may_read(self, cluster_id: int) -> bool:
         return self.reads is None or cluster_id in self.reads
@@ -43,6 +58,16 @@ class Audience:
     def tier(self, cluster_id: int) -> Tier:
         """Return whether the users may operate the cluster or only read it."""
         return Tier.OPERATOR if self.may_operate(cluster_id) else Tier.READER
+
+    def rights(self, cluster_id: int) -> Rights:
+        """Return the limited permissions in the cluster; the tier if there are none, or if they add nothing."""
+        if not self.limits or self.may_operate(cluster_id) or not self.may_read(cluster_id):
+            return self.tier(cluster_id)
+        return frozenset(permit for cluster, permit in self.limits if cluster in (None, cluster_id)) or Tier.READER
+
+    def has_actions(self, cluster_id: int) -> bool:
+        """Return whether the users may do more in the cluster than read."""
+        return self.rights(cluster_id) is not Tier.READER
 
 
 EVERYTHING = Audience(None, None)
@@ -82,7 +107,14 @@ def audience(user: User) -> Audience:
     return Audience(
         _in_both(own.reads, allowed if Scope.READ in scopes else frozenset()),
         _in_both(own.operates, allowed if Scope.ACT in scopes else frozenset()),
+        _limits_in(own.limits, allowed if Scope.ACT in scopes else frozenset()),
     )
+
+
+def _limits_in(limits: Limits, allowed: frozenset[int] | None) -> Limits:
+    if allowed is None:
+        return limits
+    return frozenset((each, permit) for cluster, permit in limits for each in allowed if cluster in (None, each))
 
 
 def _in_both(one: frozenset[int] | None, other: frozenset[int] | None) -> frozenset[int] | None:
@@ -97,11 +129,22 @@ def _own_audience(user: User) -> Audience:
         return EVERYTHING
     own = Grant.objects.filter(user_id=user.pk).values_list("cluster_id", "tier")
     of_groups = GroupGrant.objects.filter(group__user=user.pk).values_list("cluster_id", "tier")
-    grants = list(own.union(of_groups))
+    limited = limited_permissions(user, timezone.now())
+    # One query for users without limited permissions.
+    grants = list(own.union(of_groups, limited.values_list("cluster_id", Value(LIMITED))))
+    rows = [row for row in limited if row.is_understood] if any(tier == LIMITED for _, tier in grants) else []
+    operated = [cluster for cluster, tier in grants if tier >= Grant.Tier.OPERATOR]
     return Audience(
         _cluster_ids(cluster for cluster, _ in grants),
-        _cluster_ids(cluster for cluster, tier in grants if tier >= Grant.Tier.OPERATOR),
+        _cluster_ids((*operated, *(row.cluster_id for row in rows if row.makes_operator))),
+        frozenset((row.cluster_id, row.permit) for row in rows if not row.makes_operator),
     )
+
+
+def limited_permissions(user: User, now: datetime) -> QuerySet[LimitedPermission]:
+    """Return the limited permissions of the user and of the user's groups that have not expired."""
+    groups = auth_models.User.groups.through.objects.filter(user_id=user.pk).values("group_id")
+    return LimitedPermission.objects.filter(Q(user_id=user.pk) | Q(group_id__in=groups), valid_at(now))
 
 
 def _cluster_ids(granted: Iterable[int | None]) -> frozenset[int] | None:
@@ -119,6 +162,8 @@ def refusal_for(audience: Audience, cluster: Cluster) -> Message:
     """Return why the audience may not operate the cluster, or NOTHING."""
     if audience.may_operate(cluster.pk):
         return NOTHING
+    if audience.has_actions(cluster.pk):
+        return say("needs-whole-cluster")
     return say("needs-operator" if audience.may_read(cluster.pk) else "no-access", cluster=cluster.name)
 
 
@@ -137,3 +182,37 @@ def require_operator(user: User, cluster: Cluster) -> None:
     """Raise Denied with the reason unless the user may operate the cluster."""
     if reason := refusal(user, cluster):
         raise Denied(reason)
+
+
+def require_any_action(user: User, cluster: Cluster) -> None:
+    """Raise Denied for users who may only read the cluster, or not even that."""
+    present = audience(user)
+    if not present.has_actions(cluster.pk):
+        raise Denied(refusal_for(present, cluster))
+
+
+def action_refusal(audience: Audience, cluster: Cluster, action: str, state: State, key: Key) -> Message:
+    """Return why the audience may not use the action on the object, or NOTHING. Its answers are not known yet."""
+    rights = audience.rights(cluster.pk)
+    return refusal_for(audience, cluster) if isinstance(rights, Tier) else permits.refusal(rights, action, state, key)
+
+
+def command_refusal(audience: Audience, cluster: Cluster, command: Command, state: State) -> Message:
+    """Return why the audience may not request the command in this state, or NOTHING."""
+    rights = audience.rights(cluster.pk)
+    if isinstance(rights, Tier):
+        return refusal_for(audience, cluster)
+    tags = tags_of_limits(cluster) if reach.changed_tags(command, state) else []
+    return requests.refusal(rights, command, state, tags)
+
+
+def require_command(user: User, cluster: Cluster, command: Command, state: State) -> None:
+    """Raise Denied with the reason unless the user may request the command in this state."""
+    if reason := command_refusal(audience(user), cluster, command, state):
+        raise Denied(reason)
+
+
+def tags_of_limits(cluster: Cluster) -> list[str]:
+    """Return the tags that give anybody permissions in the cluster. Expired ones count: they can be extended."""
+    rows = LimitedPermission.objects.filter(Q(cluster=cluster) | Q(cluster=None), limit_kind=LimitKind.TAG)
+    return list(rows.values_list("limit_value", flat=True))

@@ -13,6 +13,7 @@ from clusters.models.incident import Incident
 from clusters.models.information import ActiveFault, ClusterInfo, Limits
 from clusters.models.inquiry import Inquiry
 from clusters.models.ledger import Blob, Ledger, Source
+from clusters.models.limited_permission import LimitedPermission
 from clusters.models.masked_number import MaskedNumber
 from clusters.models.node import Interface, Network, Node
 from clusters.models.observed import Observed
@@ -55,6 +56,7 @@ __all__ = (
     "Inquiry",
     "Interface",
     "Ledger",
+    "LimitedPermission",
     "Limits",
     "LogEntry",
     "MaskedNumber",

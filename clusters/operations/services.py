@@ -54,7 +54,7 @@ def request(
     cluster: Cluster, command: Command, user: User, reason: str = "", token: str = "", batch: str = ""
 ) -> Operation:
     """Store the command as an operation. The same token returns the same operation. Raises Denied, Refused, Busy."""
-    permissions.require_operator(user, cluster)
+    permissions.require_any_action(user, cluster)
     token = token or uuid4().hex
     # Before all checks: otherwise a second click would be refused because of the operation that the first one created.
     if existing := _find_request(cluster, token):
@@ -120,7 +120,7 @@ def reset_events(cluster: Cluster, user: User, now: datetime) -> None:
 
 def cancel(operation: Operation, user: User) -> None:
     """Request that an open operation ends. The cluster decides how it ends. Raises Denied, Refused."""
-    permissions.require_operator(user, operation.cluster)
+    _require_command_of(operation, user)
     with transaction.atomic():
         # Every transaction locks the ledger row first: one order prevents deadlocks.
         number = ledger.next_seq(operation.cluster_id)
@@ -134,7 +134,7 @@ def cancel(operation: Operation, user: User) -> None:
 
 def request_undo(operation: Operation, user: User, reason: str, now: datetime) -> Operation:
     """Store the operation that undoes another one, once. Raises Denied, Refused, Busy."""
-    permissions.require_operator(user, operation.cluster)
+    permissions.require_any_action(user, operation.cluster)
     # The token depends on the operation only: if two users undo it, it is undone once.
     token = f"undo-{operation.key}"
     if existing := _find_request(operation.cluster, token):
@@ -151,7 +151,7 @@ def request_undo(operation: Operation, user: User, reason: str, now: datetime) -
 
 def repeat(operation: Operation, user: User) -> Operation:
     """Store the command of a failed operation again, once. Raises Denied, Refused, Busy."""
-    permissions.require_operator(user, operation.cluster)
+    permissions.require_any_action(user, operation.cluster)
     token = f"again-{operation.key}"
     if existing := _find_request(operation.cluster, token):
         return existing
@@ -190,6 +190,18 @@ def require_unprotected(cluster: Cluster) -> None:
         raise Refused(refusal)
 
 
+def _require_command_of(operation: Operation, user: User) -> None:
+    """Raise Denied unless the user could request the command of the operation now."""
+    try:
+        command = codec.decode(operation.command)
+    except codec.Unreadable:  # of another version
+        command = None
+    if isinstance(command, Command):
+        permissions.require_command(user, operation.cluster, command, snapshots.current(operation.cluster_id).state)
+    else:
+        permissions.require_operator(user, operation.cluster)
+
+
 def _find_request(cluster: Cluster, token: str) -> Operation | None:
     return Operation.objects.filter(cluster=cluster, token=token).first()
 
@@ -198,6 +210,7 @@ def _store(cluster: Cluster, command: Command, user: User, reason: str, token: s
     # Before a new number is taken: if this transaction is rolled back, another commit gets the same number, and a
     # snapshot cached under it would lack that commit.
     state = snapshots.current(cluster.pk).state
+    permissions.require_command(user, cluster, command, state)
     if refusal := _against_admission(cluster, command, state):
         raise Refused(refusal)
     number = ledger.next_seq(cluster.pk)
