@@ -6,6 +6,10 @@ from urllib.request import Request, urlopen
 
 import pytest
 
+from tests.alerts.conftest import webhook
+from tests.alerts.test_signed_webhooks import SECRET, is_genuine
+
+__all__ = ("webhook",)
 pytestmark = pytest.mark.clients
 
 
@@ -58,3 +62,27 @@ def test_the_second_request_changes_nothing(call):
         ("start-role", machine),
     ):
         assert (action, carry_out(call, action, body), carry_out(call, action, body)) == (action, True, False)
+
+
+ADD_WEBHOOK = """
+from django.utils import timezone
+from clusters.alerts import addresses, signing
+from clusters.alerts.address_formats import Parsed
+from clusters.models import AlertAddress
+address = AlertAddress(name="Robot", service="signed", created_at=timezone.now())
+addresses.store(address, Parsed(signing.join({url!r}, {secret!r}), "127.0.0.1"))
+"""
+DELETE_WEBHOOK = "from clusters.models import AlertAddress; AlertAddress.objects.filter(name='Robot').delete()"
+
+
+def test_a_signed_webhook_receives_the_end_of_an_operation(call, served, webhook):
+    served.console.manage("shell", "--no-imports", "--command", ADD_WEBHOOK.format(url=webhook.url, secret=SECRET))
+    try:
+        (operation,) = call("actions/set-clock", {"speed": 10})["operations"]
+        deadline = time.monotonic() + 120
+        while not any(event["data"]["id"] == operation["id"] for event in webhook.received):
+            assert time.monotonic() < deadline, "the operation was not reported"
+            time.sleep(0.1)
+    finally:
+        served.console.manage("shell", "--no-imports", "--command", DELETE_WEBHOOK)
+    assert all(is_genuine(SECRET, *request) for request in webhook.requests)
