@@ -90,17 +90,18 @@ def with_token_name(user: auth_models.User, name: str) -> auth_models.User:
 
 def token_name(user: User) -> str:
     """Return the name of the token with which the user acts, or ""."""
-    token = _token_of(user)
+    token = token_of(user)
     return token.name if token else getattr(user, "_token_name", "")
 
 
-def _token_of(user: User) -> ApiToken | None:
+def token_of(user: User) -> ApiToken | None:
+    """Return the token with which the user makes this request, if any."""
     return getattr(user, "_api_token", None)
 
 
 def audience(user: User) -> Audience:
     """Return what the user may read and operate now."""
-    own, token = _own_audience(user), _token_of(user)
+    own, token = _own_audience(user), token_of(user)
     if token is None:
         return own
     scopes, allowed = included(token.scopes), None if token.clusters is None else frozenset[int](token.clusters)
@@ -172,7 +173,7 @@ def may_configure(user: User) -> bool:
 
     Only superusers may, because the keys of a connection give full control of the cluster.
     """
-    token = _token_of(user)
+    token = token_of(user)
     if token and (Scope.ADMIN not in included(token.scopes) or token.clusters is not None):
         return False
     return bool(user.is_active and getattr(user, "is_superuser", False))

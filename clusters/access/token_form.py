@@ -90,14 +90,14 @@ class TokenForm(forms.Form):
         elif answers.get("scope") is Scope.ADMIN:
             self.add_error("clusters", _("The scope admin applies to the whole console, so it needs all clusters."))
 
-    def save(self, now: datetime) -> tuple[ApiToken, str]:
+    def save(self, now: datetime, by: User | None = None) -> tuple[ApiToken, str]:
         """Store the token of a valid form. Return it with its text."""
         answers = self.cleaned_data
         selected = {self.readable[slug].pk for slug in answers["clusters"]}
         clusters = None if answers["all_clusters"] == "yes" else selected
         lifetime = timedelta(days=answers["days"])
         return tokens.create(
-            self.owner, answers["name"], [answers["scope"]], now, lifetime, clusters, answers["networks"]
+            self.owner, answers["name"], [answers["scope"]], now, lifetime, clusters, answers["networks"], by
         )
 
     def _settings_of(self, token: ApiToken) -> dict[str, Any]:

@@ -41,6 +41,7 @@ def create(
     lifetime: timedelta = DEFAULT_LIFETIME,
     clusters: Collection[int] | None = None,
     networks: Collection[str] = (),
+    by: User | None = None,
 ) -> tuple[ApiToken, str]:
     """Store a new token. Return it with its text, which cannot be read again."""
     key, secret = secrets.token_hex(6), secrets.token_hex(32)
@@ -48,6 +49,7 @@ def create(
         key=key,
         digest=_digest(secret),
         owner=owner,
+        created_by=by,
         name=name,
         scopes=list(included(scopes)),
         clusters=None if clusters is None else sorted(clusters),

@@ -19,7 +19,7 @@ from django.utils.translation import gettext as _
 from clusters.access.permissions import Denied
 from clusters.admin.bulkform import PREFIX, Consent, Questions, is_about_one_cluster
 from clusters.admin.preview import Preview, PreviewLine, preview
-from clusters.admin.result import RefusedObject, show_result
+from clusters.admin.result import RefusedObject, show_result, show_waiting
 from clusters.domain.actions import registry
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import Action
@@ -28,6 +28,7 @@ from clusters.domain.keys import Key
 from clusters.ledger import snapshots
 from clusters.models import Observed, Operation
 from clusters.operations import batches
+from clusters.operations.approvals import AwaitsApproval
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -143,7 +144,7 @@ def _request(
     A repeated request with the same token has no effect.
     """
     token, refused = request.POST["token"][:32], dict[str, Operation]()
-    changing = {line.row.pk for line in shown.changing}
+    changing, waiting = {line.row.pk for line in shown.changing}, 0
     tokens = {f"{token}-{line.row.pk}": line for line in shown.lines if line.refusal or line.row.pk in changing}
     for cluster in {line.row.cluster_id: line.row.cluster for line in tokens.values()}.values():
         requests = [
@@ -155,6 +156,10 @@ def _request(
             refused |= batches.request_each(cluster, requests, request.user, reason, token)
         except Denied as denied:
             raise PermissionDenied(sentence(denied.message)) from denied
+        except AwaitsApproval as awaited:
+            refused |= awaited.refused
+            waiting += len(requests) - len(awaited.refused)
+            show_waiting(page, request, awaited.approval)
     left = {tokens[identity].row.pk: sentence(operation.message) for identity, operation in refused.items()}
     denied_lines = {line.row.pk: line.reason for line in shown.refused if not line.refusal}
     objects = [
@@ -171,4 +176,6 @@ def _request(
         f"{PREFIX}-reason": reason,
     }
     title = str(action_label(action.name))
-    return show_result(page, request, title, len(tokens) - len(left), objects, again if left else {}, questions)
+    return show_result(
+        page, request, title, len(tokens) - len(left) - waiting, objects, again if left else {}, questions
+    )

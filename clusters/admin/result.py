@@ -11,6 +11,10 @@ from django.http import HttpRequest, HttpResponse
 from django.template.response import TemplateResponse
 from django.utils.translation import gettext as _
 
+from clusters.domain.messages import say
+from clusters.models import Approval
+from clusters.presenters.words.sentences import sentence
+
 
 @dataclass(frozen=True, slots=True)
 class RefusedObject:
@@ -20,6 +24,12 @@ class RefusedObject:
     cluster: str
     reason: str
     can_repeat: bool = True
+
+
+def show_waiting(page: "ModelAdmin[Any]", request: HttpRequest, approval: Approval) -> None:
+    """Say that the objects of one cluster wait for a second person."""
+    text = sentence(say("approval-required", id=approval.key))
+    page.message_user(request, f"{approval.cluster_name}: {text}", messages.WARNING)
 
 
 def show_result(

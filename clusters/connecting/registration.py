@@ -28,7 +28,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN
 from clusters.ledger import lease, notify
 from clusters.models import Cluster, Operation
-from clusters.operations import connections, services
+from clusters.operations import approvals, connections, services
 
 MAX_SECONDS = 60  # a user is waiting for the page
 CLEAN_UP_TIME = timedelta(seconds=10)  # the constraint of a move is removed some observations after its end
@@ -137,12 +137,19 @@ def count_unfinished(cluster: Cluster, now: datetime) -> int:
     return operations.filter(Q(status__in=list(OPEN)) | Q(ended_at__range=pauses.begun(CLEAN_UP_TIME, now))).count()
 
 
-def remove(cluster: Cluster, by: User | None = None) -> None:
-    """Delete the cluster with its history and keys. A real cluster is not changed, a simulated one is gone."""
+def remove(cluster: Cluster, by: User | None = None, *, is_approved: bool = False) -> None:
+    """Delete the cluster with its history and keys. A real cluster is not changed, a simulated one is gone.
+
+    Raises Refused, AwaitsApproval.
+    """
+    if by and not is_approved:
+        with transaction.atomic():
+            services.require_unprotected(cluster)
+        approvals.require(cluster, by, approvals.removal(cluster))
     with transaction.atomic():
         # Before the deletion, while the cluster still has its id.
         _log_change(by, cluster, DELETION, ())
-        services.remove_cluster(cluster)
+        services.remove_cluster(cluster, is_approved=is_approved)
 
 
 def node_options(options: Mapping[str, Any]) -> dict[str, dict[str, Any]]:

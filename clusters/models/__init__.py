@@ -3,6 +3,7 @@
 from clusters.models.access import Grant, GroupGrant
 from clusters.models.alerting import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
 from clusters.models.api_token import ApiToken
+from clusters.models.approval import Approval, ApprovalRule
 from clusters.models.audit import AuditEntry
 from clusters.models.choice import HiddenColumns, SavedQuery
 from clusters.models.cluster import Cluster
@@ -37,6 +38,8 @@ __all__ = (
     "AlertMessage",
     "AlertRule",
     "ApiToken",
+    "Approval",
+    "ApprovalRule",
     "AuditEntry",
     "Blob",
     "Change",

@@ -10,6 +10,8 @@ class ApiToken(models.Model):
     key = models.CharField(max_length=16, unique=True)  # the part of the token before the secret
     digest = models.CharField(max_length=64)  # SHA-256 of the secret
     owner = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="api_tokens")
+    # The person who has seen its secret. Unknown for older tokens, and after `manage.py createtoken`.
+    created_by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     name = models.CharField(max_length=100)
     scopes = models.JSONField(default=list)
     # Ids instead of a relation: a token whose last cluster is removed must not become valid for all.

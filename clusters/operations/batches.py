@@ -5,7 +5,7 @@ What is refused is stored, too, so that the audit shows who wanted what, for whi
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 from uuid import uuid4
@@ -21,7 +21,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Status
 from clusters.ledger import ledger, notify, snapshots
 from clusters.models import Cluster, Operation
-from clusters.operations import repeating, services, undoing
+from clusters.operations import approvals, repeating, services, undoing
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,21 +36,61 @@ class Request:
 def request_each(
     cluster: Cluster, requests: Sequence[Request], user: User, reason: str = "", batch: str = ""
 ) -> dict[str, Operation]:
-    """Store each command as an operation. Return those that were refused, by the token of the request. Raises Denied.
+    """Store each command as an operation. Return those that were refused, by the token of the request.
 
     Refusals are stored only for a batch. The user sees the reason of a single one, and tries again in the same dialog.
+    Raises Denied, and AwaitsApproval with one request for all commands if one of them needs approval.
     """
+    return request_cleared(cluster, _without_approval(cluster, requests, user, reason, batch), user, reason, batch)
+
+
+def request_cleared(
+    cluster: Cluster, requests: Sequence[Request], user: User, reason: str, batch: str
+) -> dict[str, Operation]:
+    """Do the same for commands that were approved, or need no approval."""
     refused = []
     for request in requests:
         # A repeated request succeeds, instead of being refused because the operation is in progress.
-        if Operation.objects.filter(cluster=cluster, token=request.token).exists():
+        if _exists(cluster, request):
             continue
         try:
             if request.refusal:
                 raise services.Refused(request.refusal)
-            services.request(cluster, request.command, user, reason, request.token, batch)
+            services.request(cluster, request.command, user, reason, request.token, batch, is_cleared=True)
         except services.Refused as refusal:
             refused.append(Request(request.token, request.command, refusal.message))
+    return _refused_by_token(cluster, refused, user, reason, batch)
+
+
+def _without_approval(
+    cluster: Cluster, requests: Sequence[Request], user: User, reason: str, batch: str
+) -> Sequence[Request]:
+    """Return the requests if none that is possible now needs approval. Otherwise, raise AwaitsApproval."""
+    if not approvals.is_needed_for(cluster, [request.command for request in requests if not request.refusal]):
+        return requests
+    state, checked = snapshots.current(cluster.pk).state, list[Request]()
+    for request in requests:
+        if _exists(cluster, request):
+            continue
+        if not request.refusal:
+            permissions.require_command(user, cluster, request.command, state)
+        refusal = request.refusal or services.expected_refusal(cluster, request.command, state)
+        checked.append(replace(request, refusal=refusal))
+    possible = {request.token: request.command for request in checked if not request.refusal}
+    if not approvals.is_needed_for(cluster, possible.values()):
+        return checked
+    refused = _refused_by_token(cluster, [request for request in checked if request.refusal], user, reason, batch)
+    proposal = approvals.of_commands(possible, batch, state, refused.values())
+    raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason), refused)
+
+
+def _exists(cluster: Cluster, request: Request) -> bool:
+    return Operation.objects.filter(cluster=cluster, token=request.token).exists()
+
+
+def _refused_by_token(
+    cluster: Cluster, refused: Sequence[Request], user: User, reason: str, batch: str
+) -> dict[str, Operation]:
     refusals = _refusals(cluster, refused, user, reason, batch, timezone.now())
     if refusals and batch:
         refusals = _store(cluster, refusals, batch)
@@ -61,8 +101,10 @@ def request_each(
 def undo(operations: Sequence[Operation], reasons: Mapping[str, str], user: User) -> list[tuple[Operation, Message]]:
     """Request the undo of each operation; `reasons` are the texts for the audit, by the key of the operation.
 
-    Return the operations that cannot be undone, with the reason. Raises Denied."""
+    Return the operations that cannot be undone, with the reason. Raises Denied, AwaitsApproval."""
     cluster, now, refused = operations[0].cluster, timezone.now(), list[tuple[Operation, Message]]()
+    if len(operations) > 1:
+        _undo_without_approval(operations, reasons[operations[0].key], user, now)
     for operation in operations:
         try:
             services.request_undo(operation, user, reasons[operation.key], now)
@@ -76,6 +118,18 @@ def undo(operations: Sequence[Operation], reasons: Mapping[str, str], user: User
                 refusals += _refusals(cluster, [request], user, reasons[operation.key], batch, now)
         _store(cluster, refusals, batch)
     return refused
+
+
+def _undo_without_approval(operations: Sequence[Operation], reason: str, user: User, now: datetime) -> None:
+    """Raise AwaitsApproval with one request for all operations, if the undo of one of them needs approval."""
+    cluster, requests = operations[0].cluster, dict[str, Request]()
+    for operation in operations:
+        with suppress(codec.Unreadable):  # of another version
+            requests[operation.key] = Request(f"undo-{operation.key}", undoing.command(operation))
+    if approvals.is_needed_for(cluster, [request.command for request in requests.values()]):
+        readable = (operation for operation in operations if operation.key in requests)
+        checked = [replace(requests[one.key], refusal=undoing.refusal(one, now)) for one in readable]
+        _without_approval(cluster, checked, user, reason, undoing.batch_of(operations[0]))
 
 
 def repeat(operations: Sequence[Operation], user: User) -> list[Operation]:

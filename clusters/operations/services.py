@@ -17,7 +17,7 @@ from clusters.access.permissions import User
 from clusters.backends.base import MAIN_SOURCE
 from clusters.domain import codec, protections, undo
 from clusters.domain.actions import admission
-from clusters.domain.actions.definition import ActionContext
+from clusters.domain.actions.definition import ActionContext, Risk
 from clusters.domain.claims import SETTINGS, SUPERSEDED, claims
 from clusters.domain.commands import CLUSTER, Command, PatchNode, PauseNode, ResumeNode, StartUpdating
 from clusters.domain.keys import Key
@@ -27,7 +27,7 @@ from clusters.domain.state import State
 from clusters.ledger import clocks, lease, ledger, notify, snapshots
 from clusters.ledger.protections import with_stored
 from clusters.models import Claim, Cluster, Ledger, Operation, PatchingRun, Source
-from clusters.operations import repeating, undoing
+from clusters.operations import approvals, repeating, undoing
 
 # Only the context of the last request: an action on 900 objects needs the same one 900 times.
 _latest_context: dict[int, ActionContext] = {}
@@ -51,14 +51,31 @@ class Busy(Refused):
 
 
 def request(
-    cluster: Cluster, command: Command, user: User, reason: str = "", token: str = "", batch: str = ""
+    cluster: Cluster,
+    command: Command,
+    user: User,
+    reason: str = "",
+    token: str = "",
+    batch: str = "",
+    *,
+    is_cleared: bool = False,
 ) -> Operation:
-    """Store the command as an operation. The same token returns the same operation. Raises Denied, Refused, Busy."""
+    """Store the command as an operation. The same token returns the same operation.
+
+    `is_cleared`: its batch or run was approved, or needs no approval. Raises Denied, Refused, Busy, AwaitsApproval.
+    """
     permissions.require_any_action(user, cluster)
     token = token or uuid4().hex
     # Before all checks: otherwise a second click would be refused because of the operation that the first one created.
     if existing := _find_request(cluster, token):
         return existing
+    if not is_cleared and approvals.is_needed_for(cluster, [command]):
+        state = snapshots.current(cluster.pk).state
+        permissions.require_command(user, cluster, command, state)
+        if refusal := expected_refusal(cluster, command, state):
+            raise Refused(refusal)
+        proposal = approvals.of_commands({token: command}, batch, state)
+        raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason))
     try:
         with transaction.atomic():
             return _store(cluster, command, user, reason, token, batch)
@@ -169,7 +186,7 @@ def add_cluster(slug: str, name: str, backend: str, options: dict[str, object] |
     return cluster
 
 
-def remove_cluster(cluster: Cluster) -> None:
+def remove_cluster(cluster: Cluster, *, is_approved: bool = False) -> None:
     """Delete a cluster with its history from the console. A real cluster is not changed, a simulated one is gone.
 
     Raises Refused.
@@ -177,6 +194,8 @@ def remove_cluster(cluster: Cluster) -> None:
     with transaction.atomic():
         # Later commits find no ledger row.
         require_unprotected(cluster)
+        if not is_approved and approvals.is_needed(cluster, Risk.DESTROYS):
+            raise Refused(say("approval-for-removal"))
         _notify_after_commit(cluster.pk, 0)
         transaction.on_commit(snapshots.forget_removed)
         cluster.delete()

@@ -14,7 +14,10 @@ from django.utils import timezone
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.domain import codec
+from clusters.domain.actions.definition import Risk
+from clusters.domain.approvals import Topic
 from clusters.domain.commands import StartUpdating
+from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.patching.other_updating import needs_check
@@ -26,7 +29,7 @@ from clusters.domain.state import State
 from clusters.domain.traits import Trait
 from clusters.ledger import clocks, notify, snapshots
 from clusters.models import Cluster, Operation, PatchingRun
-from clusters.operations import connections, services
+from clusters.operations import approvals, connections, services
 from clusters.operations.services import Refused
 from clusters.runs.stored import StoredRuns
 
@@ -44,12 +47,18 @@ RUNS = StoredRuns(PatchingRun, "patching", say("patching-is-open"), _unreadable)
 run_of = RUNS.read
 
 
-def start(cluster: Cluster, run: Run, user: User, reason: str, now: datetime) -> PatchingRun:
-    """Store a run. It begins within seconds. `now` is wall time. Raises Denied or Refused."""
+def start(
+    cluster: Cluster, run: Run, user: User, reason: str, now: datetime, *, is_approved: bool = False
+) -> PatchingRun:
+    """Store a run. It begins within seconds. `now` is wall time. Raises Denied, Refused or AwaitsApproval."""
     permissions.require_operator(user, cluster)
     state = snapshots.current(cluster.pk).state
     if refusal := _against_nodes(state, run):
         raise Refused(refusal)
+    if not is_approved and approvals.is_needed(cluster, Risk.INTERRUPTS):
+        if refusal := start_refusal(cluster, run, now):
+            raise Refused(refusal)
+        raise approvals.AwaitsApproval(approvals.store(cluster, user, _proposal(cluster, state, run, now), reason))
     if version_without_drain(state):  # the cluster does not know which roles were on the node
         run = replace(run, fails_back=False)
     with transaction.atomic():
@@ -57,6 +66,14 @@ def start(cluster: Cluster, run: Run, user: User, reason: str, now: datetime) ->
         if refusal := _against_other_updates(cluster, state, run, now):
             raise Refused(refusal)
     return row
+
+
+def _proposal(cluster: Cluster, state: State, run: Run, now: datetime) -> approvals.Proposal:
+    content: dict[str, codec.Json] = {"run": codec.encode(run), "is_planned": not _begins_now(cluster, run, now)}
+    names = [services.name_of(state, Key("node", work.node)) for work in run.nodes]
+    # "Now" is another time with each click.
+    identity = content["run"] | ({} if content["is_planned"] else {"begins_at": None})
+    return approvals.Proposal(Topic.PATCHING, Risk.INTERRUPTS, content, names, identity=identity)
 
 
 def beginning(cluster: Cluster, text: str, now: datetime) -> datetime:

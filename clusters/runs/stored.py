@@ -100,7 +100,8 @@ class StoredRuns(Generic[Row, Run]):
             raise Denied(say("found-user-deleted", user=row.requested_by_name))
         is_starter = row.requested_by.get_username() == row.requested_by_name  # the token is not that of a successor
         user = permissions.with_token_name(row.requested_by, row.token_name if is_starter else "")
-        services.request(row.cluster, command, user, row.reason, self._prefix(row) + token)
+        # Approval is given for the whole run, before it is stored.
+        services.request(row.cluster, command, user, row.reason, self._prefix(row) + token, is_cleared=True)
 
     def operations(self, row: Row) -> Mapping[str, Operation]:
         """Return the operations of the run, by the token of their request."""

@@ -8,6 +8,8 @@ from django.db import transaction
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.domain import codec
+from clusters.domain.actions.definition import Risk
+from clusters.domain.approvals import Topic
 from clusters.domain.commands import CLUSTER
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
@@ -16,7 +18,7 @@ from clusters.domain.validation.failover import Failover, Progress
 from clusters.domain.validation.run import Validation
 from clusters.ledger import snapshots
 from clusters.models import Cluster, ValidationRun
-from clusters.operations import services
+from clusters.operations import approvals, services
 from clusters.operations.services import Refused
 from clusters.runs.stored import StoredRuns
 
@@ -26,16 +28,23 @@ RUNS = StoredRuns(ValidationRun, "validation", say("validation-is-open"), lambda
 run_of = RUNS.read
 
 
-def start(cluster: Cluster, run: Validation, user: User, reason: str, now: datetime) -> ValidationRun:
+def start(
+    cluster: Cluster, run: Validation, user: User, reason: str, now: datetime, *, is_approved: bool = False
+) -> ValidationRun:
     """Store a run. It begins within seconds. `reason` is that of the operations of the failover. `now` is wall time.
 
-    Raises Denied or Refused.
+    Raises Denied, Refused or AwaitsApproval.
     """
     permissions.require_operator(user, cluster)
     if not run.total:
         raise Refused(say("validation-needs-tests"))
     if refusal := services.unavailable_reason(cluster):
         raise Refused(refusal)
+    if run.failover and not is_approved:  # the only test that interrupts
+        content = {"run": codec.encode(run)}
+        approvals.require(
+            cluster, user, approvals.Proposal(Topic.VALIDATION, Risk.INTERRUPTS, content, [run.failover.name]), reason
+        )
     with transaction.atomic():
         row = RUNS.start(cluster, run, user, reason, now)
         services.record(cluster, CLUSTER, RECORDED_AS, user)

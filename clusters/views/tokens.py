@@ -51,7 +51,7 @@ def new(request: UserRequest, program: int | None = None, renewed: int | None = 
         form.add_error(None, wrong)
     if not form.is_valid():
         return show(request, _form_context(request, form, old), status=422)
-    token, secret = form.save(timezone.now())
+    token, secret = form.save(timezone.now(), request.user)
     account_log.record(request.user, token, account_log.ADDITION)
     return show(request, {"created": present_created(token, secret, request.build_absolute_uri(FIRST_CALL))})
 

@@ -17,9 +17,10 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.access import permissions, selectors
 from clusters.access.permissions import Denied
-from clusters.admin.result import RefusedObject, show_result
+from clusters.admin.result import RefusedObject, show_result, show_waiting
 from clusters.models import Cluster
 from clusters.operations import batches
+from clusters.operations.approvals import AwaitsApproval
 from clusters.presenters.sheets.sheets import csv_text
 from clusters.presenters.words.sentences import sentence
 from vms.forms.settings_sheet import SheetLine, decoded, read_lines, sheet
@@ -76,7 +77,7 @@ def _request(
 
     A repeated request with the same token has no effect.
     """
-    token, refused = request.POST.get("token", "")[:32], dict[str, str]()
+    token, refused, waiting = request.POST.get("token", "")[:32], dict[str, str](), 0
     tokens = {f"{token}-{line.number}": line for line in lines if line.command}
     for cluster in {line.cluster.pk: line.cluster for line in tokens.values() if line.cluster}.values():
         requests = [
@@ -87,6 +88,10 @@ def _request(
         try:
             found = batches.request_each(cluster, requests, request.user, _("CSV file"), token)
             refused |= {identity: sentence(operation.message) for identity, operation in found.items()}
+        except AwaitsApproval as awaited:
+            refused |= {identity: sentence(operation.message) for identity, operation in awaited.refused.items()}
+            waiting += len(requests) - len(awaited.refused)
+            show_waiting(page, request, awaited.approval)
         except Denied as denied:
             refused |= {wanted.token: sentence(denied.message) for wanted in requests}
     objects = [
@@ -96,7 +101,7 @@ def _request(
     ]
     left = [str(line.number) for identity, line in tokens.items() if identity in refused]
     again = {"text": text, "lines": ",".join(left), "agreed": "1", "token": uuid4().hex} if left else {}
-    return show_result(page, request, _("Import settings"), len(tokens) - len(refused), objects, again)
+    return show_result(page, request, _("Import settings"), len(tokens) - len(refused) - waiting, objects, again)
 
 
 def _clusters(request: HttpRequest) -> list[Cluster]:

@@ -1,0 +1,172 @@
+"""Keeps back what needs a second person, and stores it as a request. `clusters.approvals` decides about requests."""
+
+import json
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from functools import partial
+from hashlib import sha256
+from secrets import token_hex
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.dispatch import Signal
+from django.utils import timezone
+
+from clusters.access import permissions
+from clusters.access.permissions import User
+from clusters.audit.recording import record
+from clusters.domain import codec
+from clusters.domain.actions.definition import Risk
+from clusters.domain.actions.risks import effects_of, highest_risk, risk_of
+from clusters.domain.approvals import Level, Outcome, Topic, valid_requests
+from clusters.domain.audit_events import AuditEvent
+from clusters.domain.commands import Command
+from clusters.domain.keys import Key
+from clusters.domain.messages import Message
+from clusters.domain.state import State
+from clusters.ledger import ledger, notify, snapshots
+from clusters.models import Approval, ApprovalRule, Cluster, Operation
+
+MAX_RECORDED_NAMES = 100
+
+requested = Signal()
+"""Sent with `approval`, in the transaction that stores a new request."""
+
+
+class AwaitsApproval(Exception):
+    """Nothing was carried out: the request is stored, and waits for a second person.
+
+    It is no refusal. Pages and the API answer it in one place each, so that views need not catch it.
+    `refused` are the commands of a batch that are no part of the request, by their token.
+    """
+
+    def __init__(self, approval: Approval, refused: Mapping[str, Operation] | None = None) -> None:
+        super().__init__(approval.key)
+        self.approval, self.refused = approval, dict(refused or {})
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """What somebody wants to do. `identity` is the part of the content that is the same in a repeated request."""
+
+    topic: Topic
+    risk: Risk
+    content: Mapping[str, codec.Json]
+    names: Sequence[str]
+    effects: Sequence[Message] = ()
+    identity: codec.Json = None
+
+
+def level_of(cluster: Cluster) -> Level:
+    """Return which actions of the cluster need approval now."""
+    return Level(ApprovalRule.objects.filter(cluster=cluster).values_list("level", flat=True).first() or Level.OFF)
+
+
+def is_needed(cluster: Cluster, risk: Risk) -> bool:
+    """Return whether something of this risk needs approval."""
+    return risk >= Risk.INTERRUPTS and level_of(cluster).covers(risk)
+
+
+def is_needed_for(cluster: Cluster, commands: Collection[Command]) -> bool:
+    """Return whether one of the commands needs approval. Without approval in the cluster, this is at most one query."""
+    highest = max(map(highest_risk, {type(command): command for command in commands}.values()), default=Risk.HARMLESS)
+    if highest < Risk.INTERRUPTS or not (level := level_of(cluster)).covers(highest):
+        return False
+    state = snapshots.current(cluster.pk).state
+    return any(level.covers(risk_of(command, state)) for command in commands)
+
+
+def require(cluster: Cluster, user: User, proposal: Proposal, reason: str = "") -> None:
+    """Return if no approval is needed. Otherwise, store the request and raise AwaitsApproval.
+
+    Call this after all other checks, and outside a transaction, which the exception would roll back.
+    """
+    if is_needed(cluster, proposal.risk):
+        raise AwaitsApproval(store(cluster, user, proposal, reason))
+
+
+def of_commands(
+    by_token: Mapping[str, Command], batch: str, state: State, left_out: Collection[Operation] = ()
+) -> Proposal:
+    """Return the proposal to request these commands together. `left_out` were selected, too, but refused."""
+    commands = list(by_token.values())
+    encoded = [codec.encode(command) for command in commands]
+    subjects = dict.fromkeys(command.subject for command in commands)
+    return Proposal(
+        Topic.COMMANDS,
+        max(risk_of(command, state) for command in commands),
+        {"commands": encoded, "tokens": list(by_token), "batch": batch, "left_out": refusals(left_out)},
+        [item.name if (item := state.get(key)) else key.id for key in subjects],
+        effects_of(commands, state),
+        identity=encoded,
+    )
+
+
+def refusals(refused: Collection[Operation]) -> list[codec.Json]:
+    """Return the name of each refused object with the reason, as requests store it."""
+    return [[operation.subject_name, operation.message] for operation in refused]
+
+
+def unprotect(keys: Sequence[Key], names: Sequence[str]) -> Proposal:
+    """Return the proposal to switch off the delete protection of these objects."""
+    return Proposal(Topic.UNPROTECT, Risk.DESTROYS, {"keys": [[key.kind, key.id] for key in keys]}, names)
+
+
+def removal(cluster: Cluster) -> Proposal:
+    """Return the proposal to remove the cluster from the console."""
+    return Proposal(Topic.REMOVE_CLUSTER, Risk.DESTROYS, {}, [cluster.name])
+
+
+def waiting(now: datetime) -> QuerySet[Approval]:
+    """Return the requests that can still be approved, of all clusters."""
+    return Approval.objects.filter(
+        outcome=Outcome.WAITING, requested_at__range=valid_requests(now), cluster__isnull=False
+    )
+
+
+def store(cluster: Cluster, user: User, proposal: Proposal, reason: str) -> Approval:
+    """Store the request. If the same one of this user is still waiting, return that one."""
+    token, now = permissions.token_of(user), timezone.now()
+    same = [user.pk, token and token.pk, proposal.topic, proposal.identity or proposal.content]
+    digest = sha256(json.dumps(same, sort_keys=True).encode()).hexdigest()
+    with transaction.atomic():
+        mark_changed(cluster.pk)  # first, because its lock keeps a second click out
+        if existing := waiting(now).filter(cluster=cluster, digest=digest).first():
+            return existing
+        approval = Approval.objects.create(
+            key=f"ap-{token_hex(8)}",
+            cluster=cluster,
+            cluster_name=cluster.name,
+            topic=proposal.topic,
+            content=dict(proposal.content),
+            digest=digest,
+            risk=proposal.risk,
+            names=list(proposal.names),
+            effects=[codec.encode(effect) for effect in proposal.effects],
+            reason=reason.strip()[:500],
+            requested_by_id=user.pk,
+            requested_by_name=user.get_username(),
+            token=token,
+            token_name=permissions.token_name(user),
+            requested_at=now,
+        )
+        record_event(AuditEvent.APPROVAL_REQUESTED, approval, user, approval.reason)
+        requested.send(Approval, approval=approval)
+    return approval
+
+
+def record_event(event: AuditEvent, approval: Approval, by: User, reason: str) -> None:
+    """Store in the audit log what the user did with the request."""
+    names = approval.names[:MAX_RECORDED_NAMES]
+    actions = sorted({str(command["$"]).partition(".")[2] for command in approval.content.get("commands", ())})
+    record(
+        event, by, ", ".join(names), approval.cluster, approval=approval.key, actions=actions or [approval.topic],
+        objects=len(approval.names), requested_by=approval.requested_by_name, reason=reason,
+    )  # fmt: skip
+
+
+def mark_changed(cluster_id: int) -> None:
+    """Lock the cluster's ledger, and after the commit wake the requests that wait for a change."""
+    number = ledger.next_seq(cluster_id)
+    transaction.on_commit(partial(notify.position_changed_from_thread, cluster_id, number))

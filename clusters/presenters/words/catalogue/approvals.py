@@ -1,0 +1,40 @@
+"""Why a request waits for a second person, and why it cannot be decided."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import add
+
+APPROVALS = {
+    "approval-required": lazy(
+        "Nothing has been changed yet. A second person must approve this on the page Requests within 4 hours. "
+        "The id of the request is %(id)s."
+    ),
+    "approval-not-found": lazy("There is no request with the id %(id)s."),
+    "approval-has-ended": lazy("This request has already been decided or withdrawn."),
+    "approval-expired": lazy("This request has expired, because it was not approved within 4 hours."),
+    "approval-own-request": lazy("You cannot decide about your own request. A second person must do that."),
+    "approval-own-program": lazy(
+        "You created the token of the program that made this request. A second person must decide."
+    ),
+    "approval-unknown-token": lazy(
+        "The console does not know who created the token of this program, so administrators cannot decide. "
+        "Ask an operator, or renew the token on the page Tokens."
+    ),
+    "approval-by-program": lazy("Only people can decide about requests, programs cannot."),
+    "approval-needs-superuser": lazy("Only administrators of the console can do this."),
+    "approval-not-yours": lazy("Only the account that made the request can do this."),
+    "approval-needs-reason": lazy("Enter the reason."),
+    "approval-requester-gone": lazy("The account %(user)s has been disabled or deleted since the request."),
+    "approval-requester-denied": lazy("%(user)s no longer has the permission for this action."),
+    "approval-token-invalid": lazy("The token with which this was requested is no longer valid."),
+    "approval-unreadable": lazy("Another version of the console stored this request. It must be requested again."),
+    "approval-time-passed": lazy("The planned start of this patching run has passed. It must be requested again."),
+    "approval-needs-two": lazy(
+        "Approval needs at least two people who may operate %(cluster)s. Give a second person the Operator role first."
+    ),
+    "approval-for-removal": lazy(
+        "A second person must approve the removal of this cluster. Remove it on its page Connection."
+    ),
+}
+
+add(APPROVALS)
