@@ -1,0 +1,82 @@
+"""The requests of the code flow with PKCE: send a person to the provider, redeem the code, renew."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+from urllib.parse import quote
+
+from django.views.decorators.debug import sensitive_variables
+
+from clusters.domain.openid_claims import NotConfirmed, Problem, lacks_groups, text_of
+from clusters.models import OpenIdProvider
+from clusters.people.openid import discovery, provider_secrets, signatures
+
+
+@dataclass(frozen=True, slots=True)
+class Tokens:
+    """The answer of the token endpoint. Nothing in it is checked yet. Missing tokens are ""."""
+
+    access: str = field(repr=False)
+    identity: str = field(repr=False)
+    refresh: str = field(repr=False)
+
+
+def authorization_url(
+    provider: OpenIdProvider, redirect_url: str, state: str, parameters: Mapping[str, str]
+) -> tuple[str, str]:
+    """Return the address to which the browser goes, and the verifier for its code. Raises NotConfirmed."""
+    from allauth.socialaccount.providers.oauth2.client import OAuth2Client
+    from allauth.socialaccount.providers.oauth2.utils import generate_code_challenge
+
+    # Read again, so that people see a message instead of the browser's error page when the provider is down.
+    about, challenge = discovery.metadata(provider.issuer, again=True), generate_code_challenge()
+    verifier = challenge.pop("code_verifier")
+    address, _mark, query = about.authorization_url.partition("?")
+    client = OAuth2Client(None, provider.client_id, "", "POST", about.token_url, redirect_url)
+    url = client.get_redirect_url(address, provider.scopes.split(), {**parameters, **challenge, "state": state})
+    return f"{url}&{query}" if query else url, verifier
+
+
+def redeem(provider: OpenIdProvider, redirect_url: str, code: str, verifier: str) -> Tokens:
+    """Raises NotConfirmed."""
+    return _request_tokens(provider, redirect_url, code, {"code_verifier": verifier})
+
+
+@sensitive_variables()
+def refresh(provider: OpenIdProvider, token: str) -> Tokens:
+    """Raises NotConfirmed."""
+    return _request_tokens(provider, "", "", {"grant_type": "refresh_token", "refresh_token": token})
+
+
+def identity(provider: OpenIdProvider, tokens: Tokens) -> dict[str, Any]:
+    """Return the claims of the ID token. Raises NotConfirmed."""
+    return signatures.verified(tokens.identity, discovery.metadata(provider.issuer), provider.client_id, ("sub", "exp"))
+
+
+def completed(provider: OpenIdProvider, tokens: Tokens, claims: Mapping[str, Any]) -> dict[str, Any]:
+    """Add what the provider keeps out of its ID tokens. Raises NotConfirmed."""
+    url = discovery.metadata(provider.issuer).userinfo_url
+    if not url or ("email" in claims and not lacks_groups(claims, provider.groups_claim)):
+        return dict(claims)
+    further = discovery.fetch(url, tokens.access)
+    if further.get("sub") != claims["sub"]:
+        raise NotConfirmed(Problem.INVALID_TOKEN, "userinfo: sub")
+    if "email" in claims and further.get("email") != claims["email"]:
+        further.pop("email_verified", None)  # it is about another address
+    return {**further, **claims}
+
+
+@sensitive_variables()
+def _request_tokens(provider: OpenIdProvider, redirect_url: str, code: str, fields: dict[str, str]) -> Tokens:
+    from allauth.socialaccount.providers.oauth2.client import OAuth2Client, OAuth2Error
+
+    about = discovery.metadata(provider.issuer)
+    credentials = [provider.client_id, provider_secrets.read(provider_secrets.client_name(provider))]
+    if about.needs_basic_auth:
+        credentials = [quote(part, safe="") for part in credentials]  # RFC 6749, 2.3.1
+    client = OAuth2Client(None, *credentials, "POST", about.token_url, redirect_url, basic_auth=about.needs_basic_auth)
+    try:
+        answer = client.get_access_token(code, extra_data=fields)
+    except OAuth2Error:
+        raise NotConfirmed(Problem.BAD_RESPONSE, "access_token") from None  # its text may contain other tokens
+    return Tokens(*(text_of(answer, name) for name in ("access_token", "id_token", "refresh_token")))

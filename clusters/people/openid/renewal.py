@@ -1,0 +1,129 @@
+"""Asks the providers every 15 minutes whether their people may still use the console, and with which groups."""
+
+import asyncio
+import logging
+from datetime import datetime
+
+from django.contrib.auth import SESSION_KEY
+from django.contrib.sessions.models import Session
+from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
+
+from clusters.access import company_accounts, token_lists
+from clusters.audit.origin import working_as
+from clusters.domain import pauses
+from clusters.domain.audit_events import Way
+from clusters.domain.openid_claims import (
+    ENDS_ACCESS,
+    MAX_UNCONFIRMED,
+    RENEW_EVERY,
+    RETRY_EVERY,
+    NotConfirmed,
+    Problem,
+)
+from clusters.ledger.database_threads import in_database_thread
+from clusters.models import OpenIdRenewal
+from clusters.people.openid import admission, client, discovery, provider_secrets
+
+INTERVAL_SECONDS = 20.0
+PROVIDER_IS_DOWN = frozenset({Problem.UNREACHABLE, Problem.CERTIFICATE, Problem.CLIENT_REFUSED})
+
+log = logging.getLogger(__name__)
+
+
+class RenewalWorker:
+    """The renewals of one process."""
+
+    async def run(self) -> None:
+        """Renew what is due, until cancelled."""
+        while True:
+            await asyncio.sleep(INTERVAL_SECONDS)
+            try:
+                await self._renew_due()
+            except Exception:
+                log.exception("sign-ins at OpenID providers could not be renewed")  # the database may be unavailable
+
+    async def _renew_due(self) -> None:
+        outages: dict[int, Problem] = {}
+        for renewal in await in_database_thread(due, timezone.now()):
+            await in_database_thread(renew, renewal, timezone.now(), outages)
+
+
+def due(now: datetime) -> list[OpenIdRenewal]:
+    """Return the renewals that are due. People without a session and without a token need none any more."""
+    recent = Q(tried_at__range=pauses.begun(RETRY_EVERY, now))
+    recent |= Q(tried_at__range=pauses.begun(RENEW_EVERY, now), problem__in=("", Problem.NO_RENEWAL))
+    renewals = list(OpenIdRenewal.objects.exclude(recent).select_related("account", "provider").order_by("tried_at"))
+    in_use = _users_with_access(now) if renewals else set()
+    wanted = []
+    for renewal in renewals:
+        # A person who has just returned from the provider may still be entering a code.
+        if str(renewal.account.user_id) in in_use or not pauses.is_over(RENEW_EVERY, renewal.account.checked_at, now):
+            wanted.append(renewal)
+        else:
+            OpenIdRenewal.objects.filter(pk=renewal.pk, tried_at=renewal.tried_at).delete()
+    provider_secrets.delete_unused()
+    return wanted
+
+
+def renew(renewal: OpenIdRenewal, now: datetime, outages: dict[int, Problem]) -> None:
+    """Renew one sign-in. `outages` collects the providers that are down, so that each costs only one timeout."""
+    if not OpenIdRenewal.objects.filter(pk=renewal.pk, tried_at=renewal.tried_at).update(tried_at=now):
+        return  # another process does it: a refresh token may be valid only once
+    with working_as(Way.DIRECTORY):
+        problem = outages.get(renewal.provider_id) or _ask(renewal, now)
+        if problem in PROVIDER_IS_DOWN:
+            outages[renewal.provider_id] = problem
+        with transaction.atomic():
+            # If the person has signed in meanwhile, the answer is about a token that was replaced.
+            current = OpenIdRenewal.objects.filter(pk=renewal.pk).filter(Q(tried_at=now) | Q(tried_at=None))
+            if current.update(problem=problem or "") and problem:
+                _after_problem(renewal, problem, now)
+
+
+def _ask(renewal: OpenIdRenewal, now: datetime) -> Problem | None:
+    try:
+        _confirm(renewal, now)
+    except NotConfirmed as refusal:
+        if refusal.problem is not Problem.NO_RENEWAL:
+            log.warning("a sign-in at the OpenID provider %r was not renewed: %s", renewal.provider.name, refusal)
+        return refusal.problem
+    except Exception:
+        log.exception("a sign-in at the OpenID provider %r was not renewed", renewal.provider.name)
+        return Problem.BAD_RESPONSE  # the time without a confirmation must run out in this case, too
+    return None
+
+
+def _confirm(renewal: OpenIdRenewal, now: datetime) -> None:
+    provider, subject = renewal.provider, renewal.account.identifier
+    name = provider_secrets.refresh_name(renewal.account)
+    if not (token := provider_secrets.read(name)):
+        raise NotConfirmed(Problem.NO_RENEWAL)
+    tokens = client.refresh(provider, token)
+    if tokens.refresh not in ("", token):
+        provider_secrets.save(name, tokens.refresh)  # first, because the old one no longer works
+    if not tokens.identity and not discovery.metadata(provider.issuer).userinfo_url:
+        raise NotConfirmed(Problem.BAD_RESPONSE, "id_token")
+    claims = client.identity(provider, tokens) if tokens.identity else {"sub": subject}
+    if claims["sub"] != subject:
+        raise NotConfirmed(Problem.INVALID_TOKEN, "sub")
+    claims = client.completed(provider, tokens, claims)
+    # Meanwhile, the provider may have been turned off or the account linked to another person.
+    if OpenIdRenewal.objects.filter(pk=renewal.pk, provider__is_enabled=True).exists():
+        admission.admit(provider, {"email": renewal.account.user.email, **claims}, now)
+
+
+def _after_problem(renewal: OpenIdRenewal, problem: Problem, now: datetime) -> None:
+    account = renewal.account
+    if problem in ENDS_ACCESS:
+        company_accounts.remove(account, now, problem.value)
+        renewal.delete()
+        provider_secrets.delete_unused()
+    elif account.removed_at is None and pauses.is_over(MAX_UNCONFIRMED, account.checked_at, now):
+        company_accounts.remove(account, now, problem.value)
+
+
+def _users_with_access(now: datetime) -> set[str]:
+    signed_in = {session.get_decoded().get(SESSION_KEY) for session in Session.objects.filter(expire_date__gt=now)}
+    return {str(user) for user in (*signed_in, *token_lists.valid(now).values_list("owner_id", flat=True))}

@@ -1,0 +1,26 @@
+"""OpenID providers on the sign-in page, and in forms that ask people to confirm that it is them."""
+
+from django.http import HttpRequest
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from clusters.access import signin
+from clusters.models import OpenIdProvider
+from clusters.people.ways import Button, CompanyWay, Confirmation
+
+
+def _is_configured() -> bool:
+    return OpenIdProvider.objects.filter(is_enabled=True).exists()
+
+
+def _buttons() -> list[Button]:
+    providers = OpenIdProvider.objects.filter(is_enabled=True).order_by("name", "pk")
+    return [Button(provider.name, reverse("openid-sign-in", args=[provider.pk])) for provider in providers]
+
+
+def _error(request: HttpRequest) -> str:
+    is_old = signin.is_password_entry_old(request)
+    return _("First confirm with your company account that it is you.") if is_old else ""
+
+
+WAY = CompanyWay(_is_configured, _buttons, Confirmation("openid/confirm_field.html", _error))
