@@ -18,9 +18,11 @@ from clusters.connecting.addresses import parse_name
 from clusters.connecting.registration import RESERVED, count_unfinished, name_in_use
 from clusters.connecting.windows import passwords
 from clusters.domain.messages import say
+from clusters.domain.protections import cluster_refusal
 from clusters.ledger import lease, ledger, notify
 from clusters.models import Cluster, Grant, GroupGrant
 from clusters.operations import connections, services
+from clusters.presenters.current_state import state_of
 from clusters.presenters.pages.connection import removal_refusal
 from clusters.presenters.words.sentences import sentence
 
@@ -67,6 +69,12 @@ class ClusterForm(FormOfCluster):
             except ValueError as error:
                 text = _("These options are not valid for the backend %(backend)s: %(trouble)s.")
                 raise ValidationError(text % {"backend": values["backend"], "trouble": error}) from error
+        if (
+            "backend" in self.changed_data
+            and self.instance.pk
+            and (refusal := cluster_refusal(state_of(self.instance)))
+        ):
+            raise ValidationError({"backend": sentence(refusal)})
         return cleaned
 
 
@@ -110,6 +118,7 @@ class ClusterAdmin(BySuperusers, Scoped):
         """
         names, now = [str(cluster) for cluster in objs], timezone.now()
         busy = [(str(cluster), removal_refusal(count_unfinished(cluster, now), cluster.enabled)) for cluster in objs]
+        busy += [(str(cluster), sentence(cluster_refusal(state_of(cluster)))) for cluster in objs]
         protected = [f"{name}: {reason}" for name, reason in busy if reason]
         return list(names), {str(Cluster._meta.verbose_name_plural): len(names)}, set(), protected
 

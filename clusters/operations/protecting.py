@@ -14,9 +14,11 @@ from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.protections import Protection
+from clusters.domain.state import State
 from clusters.ledger import ledger, notify, snapshots
 from clusters.ledger import protections as stored
 from clusters.models import Cluster
+from clusters.operations import approvals
 from clusters.operations.services import Refused
 
 MAX_REASON = 500  # characters
@@ -44,17 +46,31 @@ def switch_on(cluster: Cluster, key: Key, user: User, reason: str = "") -> Prote
     return protection
 
 
+def request_switch_off(cluster: Cluster, key: Key, user: User, reason: str = "") -> None:
+    """End the protection, or ask a second person to approve that. Raises Denied, AwaitsApproval."""
+    permissions.require_operator(user, cluster)
+    state = snapshots.current(cluster.pk).state
+    if protection := protections.find(state, key):
+        proposal = approvals.unprotect([protection.subject], [_name(cluster, state, protection)])
+        approvals.require(cluster, user, proposal, reason)
+        switch_off(cluster, key, user, reason=reason)
+
+
 def switch_off(cluster: Cluster, key: Key, user: User, approved_by: str = "", reason: str = "") -> None:
-    """End the protection, if there is one. The caller sees to confirmation and approval. Raises Denied."""
+    """End the protection, if there is one. Approval must be given, or not be needed. Raises Denied."""
     permissions.require_operator(user, cluster)
     state = snapshots.current(cluster.pk).state
     with transaction.atomic():
         number = _next_number(cluster)
         if protection := protections.find(stored.with_stored(cluster.pk, state), key):
             stored.delete(cluster.pk, number, protection.subject)
-            name = cluster.name if key == CLUSTER else protections.present_name(state, protection)
+            name = _name(cluster, state, protection)
             details = {"object": protection.id, "reason": reason.strip()[:MAX_REASON], "approved_by": approved_by}
             record(AuditEvent.PROTECTION_CHANGED, user, name, cluster, on=False, **details)
+
+
+def _name(cluster: Cluster, state: State, protection: Protection) -> str:
+    return cluster.name if protection.subject == CLUSTER else protections.present_name(state, protection)
 
 
 def _next_number(cluster: Cluster) -> int:

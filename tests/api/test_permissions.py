@@ -16,6 +16,7 @@ from tests.api.conftest import user_with
 
 EXCEPTIONS = {
     "POST clusters/{cluster}/operations/wait": Scope.READ,
+    "POST clusters/{cluster}/protections/off": Scope.DESTROY,
     "GET clusters/{cluster}/logs": Scope.ACT,
     "GET clusters/{cluster}/logs/latest": Scope.ACT,
     "GET clusters/{cluster}/windows-reports/{report}": Scope.ACT,

@@ -35,6 +35,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
         ).split(),
         (),
     ),
+    **dict.fromkeys(("protections", "protect", "unprotect"), ()),
     **dict.fromkeys(("logs", "logs-progress", "logs-cancel"), ()),
     "menu": ("role", "dc-02"),
     **dict.fromkeys(("do", "command"), ("live-migrate",)),
@@ -80,6 +81,7 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
 }
 QUERIES = {
     **dict.fromkeys(("do", "command", "properties-command"), "?kind=role&key=dc-02"),
+    **dict.fromkeys(("protect", "unprotect"), "?kind=role&key=dc-02"),
     "plan": "?kind=node&key=ams-hv01",
     "targets": "?kind=role&key=dc-02",
     "forecast": "?kind=node&key=ams-hv01",

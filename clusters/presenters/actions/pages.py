@@ -9,6 +9,7 @@ from django.utils.functional import Promise
 from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.domain import protections
 from clusters.domain.actions.definition import Group, Submenu, Tier
 from clusters.domain.actions.submenus import MORE_SETTINGS, REMOVE, REPORTS
 from clusters.domain.items import Node
@@ -17,6 +18,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.traits import Trait
+from clusters.presenters.protections import dialog_address
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +50,7 @@ def _destruction_refusal(state: State, key: Key, tier: Tier) -> Message:
     """Return why this user cannot destroy the cluster with the console, or NOTHING."""
     if Trait.SIMULATED not in state.cluster.traits:
         return say("destroyed-with-own-tools")
-    return NOTHING if tier >= Tier.SUPERUSER else say("needs-superuser")
+    return protections.cluster_refusal(state) if tier >= Tier.SUPERUSER else say("needs-superuser")
 
 
 def _may_fail(state: State, key: Key) -> bool:
@@ -72,7 +74,24 @@ def _cluster_page(name: str, label: Promise, icon: str, url_name: str, submenu: 
     )
 
 
+def _protection_page(name: str, label: Promise, *, on: bool) -> ObjectPage:
+    """Return the dialog that switches delete protection on or off. A menu has one of the two."""
+    return ObjectPage(
+        name,
+        format_lazy("{}…", label),
+        "shield-lock",
+        lambda state, key: key.kind in protections.KINDS and (protections.find(state, key) is None) is on,
+        lambda state, key, tier: NOTHING if tier >= Tier.OPERATOR else say("needs-operator"),
+        lambda slug, key: dialog_address(slug, key, on=on),
+        Group.DANGER,
+        95,
+        REMOVE,
+    )
+
+
 OBJECT_PAGES: list[ObjectPage] = [
+    _protection_page("protect", lazy("Protect from deletion"), on=True),
+    _protection_page("unprotect", lazy("Switch off delete protection"), on=False),
     _cluster_page("validation", format_lazy("{}…", lazy("Validate cluster")), "stethoscope", "validation", REPORTS, 10),
     _cluster_page("validation-report", lazy("View validation report"), "file-text", "validation-latest", REPORTS, 20),
     ObjectPage(

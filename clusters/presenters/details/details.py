@@ -20,6 +20,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.details.availability import availability, availability_of
 from clusters.presenters.details.return_offer import ReturnOffer, is_away, return_offer
 from clusters.presenters.lists import listing
+from clusters.presenters.protections import ProtectionLine, protection_line
 from clusters.presenters.words import states, values
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import Names, names_of, subject_name
@@ -78,6 +79,7 @@ class Details:
     body: Any
     availability: str
     offer: ReturnOffer | None = None
+    protection: ProtectionLine | None = None
 
 
 TABS: dict[str, list[TabSpec]] = {}
@@ -128,6 +130,7 @@ def present(subject: Subject, tab: str = "") -> Details:
             else availability(subject.state, [Key(subject.kind, subject.id)])
         ),
         offer=return_offer(subject.state, subject.slug, subject.item) if subject.kind == "role" else None,
+        protection=protection_line(subject.cluster, subject.state, Key(subject.kind, subject.id)),
     )  # fmt: skip
 
 

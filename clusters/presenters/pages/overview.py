@@ -10,6 +10,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from clusters.domain.cluster_changes import core_state
+from clusters.domain.commands import CLUSTER
 from clusters.domain.items import ClusterInfo, Network, Role, Witness
 from clusters.domain.properties import has_effect
 from clusters.domain.states import QuorumModel, RoleType, WitnessKind
@@ -24,6 +25,7 @@ from clusters.presenters.lists.rows import href
 from clusters.presenters.pages.pools import pool_table
 from clusters.presenters.pages.start import ClusterLine, present_line
 from clusters.presenters.pages.validation import mark_of
+from clusters.presenters.protections import ProtectionLine, protected_objects_text, protection_line
 from clusters.presenters.words import states, values
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.resources import type_text
@@ -47,6 +49,7 @@ class Overview:
     notes: tuple[Note, ...]
     panels: tuple[str, ...]
     pools: Table
+    protection: ProtectionLine | None
 
     @property
     def property_count(self) -> int:
@@ -59,11 +62,14 @@ def present_overview(cluster: Cluster) -> Overview:
     info = state.find(ClusterInfo, "self")
     subject = Subject(cluster, state, names_of(state), "cluster", "self", info, {})
     notes = _notes(subject, info) if info else ()
+    if protected := protected_objects_text(state):
+        notes += (Note("", protected, "", reverse("protections", args=[cluster.slug]), _("Show protected objects")),)
     panels = tuple(address(cluster.slug) for address in PANELS)
     line = present_line(cluster, max_issues=MAX_ISSUES)
     facts = Facts(()) if info is None else Facts((_quorum(subject, info), _host_and_networks(subject, line)))
     properties, pools = _properties(info, subject.names), pool_table(state, subject.names)
-    return Overview(line, facts, _core_resources(subject), _core_owner(subject), properties, notes, panels, pools)
+    core, protection = _core_resources(subject), protection_line(cluster, state, CLUSTER)
+    return Overview(line, facts, core, _core_owner(subject), properties, notes, panels, pools, protection)
 
 
 def _notes(subject: Subject, info: ClusterInfo) -> tuple[Note, ...]:

@@ -17,9 +17,11 @@ PROTECTIONS = {
     ),
     "cluster-has-protected-objects": ngettext_lazy(
         "The cluster has %(count)s object with delete protection: %(name)s. Switch off its protection first.",
-        "The cluster has %(count)s objects with delete protection, such as %(name)s. Switch off their protection first.",
+        "The cluster has %(count)s objects with delete protection, such as %(name)s. "
+        "Switch off their protection first.",
         "count",
     ),
+    "not-protected": lazy("This object has no delete protection."),
     "removal-in-progress": lazy(
         "%(name)s cannot be protected now, because an operation in progress deletes or removes it, or a part of it."
     ),

@@ -1,0 +1,105 @@
+"""Delete protection of roles, disks and clusters."""
+
+from datetime import datetime
+from typing import Any, Literal
+
+from django.http import HttpResponse
+from ninja import Query
+from pydantic import Field
+
+from clusters.api.caller import ApiRequest
+from clusters.api.reading.finding import find
+from clusters.api.reading.lists import Page, Paging, list_response, page_of, refuse_unknown_parameters
+from clusters.api.routes import route
+from clusters.api.schemas import Input, Output, json_response
+from clusters.domain import protections
+from clusters.domain.commands import CLUSTER
+from clusters.domain.keys import Key
+from clusters.domain.scopes import Scope
+from clusters.domain.state import State
+from clusters.models import Cluster
+from clusters.operations import protecting
+from clusters.presenters.current_state import state_of
+
+TAG = "Settings"
+
+
+class Protection(Output):
+    kind: Literal["role", "disk", "cluster"] = Field(description="A virtual machine is protected as its role.")
+    id: str = Field(description="Of the object.")
+    name: str
+    exists: bool = Field(description="False if the cluster no longer has the object.")
+    set_by: str
+    set_at: datetime
+    reason: str
+
+
+class ProtectionList(Page):
+    items: list[Protection]
+
+
+class ProtectionChange(Input):
+    kind: Literal["vm", "role", "disk", "cluster"]
+    object: str = Field("", max_length=255, description="Its id or name. Not needed for the cluster.")
+    reason: str = Field("", max_length=protecting.MAX_REASON)
+
+
+@route("GET", "clusters/{cluster}/protections", Scope.READ, response=ProtectionList, tag=TAG)
+def list_protections(request: ApiRequest, cluster: str, query: Query[Paging]) -> HttpResponse:
+    """List the objects that have delete protection."""
+    refuse_unknown_parameters(request, query)
+    found = request.caller.cluster(cluster)
+    state = state_of(found)
+    later = sorted((item for item in state.all(protections.Protection) if item.id > query.after), key=_position)
+    page, after = page_of(later, query.limit, _position)
+    return list_response([_describe(found, state, item) for item in page], after)
+
+
+@route("POST", "clusters/{cluster}/protections/on", Scope.ACT, response=Protection, tag=TAG)
+def switch_on_protection(request: ApiRequest, cluster: str, body: ProtectionChange) -> HttpResponse:
+    """Protect an object from deletion by this console.
+
+    An existing protection stays as it is.
+    """
+    found = request.caller.cluster(cluster)
+    state = state_of(found)
+    protection = protecting.switch_on(found, _key(state, body), request.caller.user, body.reason)
+    return json_response(_describe(found, state, protection))
+
+
+@route("POST", "clusters/{cluster}/protections/off", Scope.DESTROY, response={204: None}, tag=TAG)
+def switch_off_protection(request: ApiRequest, cluster: str, body: ProtectionChange) -> HttpResponse:
+    """Switch off the delete protection of an object.
+
+    An object that the cluster no longer has is found by its id only.
+    """
+    found = request.caller.cluster(cluster)
+    state = state_of(found)
+    by_id = protections.find(state, Key(body.kind, body.object))
+    protecting.request_switch_off(
+        found, by_id.subject if by_id else _key(state, body), request.caller.user, body.reason
+    )
+    return HttpResponse(status=204)
+
+
+def _position(protection: protections.Protection) -> str:
+    return protection.id
+
+
+def _key(state: State, body: ProtectionChange) -> Key:
+    if body.kind == CLUSTER.kind:
+        return CLUSTER
+    return Key("role" if body.kind == "vm" else body.kind, find(state, body.kind, body.object, field="object").id)
+
+
+def _describe(cluster: Cluster, state: State, protection: protections.Protection) -> dict[str, Any]:
+    key = protection.subject
+    return {
+        "kind": key.kind,
+        "id": cluster.slug if key == CLUSTER else key.id,
+        "name": cluster.name if key == CLUSTER else protections.present_name(state, protection),
+        "exists": key == CLUSTER or key in state,
+        "set_by": protection.set_by,
+        "set_at": protection.set_at,
+        "reason": protection.reason,
+    }
