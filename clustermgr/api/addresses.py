@@ -35,7 +35,7 @@ class Token(HttpBearer):
 
     def authenticate(self, request: HttpRequest, token: str) -> Caller:
         only_checks = self._route.can_check and request.GET.get("check", "").lower() in YES
-        caller = identify(request, Scope.READ if only_checks else self._route.scope)
+        caller = identify(request, Scope.READ if only_checks else self._route.scope, self._route.accepts_limits)
         if request.resolver_match and (slug := request.resolver_match.kwargs.get("cluster")):
             caller.cluster(slug)
         if self._route.method != "GET":

@@ -198,6 +198,13 @@ def action_refusal(audience: Audience, cluster: Cluster, action: str, state: Sta
     return refusal_for(audience, cluster) if isinstance(rights, Tier) else permits.refusal(rights, action, state, key)
 
 
+def require_action(audience: Audience, cluster: Cluster, action: str, state: State, keys: Iterable[Key]) -> None:
+    """Raise Denied with the first reason unless the action is permitted on at least one of the objects."""
+    reasons = [action_refusal(audience, cluster, action, state, key) for key in keys]
+    if all(reasons):
+        raise Denied(reasons[0] if reasons else say("action-not-permitted"))
+
+
 def command_refusal(audience: Audience, cluster: Cluster, command: Command, state: State) -> Message:
     """Return why the audience may not request the command in this state, or NOTHING."""
     rights = audience.rights(cluster.pk)

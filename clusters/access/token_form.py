@@ -56,7 +56,7 @@ class TokenForm(forms.Form):
         """Return why the scope is of no use to the owner, or ""."""
         if scope is Scope.ADMIN and not permissions.may_configure(self.owner):
             return _("The owner is not a superuser.")
-        if scope is not Scope.READ and self.audience.operates == frozenset():
+        if scope is not Scope.READ and self.audience.operates == frozenset() and not self.audience.limits:
             return _("The owner is not an operator of any cluster.")
         return ""
 

@@ -89,8 +89,12 @@ def _of_one(
     chosen = {Key("role", row.key): row for row in rows if row.cluster_id == cluster.pk}
     state = snapshots.current(cluster.pk).state
     names = names_of(state)
-    denied = permissions.refusal(request.user, cluster)
-    # Check as an operator. A missing permission (`denied`) is reported once for all objects.
+    audience = permissions.audience(request.user)
+    denied = {key: permissions.action_refusal(audience, cluster, action.name, state, key) for key in chosen}
+    if answers is not None and not audience.may_operate(cluster.pk):
+        commands = {key: registry.command(action, key, answers) for key in chosen if not denied[key]}
+        denied |= {key: permissions.command_refusal(audience, cluster, each, state) for key, each in commands.items()}
+    # Check as an operator, because a missing permission is no refusal that could be tried again.
     entry = registry.check_action(action, state, list(chosen), Tier.OPERATOR)
     reasons = {key: say("not-for-this-role") for key in chosen if not action.applies(state, key)} | dict(entry.refuses)
 
@@ -109,9 +113,9 @@ def _of_one(
         PreviewLine(
             row,
             key,
-            sentence(denied or reasons.get(key), names),
+            sentence(denied[key] or reasons.get(key), names),
             settings(key),
-            NOTHING if denied else reasons.get(key, NOTHING),
+            NOTHING if denied[key] else reasons.get(key, NOTHING),
         )
         for key, row in chosen.items()
     ]

@@ -24,6 +24,7 @@ class Caller:
     token: ApiToken
     address: str
     needs: Scope
+    accepts_limits: bool = False  # the address checks limited permissions for each object
     _clusters: dict[str, Cluster] = field(default_factory=dict, init=False, compare=False)
 
     @cached_property
@@ -44,6 +45,10 @@ class Caller:
         """Return whether the caller may operate the cluster or only read it."""
         return self.audience.tier(cluster.pk)
 
+    def is_limited(self, cluster: Cluster) -> bool:
+        """Return whether the caller has limited permissions in the cluster, and is not its operator."""
+        return not isinstance(self.audience.rights(cluster.pk), Tier)
+
     def cluster(self, slug: str) -> Cluster:
         """Return the cluster of the address. Raises Problem: 404 also without permission, so that guessing reveals
         nothing, and 403 if the address needs an operator."""
@@ -61,7 +66,9 @@ class Caller:
             raise Problem(403, say("scope-missing", scope=scope))
         if scope is Scope.ADMIN and not permissions.may_configure(self.user):
             raise Problem(403, say("api-needs-superuser"))
-        if scope is not Scope.READ and cluster and (reason := permissions.refusal_for(self.audience, cluster)):
+        if scope is Scope.READ or cluster is None or (self.accepts_limits and self.audience.has_actions(cluster.pk)):
+            return
+        if reason := permissions.refusal_for(self.audience, cluster):
             raise Problem(403, reason)
 
 
@@ -71,14 +78,14 @@ class ApiRequest(HttpRequest):
     caller: Caller
 
 
-def identify(request: HttpRequest, needs: Scope) -> Caller:
+def identify(request: HttpRequest, needs: Scope, accepts_limits: bool = False) -> Caller:
     """Return who sends the request. Cookies do not count, so that no foreign page can use the API. Raises Problem."""
     scheme, _, text = request.headers.get("Authorization", "").partition(" ")
     if scheme.lower() != "bearer":
         raise Problem(401, say("token-missing"))
     address = signin.address_of(request)
     try:
-        caller = Caller(tokens.check(text, address, timezone.now()), address, needs)
+        caller = Caller(tokens.check(text, address, timezone.now()), address, needs, accepts_limits)
     except tokens.InvalidToken as invalid:
         raise Problem(401, invalid.message) from None
     except MustWait as wait:

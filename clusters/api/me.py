@@ -10,13 +10,23 @@ from clusters.access import permissions, selectors
 from clusters.api.caller import ApiRequest
 from clusters.api.routes import route
 from clusters.api.schemas import Output, json_response
+from clusters.domain.actions.definition import Tier
+from clusters.domain.rights.permits import Rights
 from clusters.domain.scopes import Scope
+
+
+class LimitedActions(Output):
+    limit: Literal["cluster", "node", "tag", "machine"]
+    value: str | None = Field(description="The tag, or the id of the node or machine.")
+    only_machines: bool = Field(description="The actions are not permitted on other roles.")
+    actions: list[str]
 
 
 class ClusterPermission(Output):
     id: str
     name: str
     permission: Literal["reader", "operator"]
+    limited: list[LimitedActions] = Field(description="What a reader may do nevertheless.")
 
 
 class Me(Output):
@@ -34,7 +44,12 @@ def get_me(request: ApiRequest) -> HttpResponse:
     """Show the account and the permissions of this token."""
     caller = request.caller
     clusters = [
-        {"id": cluster.slug, "name": cluster.name, "permission": caller.tier(cluster).name.lower()}
+        {
+            "id": cluster.slug,
+            "name": cluster.name,
+            "permission": caller.tier(cluster).name.lower(),
+            "limited": _limited(caller.audience.rights(cluster.pk)),
+        }
         for cluster in selectors.clusters(caller.audience).order_by("slug")
     ]
     return json_response(
@@ -48,3 +63,16 @@ def get_me(request: ApiRequest) -> HttpResponse:
             "clusters": clusters,
         }
     )
+
+
+def _limited(rights: Rights) -> list[dict[str, object]]:
+    permits = [] if isinstance(rights, Tier) else sorted(rights, key=lambda each: (each.limit, sorted(each.actions)))
+    return [
+        {
+            "limit": permit.limit.kind,
+            "value": permit.limit.value or None,
+            "only_machines": permit.only_machines,
+            "actions": sorted(permit.actions),
+        }
+        for permit in permits
+    ]

@@ -24,6 +24,7 @@ class Route:
     tag: str
     can_check: bool
     extra: Mapping[str, Any]  # merged into its part of the schema
+    accepts_limits: bool
 
 
 ROUTES: list[Route] = []
@@ -38,16 +39,18 @@ def route(
     tag: str,
     can_check: bool = False,
     extra: Mapping[str, Any] | None = None,
+    accepts_limits: bool = False,
 ) -> Callable[[View], View]:
     """Add a view as an address. Its name is the id of the operation, and the first line of its docstring the summary.
 
     `response` is the class of the answer, or a dictionary of classes by status. With `can_check`, the view has the
-    parameter `check: bool = False` and changes nothing if it is true. The scope `read` is then enough.
+    parameter `check: bool = False` and changes nothing if it is true. The scope `read` is then enough. With
+    `accepts_limits`, limited permissions are enough to reach the view, which must check them for each object.
     """
 
     def add(view: View) -> View:
         responses = response if isinstance(response, dict) else {200: response}
-        ROUTES.append(Route(method, path, scope, view, responses, tag, can_check, extra or {}))
+        ROUTES.append(Route(method, path, scope, view, responses, tag, can_check, extra or {}, accepts_limits))
         return view
 
     return add

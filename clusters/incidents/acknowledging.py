@@ -1,6 +1,6 @@
 """Stores who has seen an incident and takes care of it."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from functools import partial
 
@@ -9,10 +9,15 @@ from django.db.models import QuerySet
 
 from clusters.access import permissions
 from clusters.access.permissions import User
+from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.causes import by_cause
 from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.keys import Key
+from clusters.domain.messages import Message
+from clusters.domain.rights import permits
+from clusters.domain.rights.permits import ACKNOWLEDGE
 from clusters.incidents.records import cause_of_row
-from clusters.ledger import ledger, notify
+from clusters.ledger import ledger, notify, snapshots
 from clusters.models import Cluster, Incident
 
 MAX_NOTE = 500  # characters
@@ -24,14 +29,18 @@ def acknowledge(incident: Incident, user: User, note: str, now: datetime) -> Non
     An incident that has ended is acknowledged alone: a later failure of its object has not been seen yet. A second call
     replaces the name and the note. `now` is wall time. Raises Denied.
     """
+    require_permission(incident, user)
     others = [] if incident.ended_at else unseen(incident.cluster_id).exclude(pk=incident.pk)
     same_cause = next(rows for rows in by_cause([incident, *others], cause_of_row) if incident in rows)
-    _acknowledge(incident.cluster, [row.pk for row in same_cause], user, note, now)
+    _acknowledge(incident.cluster, _permitted(incident.cluster, same_cause, user), user, note, now)
 
 
 def acknowledge_all(cluster: Cluster, user: User, now: datetime) -> list[int]:
-    """Acknowledge the open incidents that are not acknowledged yet, and return their numbers. Raises Denied."""
-    numbers = [row.pk for row in unseen(cluster.pk)]
+    """Acknowledge the open incidents that are not acknowledged yet, as far as the user may, and return their numbers.
+
+    Raises Denied.
+    """
+    numbers = _permitted(cluster, unseen(cluster.pk), user)
     _acknowledge(cluster, numbers, user, "", now)
     return numbers
 
@@ -42,8 +51,28 @@ def unseen(cluster_id: int) -> QuerySet[Incident]:
     return rows.exclude(rule=RuleCode.DRIFT).order_by("-recorded_at", "-pk")
 
 
+def refusal(incident: Incident, audience: permissions.Audience) -> Message:
+    """Return why the audience may not acknowledge the incident, or NOTHING. Its object must be within their limits."""
+    state = snapshots.current(incident.cluster_id).state
+    return permissions.action_refusal(audience, incident.cluster, ACKNOWLEDGE, state, Key(incident.kind, incident.key))
+
+
+def require_permission(incident: Incident, user: User) -> None:
+    """Raise Denied unless the user may acknowledge the incident."""
+    if reason := refusal(incident, permissions.audience(user)):
+        raise permissions.Denied(reason)
+
+
+def _permitted(cluster: Cluster, incidents: Iterable[Incident], user: User) -> list[int]:
+    """Return the numbers of the incidents that the user may acknowledge. Raises Denied if that is never permitted."""
+    audience, state = permissions.audience(user), snapshots.current(cluster.pk).state
+    rights = audience.rights(cluster.pk)
+    if not permits.has_action(rights, ACKNOWLEDGE):
+        raise permissions.Denied(permissions.action_refusal(audience, cluster, ACKNOWLEDGE, state, CLUSTER))
+    return [row.pk for row in incidents if not permits.refusal(rights, ACKNOWLEDGE, state, Key(row.kind, row.key))]
+
+
 def _acknowledge(cluster: Cluster, incidents: Sequence[int], user: User, note: str, now: datetime) -> None:
-    permissions.require_operator(user, cluster)
     with transaction.atomic():
         number = ledger.next_seq(cluster.pk)
         Incident.objects.filter(pk__in=incidents).update(

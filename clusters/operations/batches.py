@@ -41,6 +41,7 @@ def request_each(
     Refusals are stored only for a batch. The user sees the reason of a single one, and tries again in the same dialog.
     Raises Denied, and AwaitsApproval with one request for all commands if one of them needs approval.
     """
+    requests = _within_limits(cluster, requests, user)
     return request_cleared(cluster, _without_approval(cluster, requests, user, reason, batch), user, reason, batch)
 
 
@@ -60,6 +61,24 @@ def request_cleared(
         except services.Refused as refusal:
             refused.append(Request(request.token, request.command, refusal.message))
     return _refused_by_token(cluster, refused, user, reason, batch)
+
+
+def _within_limits(cluster: Cluster, requests: Sequence[Request], user: User) -> Sequence[Request]:
+    """Return the requests; those that the user's permissions do not include as refused. Raises Denied if all are."""
+    audience = permissions.audience(user)
+    if audience.may_operate(cluster.pk) or not requests:
+        return requests
+    state = snapshots.current(cluster.pk).state
+    # A repeated request is not checked again: the first one may have moved the machine out of the limit.
+    reasons = [
+        NOTHING
+        if audience.has_actions(cluster.pk) and _exists(cluster, request)
+        else permissions.command_refusal(audience, cluster, request.command, state)
+        for request in requests
+    ]
+    if all(reasons):
+        raise permissions.Denied(reasons[0])
+    return [replace(request, refusal=why or request.refusal) for request, why in zip(requests, reasons, strict=True)]
 
 
 def _without_approval(
@@ -103,10 +122,14 @@ def undo(operations: Sequence[Operation], reasons: Mapping[str, str], user: User
 
     Return the operations that cannot be undone, with the reason. Raises Denied, AwaitsApproval."""
     cluster, now, refused = operations[0].cluster, timezone.now(), list[tuple[Operation, Message]]()
-    if len(operations) > 1:
-        _undo_without_approval(operations, reasons[operations[0].key], user, now)
+    denied = _denied_undos(operations, user)
+    permitted = [operation for operation in operations if operation.key not in denied]
+    if len(permitted) > 1:
+        _undo_without_approval(permitted, reasons[operations[0].key], user, now)
     for operation in operations:
         try:
+            if operation.key in denied:
+                raise services.Refused(denied[operation.key])
             services.request_undo(operation, user, reasons[operation.key], now)
         except services.Refused as refusal:
             refused.append((operation, refusal.message))
@@ -118,6 +141,17 @@ def undo(operations: Sequence[Operation], reasons: Mapping[str, str], user: User
                 refusals += _refusals(cluster, [request], user, reasons[operation.key], batch, now)
         _store(cluster, refusals, batch)
     return refused
+
+
+def _denied_undos(operations: Sequence[Operation], user: User) -> dict[str, Message]:
+    """Return why the user may not undo some of the operations, by their key. Raises Denied if that is all of them."""
+    requests = []
+    for operation in operations:
+        with suppress(codec.Unreadable):  # of another version
+            if operation.undo is not None:
+                requests.append(Request(f"undo-{operation.key}", undoing.command(operation)))
+    checked = _within_limits(operations[0].cluster, requests, user)
+    return {request.token.removeprefix("undo-"): request.refusal for request in checked if request.refusal}
 
 
 def _undo_without_approval(operations: Sequence[Operation], reason: str, user: User, now: datetime) -> None:

@@ -1,7 +1,8 @@
 """Inquiries: forecasts that a page requests, and that the cluster's own planner calculates.
 
 A page stores the inquiry, and the process that controls the cluster answers it. Forecasts cost the cluster work, so
-only operators can request them, and only a few at a time. They have no sequence numbers, because they change nothing.
+users can request them only for their own commands, and only a few at a time. They have no sequence numbers, because
+they change nothing.
 """
 
 from collections.abc import Sequence
@@ -38,7 +39,7 @@ RELEVANT_KINDS = frozenset({"cluster", "node", "role", "resource", "disk", "witn
 def request_forecast(cluster: Cluster, commands: Sequence[Command], user: User, now: datetime) -> Inquiry:
     """Store an inquiry and wake the controller. A recent inquiry of the same user about the same commands is used again
     while its answer is valid. Raises Denied, Refused."""
-    permissions.require_operator(user, cluster)
+    _require_commands(cluster, commands, user)
     if reason := services.unavailable_reason(cluster):
         raise Refused(reason)
     encoded = [codec.encode(command) for command in commands]
@@ -62,9 +63,23 @@ def request_forecast(cluster: Cluster, commands: Sequence[Command], user: User, 
 
 def find(cluster: Cluster, key: str, user: User, now: datetime) -> Inquiry | None:
     """Return the inquiry with that key, if it is recent and this version can read it. Raises Denied."""
-    permissions.require_operator(user, cluster)
+    permissions.require_any_action(user, cluster)
     inquiry = Inquiry.objects.filter(cluster=cluster, key=key, asked_at__range=pauses.begun(KEEP_FOR, now)).first()
-    return inquiry if inquiry and _is_readable(inquiry) else None
+    if inquiry is None or not _is_readable(inquiry):
+        return None
+    if inquiry.asked_by_id != user.pk:
+        _require_commands(cluster, commands_of(inquiry), user)
+    return inquiry
+
+
+def _require_commands(cluster: Cluster, commands: Sequence[Command], user: User) -> None:
+    """Raise Denied unless the user may request all these commands."""
+    audience = permissions.audience(user)
+    if not audience.may_operate(cluster.pk):
+        state = snapshots.current(cluster.pk).state
+        reasons = [permissions.command_refusal(audience, cluster, command, state) for command in commands]
+        if any(reasons) or not reasons:
+            raise permissions.Denied(next(filter(None, reasons), permissions.refusal_for(audience, cluster)))
 
 
 def commands_of(inquiry: Inquiry) -> tuple[Command, ...]:

@@ -35,16 +35,16 @@ def actions_of(
     Without any, the pane says that nothing is selected, and the context menu has the actions of the list.
     """
     if not ids and not pane:
-        return list_menu(visit.cluster, kind, visit.tier)
+        return list_menu(visit.cluster, kind, visit.rights)
     title, word = _title(visit.cluster, kind, ids)
     objects = [Key(kind, identity) for identity in ids[:MAX_OBJECTS]]
     if matching := total_if_too_many(request, visit.cluster, kind):
         title = _("The first %(count)s of %(all)s") % {"count": MAX_OBJECTS, "all": matching}
-    tier = Tier.SUPERUSER if may_configure(visit.user) else visit.tier
+    rights = Tier.SUPERUSER if may_configure(visit.user) else visit.rights
     if kind == "operation":
         operation = Operation.objects.filter(cluster=visit.cluster, key=ids[0]).first() if len(ids) == 1 else None
-        return operation_menu(operation, visit.cluster.slug, tier, title, word) if operation else Menu(title, word)
-    return action_menu(visit.cluster, objects, tier, title, word, pane, filter_query(request, kind), submenu)
+        return operation_menu(operation, visit.cluster.slug, rights, title, word) if operation else Menu(title, word)
+    return action_menu(visit.cluster, objects, rights, title, word, pane, filter_query(request, kind), submenu)
 
 
 def filter_query(request: UserRequest, kind: str) -> str:

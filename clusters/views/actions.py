@@ -54,7 +54,7 @@ def menu(request: UserRequest, visit: Visit, kind: str = "", key: str = "") -> H
 def targets(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
     """Show the submenu of a move: all nodes, unavailable ones with the reason."""
     requested, keys = requested_action(request, visit.cluster, action)
-    nodes = node_menu(visit.cluster, requested, keys[0], visit.tier) if opens_node_menu(requested, keys) else None
+    nodes = node_menu(visit.cluster, requested, keys[0], visit.rights) if opens_node_menu(requested, keys) else None
     if nodes is None:
         raise Http404
     return render(request, "clusters/targets.html", {"menu": nodes})
@@ -67,14 +67,14 @@ def perform(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
     requested, keys = requested_action(request, visit.cluster, action)
     if request.method != "POST":
         return _new_dialog(request, visit, requested, keys)
-    visit.require_operator()
+    visit.require_action(requested.name, keys)
     if {"up", "down"} & request.POST.keys():
         return _dialog_again(request, visit, requested, keys, "")
     return _request_action(request, visit, requested, keys)
 
 
 def _new_dialog(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key]) -> HttpResponse:
-    shown = dialog(visit.cluster, action, keys, visit.tier, uuid4().hex)
+    shown = dialog(visit.cluster, action, keys, visit.rights, uuid4().hex)
     names = [question.name for question in action.questions if question.name in request.GET]
     if names:
         shown = prefill(shown, {name: request.GET.getlist(name) for name in names})
@@ -122,7 +122,7 @@ def plan(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
     requested, keys = requested_action(request, visit.cluster, action)
     node = visit.names.get(keys[0].id, keys[0].id)
     page = Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug]))
-    context = {"node": node, "dialog": dialog(visit.cluster, requested, keys, visit.tier, uuid4().hex)}
+    context = {"node": node, "dialog": dialog(visit.cluster, requested, keys, visit.rights, uuid4().hex)}
     return render_page(request, visit, "clusters/plan.html", (page, Crumb(action_title(requested, node))), context)
 
 
@@ -230,7 +230,7 @@ def _request_operations(
     """Request the action for each object. Return the refused ones. Raises ValueError."""
     # The column also holds the number that is added below. Pages create tokens of 32 characters.
     token = request.POST.get("token", "")[:40] or uuid4().hex
-    # The permission was checked before. This checks whether the cluster allows the action for each object.
+    # The permission is checked for each command. This checks whether the cluster allows the action for each object.
     reasons = dict(registry.check_action(action, visit.state, keys, action.tier).refuses)
     requests = {
         key: batches.Request(f"{token}-{number}", registry.command(action, key, answers), reasons.get(key, NOTHING))
@@ -243,7 +243,7 @@ def _request_operations(
 
 def _dialog_again(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key], error: str) -> HttpResponse:
     """Show the dialog again with the error and everything that the user entered."""
-    shown = dialog(visit.cluster, action, keys, visit.tier, request.POST.get("token", "") or uuid4().hex, error)
+    shown = dialog(visit.cluster, action, keys, visit.rights, request.POST.get("token", "") or uuid4().hex, error)
     posted = resolve_conflicts(action, request.POST)
     entered = reordered(dict(posted.lists())) if {"up", "down"} & posted.keys() else dict(posted.lists())
     shown = with_values(refill(shown, entered), action, visit.state, keys, posted)

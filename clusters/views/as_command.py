@@ -67,12 +67,12 @@ def of_properties(request: UserRequest, visit: Visit) -> HttpResponse:
 
 def _show(request: UserRequest, visit: Visit, calls: Sequence[Call], note: str = "") -> HttpResponse:
     """Show the calls for each client, and a note. Users who may not request them get the reason."""
-    if visit.refusal:
+    if not visit.has_actions:
         calls, note = [], sentence(visit.refusal)
     # A page and a dialog above it can both show commands.
     place = "page" if request.headers.get("HX-Target") == "page-command" else "dialog"
     context = {**commands_context(request, visit, calls, note), "place": place}
-    return render(request, "clusters/_commands.html", context, status=403 if visit.refusal else 200)
+    return render(request, "clusters/_commands.html", context, status=200 if visit.has_actions else 403)
 
 
 def commands_context(request: UserRequest, visit: Visit, calls: Sequence[Call], note: str) -> dict[str, object]:

@@ -52,7 +52,7 @@ def _board(request: UserRequest, visit: Visit) -> HttpResponse:
         "kind": Node.kind,
         "selects": Role.kind,
         "list_title": title,
-        "list_actions": list_actions(visit.cluster, Node.kind, visit.tier),
+        "list_actions": list_actions(visit.cluster, Node.kind, visit.rights),
         "details": opened_details(visit.cluster, Role.kind, selected[0], "") if len(selected) == 1 else None,
         "menu": actions_of(request, visit, Role.kind, selected),
     }
@@ -76,7 +76,7 @@ def choose(request: UserRequest, kind: str) -> HttpResponse:
 @cluster_view
 def answers(request: UserRequest, visit: Visit) -> HttpResponse:
     """Return for each node whether the selected roles can move there."""
-    found = present_answers(visit.cluster, request.GET.getlist("key")[:MAX_OBJECTS], visit.tier)
+    found = present_answers(visit.cluster, request.GET.getlist("key")[:MAX_OBJECTS], visit.rights)
     if found is None:
         raise Http404
     return render(request, "board/answers.html", {"answers": found})

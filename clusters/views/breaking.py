@@ -21,7 +21,7 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
     # Real clusters have no such page.
     if visit.cluster.backend != "simulator":
         raise Http404
-    state, tier = visit.state, visit.tier
+    state, rights = visit.state, visit.rights
     nodes = state.nodes()
     chosen = request.GET.get("sel") or (nodes[0].id if nodes else "")
     guests = guests_on(state, chosen)
@@ -31,10 +31,10 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
         "panel": present_panel(visit.cluster),
         "kind": "break",
         "chosen": chosen,
-        "about_node": possible_faults(visit.cluster, "node", chosen, tier),
-        "about_cluster": possible_faults(visit.cluster, "cluster", "self", tier),
+        "about_node": possible_faults(visit.cluster, "node", chosen, rights),
+        "about_cluster": possible_faults(visit.cluster, "cluster", "self", rights),
         "targets": targets(state, chosen),
-        "about_guest": possible_faults(visit.cluster, selected.kind, selected.id, tier) if selected else None,
+        "about_guest": possible_faults(visit.cluster, selected.kind, selected.id, rights) if selected else None,
         "guest": str(selected or ""),
         "forecast": power_cut(visit.cluster, state, chosen),
     }
@@ -48,7 +48,7 @@ def faults(request: UserRequest, visit: Visit) -> HttpResponse:
     if visit.cluster.backend != "simulator":
         raise Http404
     target = _target(request)
-    block = possible_faults(visit.cluster, target.kind, target.id, visit.tier)
+    block = possible_faults(visit.cluster, target.kind, target.id, visit.rights)
     return render(request, "clusters/_faults.html", {"block": block})
 
 

@@ -65,8 +65,8 @@ def _searcher(request: UserRequest) -> Searcher:
     audience = permissions.audience(request.user)
     clusters = load_states_once(selectors.clusters(audience).order_by("name", "pk"))
     may_configure = permissions.may_configure(request.user)
-    tiers = {cluster.pk: Tier.SUPERUSER if may_configure else audience.tier(cluster.pk) for cluster in clusters}
+    rights = {cluster.pk: Tier.SUPERUSER if may_configure else audience.rights(cluster.pk) for cluster in clusters}
     account = Account.SUPERUSER if may_configure else Account.STAFF if request.user.is_staff else Account.USER
     page = read_page(request.htmx.current_url or "", clusters)
     clusters.sort(key=lambda cluster: cluster is not page.cluster)
-    return Searcher(clusters, tiers, account, page)
+    return Searcher(clusters, rights, account, page)

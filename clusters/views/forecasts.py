@@ -40,7 +40,7 @@ def action_forecast(request: UserRequest, visit: Visit, action: str) -> HttpResp
     if not requested.has_forecast or len(keys) > MAX_FORECAST_OBJECTS:
         raise Http404
     state = visit.state
-    entry = registry.check_action(requested, state, keys, visit.tier)
+    entry = registry.check_action(requested, state, keys, visit.rights)
     try:
         # Also if all objects refuse: the page of a drain then still estimates which roles would have to move.
         answers = answers_of(requested, request.POST)
@@ -49,8 +49,10 @@ def action_forecast(request: UserRequest, visit: Visit, action: str) -> HttpResp
         commands = []
     if not commands or _is_incomplete(requested, commands, request.POST, state):
         return _render_forecast(request, failed_forecast(visit.cluster, _("Enter the settings to see the forecast.")))
-    if denied := visit.refusal:
-        return _render_forecast(request, failed_forecast(visit.cluster, denied, forecast_subject(commands)), status=403)
+    if all(denials := [visit.action_refusal(requested.name, key) for key in keys]):
+        return _render_forecast(
+            request, failed_forecast(visit.cluster, denials[0], forecast_subject(commands)), status=403
+        )
     if not entry.accepts:
         return _render_forecast(request, failed_forecast(visit.cluster, entry.refusal, forecast_subject(commands)))
     return _request_forecast(request, visit, commands)

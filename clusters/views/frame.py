@@ -121,15 +121,18 @@ def _frame_context(request: UserRequest, visit: Visit, crumbs: Sequence[Crumb]) 
         "tray": tray(loaded),
         "notices_by_cluster": tuple(notices(cluster) for cluster in clusters),
         "themes": themes(),
-        "tier_word": _tier_word(visit.user, visit.tier),
+        "tier_word": _tier_word(visit),
         "reader": visit.tier < Tier.OPERATOR,
+        "is_limited": visit.tier < Tier.OPERATOR and visit.has_actions,
     }
 
 
-def _tier_word(user: User, tier: Tier) -> str:
-    if user.is_superuser:
+def _tier_word(visit: Visit) -> str:
+    if visit.user.is_superuser:
         return _("Administrator")
-    return _("Operator") if tier == Tier.OPERATOR else _("Reader")
+    if visit.tier == Tier.OPERATOR:
+        return _("Operator")
+    return _("Limited permissions") if visit.has_actions else _("Reader")
 
 
 def context_of_all_clusters(request: UserRequest) -> tuple[list[Cluster], dict[str, Any]]:

@@ -36,11 +36,13 @@ def listing(request: UserRequest) -> HttpResponse:
 @cluster_page
 def incident(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     """Show one incident."""
-    details = present_incident(visit.cluster, get_object_or_404(Incident, cluster=visit.cluster, pk=number))
+    row = get_object_or_404(Incident, cluster=visit.cluster, pk=number)
+    details = present_incident(visit.cluster, row)
     crumbs = Crumb(_("Incidents"), reverse("incidents")), Crumb(_("Incident %(number)s") % {"number": number})
     context = {
         "incident": details,
         "earlier_href": earlier_incidents_href(visit.cluster, details.subject),
+        "may_acknowledge": not acknowledging.refusal(row, visit.audience),
         "max_note": acknowledging.MAX_NOTE,
     }
     return render_page(request, visit, "incidents/incident.html", crumbs, context)

@@ -121,7 +121,7 @@ def _show(
 ) -> HttpResponse:
     crumbs = Crumb(_("Networks"), reverse("networks", args=[visit.cluster.slug])), Crumb(_("Settings"))
     context = {
-        "page": present_page(visit.cluster, visit.state, network, visit.tier, seen, entered),
+        "page": present_page(visit.cluster, visit.state, network, visit.rights, seen, entered),
         "errors": errors,
         "token": uuid4().hex,
     }

@@ -57,7 +57,7 @@ def _show(request: UserRequest, visit: Visit, selected: frozenset[str] = frozens
     crumbs = Crumb(_("Disks"), reverse("storage", args=[visit.cluster.slug])), Crumb(_("Add disk"))
     context = {
         "disks": present_new_disks(visit.state, selected),
-        "refusal": refusal_text("add-disk", visit.state, CLUSTER, visit.tier),
+        "refusal": refusal_text("add-disk", visit.state, CLUSTER, visit.rights),
         "error": error,
         "token": uuid4().hex[:30],
     }

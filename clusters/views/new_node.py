@@ -70,7 +70,7 @@ def _show(request: UserRequest, visit: Visit, entered: AddNode, memory: str, err
     crumbs = Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug])), Crumb(_("Add node"))
     context = {
         "page": present_new_node(visit.cluster, visit.state, entered, memory),
-        "refusal": refusal_text("add-node", visit.state, CLUSTER, visit.tier),
+        "refusal": refusal_text("add-node", visit.state, CLUSTER, visit.rights),
         "error": error,
         "token": uuid4().hex,
     }

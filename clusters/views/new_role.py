@@ -65,7 +65,7 @@ def _show(request: UserRequest, visit: Visit, shown: NewRole, error: str = "", s
     crumbs = Crumb(_("Roles"), reverse("roles", args=[visit.cluster.slug])), Crumb(_("Configure role"))
     context = {
         "page": shown,
-        "refusal": refusal_text("create-role", visit.state, CLUSTER, visit.tier),
+        "refusal": refusal_text("create-role", visit.state, CLUSTER, visit.rights),
         "error": error,
         "token": request.POST.get("token", "")[:40] or uuid4().hex,
     }

@@ -64,7 +64,7 @@ def listing(request: UserRequest, visit: Visit, kind: str) -> HttpResponse:
         "selection": detail.present_selection(visit.cluster, kind, selected) if len(selected) > 1 else None,
         "menu": actions_of(request, visit, kind, selected),
         "list_title": content.title,
-        "list_actions": list_actions(visit.cluster, kind, visit.tier),
+        "list_actions": list_actions(visit.cluster, kind, visit.rights),
         "columns": choices(kind, columns.hidden_columns(visit.user, kind)),
     }
     if kind == "event":
@@ -109,7 +109,10 @@ def selection(request: UserRequest, visit: Visit) -> HttpResponse:
         "kind": listed,
     }
     if listed in KINDS and "alone" not in request.GET:
-        context |= {"list_title": KINDS[listed].title, "list_actions": list_actions(visit.cluster, listed, visit.tier)}
+        context |= {
+            "list_title": KINDS[listed].title,
+            "list_actions": list_actions(visit.cluster, listed, visit.rights),
+        }
     if len(selected) == 1:
         options = request.GET.dict()
         context["details"] = opened_details(visit.cluster, kind, selected[0], options.get("tab", ""), options)

@@ -40,7 +40,7 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         return _show(request, visit, role, _("No role has this name.") if wanted and not role else "")
     if role is None:
         raise Http404
-    visit.require_operator()
+    visit.require_action(ACTION.name, [Key("role", role.id)])
     if {"up", "down"} & request.POST.keys():
         return _show(request, visit, role)
     if error := _save(request, visit, role):
@@ -67,12 +67,13 @@ def _show(request: UserRequest, visit: Visit, role: Role | None, error: str = ""
         "roles": sorted(shown.name for shown in shown_roles(visit.state))[:MAX_SUGGESTED_ROLES],
     }
     if role:
-        owners = present_owners(visit.cluster, role, visit.tier, uuid4().hex)
+        owners = present_owners(visit.cluster, role, visit.rights, uuid4().hex)
         shown = owners.dialog
         if request.method == "POST":
             entered = dict(resolve_conflicts(ACTION, request.POST).lists())
             shown = refill(shown, reordered(entered) if {"up", "down"} & request.POST.keys() else entered)
         shown = with_values(shown, ACTION, visit.state, [Key("role", role.id)], request.POST)
+        context["may_save"] = not visit.action_refusal(ACTION.name, Key("role", role.id))
         context["owners"] = replace(owners, dialog=with_requested_value(shown, visit.cluster, role.id))
     crumbs = [Crumb(_("Placement and start order"))]
     return render_page(request, visit, "placement/page.html", crumbs, context, status)

@@ -45,7 +45,8 @@ def properties(request: UserRequest, visit: Visit) -> HttpResponse:
         raise Http404
     if request.method != "POST":
         return _show(request, visit, keys, QueryDict())
-    visit.require_operator()
+    if not visit.has_actions:
+        visit.require_operator()
     return _apply(request, visit, keys)
 
 
@@ -54,7 +55,7 @@ def _show(
 ) -> HttpResponse:
     """Show the form. `wrong` is the question that the error is about, if it is about one."""
     token = posted.get("token", "")[:40] or uuid4().hex
-    shown = present_properties(visit.cluster, keys, visit.tier, token, posted, error, wrong)
+    shown = present_properties(visit.cluster, keys, visit.rights, token, posted, error, wrong)
     context = {"properties": shown, "cluster": visit.cluster}
     return render(request, "properties/form.html", context, status=422 if error else 200)
 
@@ -94,7 +95,7 @@ def _requests(visit: Visit, found: Sequence[Part], posted: QueryDict, token: str
     for part in found:
         if not (answers := changed_answers(part, posted)):
             continue
-        refusals = dict(registry.check_action(part.action, visit.state, part.keys, visit.tier).refuses)
+        refusals = dict(registry.check_action(part.action, visit.state, part.keys, visit.rights).refuses)
         for key in part.keys:
             try:
                 command = change(part.action, key, answers)

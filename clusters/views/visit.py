@@ -1,5 +1,6 @@
 """What a view receives about the cluster of its address, and about the user who opens it."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
 
@@ -8,7 +9,9 @@ from django.contrib.auth.models import User
 from clusters.access import permissions
 from clusters.access.permissions import Audience, Denied
 from clusters.domain.actions.definition import Tier
+from clusters.domain.keys import Key
 from clusters.domain.messages import Message
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.ledger.positions import Position
 from clusters.ledger.snapshots import Snapshot
@@ -36,6 +39,16 @@ class Visit:
         return self.audience.tier(self.cluster.pk)
 
     @cached_property
+    def rights(self) -> Rights:
+        """The same, or the user's limited permissions."""
+        return self.audience.rights(self.cluster.pk)
+
+    @property
+    def has_actions(self) -> bool:
+        """Whether the user may do more than read."""
+        return self.rights is not Tier.READER
+
+    @cached_property
     def snapshot(self) -> Snapshot:
         """The last observed state with its time."""
         return snapshot_of(self.cluster)
@@ -59,3 +72,11 @@ class Visit:
         """Raise Denied with the reason unless the user may operate the cluster."""
         if self.refusal:
             raise Denied(self.refusal)
+
+    def action_refusal(self, action: str, key: Key) -> Message:
+        """Return why the user may not use the action on the object, or NOTHING."""
+        return permissions.action_refusal(self.audience, self.cluster, action, self.state, key)
+
+    def require_action(self, action: str, keys: Iterable[Key]) -> None:
+        """Raise Denied with the reason unless the user may use the action on at least one of the objects."""
+        permissions.require_action(self.audience, self.cluster, action, self.state, keys)

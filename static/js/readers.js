@@ -3,8 +3,10 @@
 (() => {
   const why = document.getElementById('readers-why');
   if (document.body.dataset.tier !== 'reader' || !why) return;
+  /* With limited permissions, the answer depends on the object. The server gives it when the button is used. */
+  const refused = 'limited' in why.dataset ? '[data-operator]:not([data-per-object])' : '[data-operator]';
   const refuse = () => {
-    for (const button of document.querySelectorAll('[data-operator]')) {
+    for (const button of document.querySelectorAll(refused)) {
       button.setAttribute('aria-disabled', 'true');
       button.setAttribute('aria-describedby', why.id);
       button.title = why.textContent;

@@ -5,9 +5,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from ipaddress import IPv6Address
 
-from clusters.domain.actions.definition import Tier
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import Message, say
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
 from vms.domain.items import VirtualMachine
@@ -29,12 +29,14 @@ def has_remote_desktop(state: State) -> bool:
     return Trait.WINDOWS in state.cluster.traits
 
 
-def remote_desktop_file(state: State, role: str, tier: Tier, hosts: Mapping[str, str]) -> RemoteDesktopFile | Message:
+def remote_desktop_file(
+    state: State, role: str, rights: Rights, hosts: Mapping[str, str]
+) -> RemoteDesktopFile | Message:
     """Return the file for the present owner node, or why there is none. `hosts` are addresses by the names of nodes.
 
     Each line of such a file is a setting, so it gets only a checked address and a checked id, and no name.
     """
-    if reason := refusal(state, role, tier):
+    if reason := refusal(state, role, rights):
         return reason
     group, machine = state.find(Role, role), state.find(VirtualMachine, role)
     if group is None or machine is None or not has_remote_desktop(state):

@@ -74,7 +74,7 @@ def _shared_disks(command: Command, state: State) -> Iterator[Need]:
     if machine:
         files = _files(machine)
         sharing = (other for other in state.all(VirtualMachine) if other is not machine and files & _files(other))
-        yield from map(reach.affected, sorted(other.id for other in sharing))
+        yield from reach.affected(state, (other.id for other in sharing))
 
 
 def _files(machine: VirtualMachine) -> set[str]:

@@ -2,21 +2,21 @@
 
 from typing import ClassVar
 
-from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message
+from clusters.domain.rights import permits
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 
 
 class OpenScreen:
     """Represents the connection to a screen in the limits of a cluster. It is no command, because nothing changes."""
 
-    name: ClassVar[str] = "open-screen"
+    name: ClassVar[str] = permits.SCREEN
 
 
-def refusal(state: State, role: str, tier: Tier) -> Message:
+def refusal(state: State, role: str, rights: Rights) -> Message:
     """Return why a user cannot open the screen of this machine, or NOTHING. Users who see a screen can also type."""
-    if tier < Tier.OPERATOR:
-        return say("needs-operator")
-    return Refusals(state).reason(OpenScreen, Key("role", role)) or NOTHING
+    key = Key("role", role)
+    return permits.refusal(rights, OpenScreen.name, state, key) or Refusals(state).reason(OpenScreen, key) or NOTHING

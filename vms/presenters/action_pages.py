@@ -9,10 +9,11 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import codec
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Group, Tier
+from clusters.domain.actions.definition import Group
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.presenters.actions.cures import TO_LEAVE, CureText
 from clusters.presenters.actions.links import PAGES
@@ -29,9 +30,9 @@ def _removal_of_leftovers(slug: str, command: codec.Json) -> Remedy:
     return discard_href(slug, command["machine"]), _("Remove what was created…")
 
 
-def _creation_refusal(state: State, key: Key, tier: Tier) -> Message:
+def _creation_refusal(state: State, key: Key, rights: Rights) -> Message:
     """Return why no virtual machine can be created on the node now, or NOTHING."""
-    return registry.check_action(registry.ACTIONS["create-machine"], state, [CLUSTER], tier).refusal
+    return registry.check_action(registry.ACTIONS["create-machine"], state, [CLUSTER], rights).refusal
 
 
 PAGES["create-machine"] = lambda slug, key: reverse("new-machine", args=[slug])
@@ -61,7 +62,7 @@ OBJECT_PAGES.append(
         lazy("Capacity planning…"),
         "stack-2",
         lambda state, key: key.kind == "cluster",
-        lambda state, key, tier: NOTHING,
+        lambda state, key, rights: NOTHING,
         lambda slug, key: reverse("capacity", args=[slug]),
     )
 )

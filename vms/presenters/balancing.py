@@ -15,7 +15,9 @@ from clusters.domain.balancing import Mode, ProcessorUse, Recommendation, level,
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, say
+from clusters.domain.rights import permits
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.ledger.readings import latest_at, mean_processor_use
 from clusters.ledger.spans import HOUR
@@ -68,13 +70,18 @@ class Balancing:
     settings: str
 
 
-def present_balancing(cluster: Cluster, tier: Tier, now: datetime) -> Balancing:
+def present_balancing(cluster: Cluster, rights: Rights, now: datetime) -> Balancing:
     """Return the panel of a cluster. `now` is wall time."""
     state = state_of(cluster)
     context, names, action = ActionContext(state), names_of(state), ACTIONS["set-balancer"]
     use, found = _use_and_moves(cluster, now, context)
     answer = _answer(state, use)
-    why_not = say("needs-operator") if tier < action.tier else connection_error(cluster) or refusal(context)
+    denials = [permits.refusal(rights, "live-migrate", state, Key("role", move.role)) for move in found[:MAX_MOVES]]
+    denied = denials[0] if denials and all(denials) else NOTHING
+    why_not = (
+        say("needs-operator") if rights is Tier.READER else denied or connection_error(cluster) or refusal(context)
+    )
+    may_change = action.applies(state, CLUSTER) and not permits.operator_refusal(rights)
     return Balancing(
         choice_label("balancer_mode", str(int(mode(state.cluster)))),
         choice_label("balancer_level", str(int(level(state.cluster)))),
@@ -83,7 +90,7 @@ def present_balancing(cluster: Cluster, tier: Tier, now: datetime) -> Balancing:
         answer or _("No moves are recommended."),
         sentence(why_not, names),
         f"{reverse('do', args=[cluster.slug, 'live-migrate'])}?kind=role",
-        address(action, cluster.slug, [CLUSTER]) if action.applies(state, CLUSTER) and tier >= action.tier else "",
+        address(action, cluster.slug, [CLUSTER]) if may_change else "",
     )
 
 

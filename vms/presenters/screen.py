@@ -9,9 +9,10 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters import models
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Group, Tier
+from clusters.domain.actions.definition import Group
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.rights.permits import Rights
 from clusters.domain.traits import Trait
 from clusters.presenters.actions.links import address
 from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage
@@ -46,18 +47,18 @@ class Screen:
     is_dark: bool = False
 
 
-def present_screen(cluster: models.Cluster, role_id: str, tier: Tier) -> Screen | None:
+def present_screen(cluster: models.Cluster, role_id: str, rights: Rights) -> Screen | None:
     """Return what the page shows of the machine to such users, or None if it no longer exists."""
     state, key = state_of(cluster), Key("role", role_id)
     role, machine = state.find(Role, role_id), state.find(VirtualMachine, role_id)
     if role is None or machine is None:
         return None
     names = names_of(state)
-    if reason := refusal(state, role_id, tier):
+    if reason := refusal(state, role_id, rights):
         return Screen(role.name, "refused", names.get(machine.owner, ""), "", title=sentence(reason, names))
     moving = _("Moving to %(node)s. The picture follows.") % {"node": names.get(role.target, "")} if role.target else ""
     node, is_dark = names.get(machine.owner, machine.owner), machine.power in DARK
-    start = registry.check_action(registry.ACTIONS["start-role"], state, [key], Tier.OPERATOR)
+    start = registry.check_action(registry.ACTIONS["start-role"], state, [key], rights)
     is_simulated = Trait.SIMULATED in state.cluster.traits
     return Screen(
         name=role.name,
@@ -100,7 +101,7 @@ OBJECT_PAGES.append(
         format_lazy("{}…", lazy("Connect")),
         "device-desktop",
         is_machine,
-        lambda state, key, tier: refusal(state, key.id, tier),
+        lambda state, key, rights: refusal(state, key.id, rights),
         lambda slug, key: reverse("machine-screen", args=[slug, key.id]),
         Group.POWER,
         0,

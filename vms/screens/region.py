@@ -19,7 +19,7 @@ def _page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageCont
 
 
 def _machine(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any]:
-    return {"screen": present_screen(cluster, region.subject, audience.tier(cluster.pk))}
+    return {"screen": present_screen(cluster, region.subject, audience.rights(cluster.pk))}
 
 
 page_views.register("machine-screen", _page, framed=False)

@@ -19,8 +19,10 @@ from django.utils import translation
 
 from clusters.access import permissions, selectors
 from clusters.backends.base import BackendError, Stream
+from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
+from clusters.domain.rights import permits
 from clusters.domain.state import State
 from clusters.live import page_limit
 from clusters.live.consumers import FAILED, FORBIDDEN, TOO_MANY_PAGES
@@ -98,7 +100,18 @@ def _enter(scope: Scope, query: Mapping[str, str]) -> tuple[Cluster, ScreenTicke
         return None
     session = scope["session"].session_key or ""
     used = tickets.use(query.get("ticket", ""), session, cluster, query.get("role", ""))
-    return (cluster, used, state_of(cluster)) if used and audience.may_operate(cluster.pk) else None
+    return (cluster, used, state_of(cluster)) if used and _may_see(audience, used) else None
+
+
+def _may_see(audience: permissions.Audience, used: ScreenTicket) -> bool:
+    """Return whether the screen is permitted now: a machine can lose its tag, or leave its node, while it is open."""
+    rights = audience.rights(used.cluster_id)
+    if isinstance(rights, Tier):
+        return rights >= Tier.OPERATOR
+    cluster = Cluster.objects.filter(pk=used.cluster_id).first()
+    return cluster is not None and not permits.refusal(
+        rights, permits.SCREEN, state_of(cluster), Key("role", used.role)
+    )
 
 
 async def _transfer(scope: Scope, receive: Receive, send: Send, stream: Stream, used: ScreenTicket) -> int | None:
@@ -143,7 +156,7 @@ async def _check(scope: Scope, send: Send, used: ScreenTicket) -> int:
 def _viewers(scope: Scope, used: ScreenTicket) -> list[str] | None:
     """Return the names of the other viewers, or None if the user may no longer see the screen."""
     user = signed_in_user(scope)
-    if user is None or not permissions.audience(user).may_operate(used.cluster_id):
+    if user is None or not _may_see(permissions.audience(user), used):
         return None
     if not Cluster.objects.filter(pk=used.cluster_id, enabled=True).exists():
         return None

@@ -16,7 +16,7 @@ from vms.presenters.balancing import present_balancing
 @cluster_view
 def panel(request: UserRequest, visit: Visit) -> HttpResponse:
     """Return the panel, or no content if the page already shows the same."""
-    shown = present_balancing(visit.cluster, visit.tier, timezone.now())
+    shown = present_balancing(visit.cluster, visit.rights, timezone.now())
     version = sha256(repr(shown).encode()).hexdigest()[:16]
     if version == request.GET.get("at"):
         return HttpResponse(status=204)

@@ -47,7 +47,7 @@ def dialog(request: UserRequest, visit: Visit, name: str, key: str) -> HttpRespo
     if vm is None or checkpoint is None or name not in DIALOGS:
         raise Http404
     action, keys = registry.ACTIONS[f"{name}-checkpoint"], [Key("role", key)]
-    refusal = registry.check_action(action, visit.state, keys, visit.tier).refusal
+    refusal = registry.check_action(action, visit.state, keys, visit.rights).refusal
     titles = {
         "apply": _("Apply %(checkpoint)s"),
         "rename": _("Rename %(checkpoint)s"),

@@ -25,7 +25,7 @@ def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     disk = visit.state.find(Disk, key)
     if disk is None:
         raise Http404
-    entry = registry.check_action(registry.ACTIONS["evacuate-volume"], visit.state, [Key("disk", key)], visit.tier)
+    entry = registry.check_action(registry.ACTIONS["evacuate-volume"], visit.state, [Key("disk", key)], visit.rights)
     crumbs = Crumb(_("Storage"), reverse("storage", args=[visit.cluster.slug])), Crumb(_("Evacuate the volume"))
     context = {
         "disk": disk,

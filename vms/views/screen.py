@@ -29,7 +29,7 @@ NOVNC = "novnc/core/rfb.js"
 @cluster_page
 def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     """Show the screen of a virtual machine."""
-    screen = present_screen(visit.cluster, key, visit.tier)
+    screen = present_screen(visit.cluster, key, visit.rights)
     name = screen.name if screen else key
     role = reverse("role", args=[visit.cluster.slug, key])
     crumbs = Crumb(_("Roles"), reverse("roles", args=[visit.cluster.slug])), Crumb(name, role), Crumb(_("Screen"))
@@ -38,7 +38,7 @@ def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
         "name": name,
         "key": key,
         "role_href": role,
-        "is_hyper_v": has_remote_desktop(visit.state) and not refusal(visit.state, key, visit.tier),
+        "is_hyper_v": has_remote_desktop(visit.state) and not refusal(visit.state, key, visit.rights),
         "novnc": _novnc_address(),
         "install_command": f"{_program()} installnovnc",
     }
@@ -51,7 +51,7 @@ def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
 @cluster_view
 def ticket(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     """Return a ticket for the screen, or why there is none."""
-    if reason := refusal(visit.state, key, visit.tier):
+    if reason := refusal(visit.state, key, visit.rights):
         return JsonResponse({"reason": sentence(reason, visit.names)}, status=403)
     return JsonResponse({"ticket": tickets.issue(visit.cluster, key, visit.user, request.session.session_key or "")})
 
@@ -63,9 +63,9 @@ def remote_desktop(request: UserRequest, visit: Visit, key: str) -> HttpResponse
     """Return the .rdp file for the node on which the machine is now, or why there is none."""
     nodes = visit.cluster.options.get("nodes") if has_remote_desktop(visit.state) else None
     hosts = {name: str(own.get("host") or "") for name, own in (nodes or {}).items()}
-    file = remote_desktop_file(visit.state, key, visit.tier, hosts)
+    file = remote_desktop_file(visit.state, key, visit.rights, hosts)
     if isinstance(file, Message):
-        status = 403 if refusal(visit.state, key, visit.tier) else 404
+        status = 403 if refusal(visit.state, key, visit.rights) else 404
         return HttpResponse(sentence(file, visit.names), content_type="text/plain; charset=utf-8", status=status)
     headers = {"Content-Disposition": content_disposition_header(True, file.name) or "attachment"}
     return HttpResponse(file.text, content_type="application/x-rdp", headers=headers)

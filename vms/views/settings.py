@@ -8,8 +8,9 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
-from clusters.domain.actions.definition import Tier
+from clusters.access.permissions import Denied
 from clusters.domain.items import Role
+from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.ledger import notify
 from clusters.live import page_views
@@ -28,6 +29,8 @@ from vms.forms.settings_changes import command, fields_with_messages, present_ch
 from vms.forms.settings_sections import sections
 from vms.presenters.hardware import FIRMWARE, SECURE_BOOT
 
+ACTION = "configure-machine"
+
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
@@ -42,16 +45,16 @@ def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
         return _show_known(request, visit, vm, role)
     if request.method != "POST":
         return _show(request, visit, _form(visit, key))
-    visit.require_operator()
+    visit.require_action(ACTION, [Key(Role.kind, key)])
     form = _form(visit, key, request.POST)
     if not form.is_valid():
         return _show(request, visit, form, status=422)
     if present_changes(form).count:
         try:
             services.request(visit.cluster, command(form), visit.user, token=request.POST.get("token", "")[:40])
-        except services.Refused as refused:
+        except (services.Refused, Denied) as refused:
             form.add_error(None, sentence(refused.message, visit.names))
-            return _show(request, visit, form, status=409)
+            return _show(request, visit, form, status=403 if isinstance(refused, Denied) else 409)
     return redirect("role", visit.cluster.slug, key)
 
 
@@ -59,7 +62,7 @@ def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
 @cluster_view
 def changes(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     """Return the summary of the changes that are entered now."""
-    visit.require_operator()
+    visit.require_action(ACTION, [Key(Role.kind, key)])
     form = _form(visit, key, request.POST)
     context = {
         "cluster": visit.cluster,
@@ -100,6 +103,7 @@ def _show_known(request: UserRequest, visit: Visit, vm: VirtualMachine, role: Ro
 
 
 def _show(request: UserRequest, visit: Visit, form: MachineSettingsForm, status: int = 200) -> HttpResponse:
+    denied = visit.action_refusal(ACTION, Key(Role.kind, form.role.id))
     context = {
         "form": form,
         "vm": form.vm,
@@ -116,8 +120,8 @@ def _show(request: UserRequest, visit: Visit, form: MachineSettingsForm, status:
         "seen_devices": [(SEEN + name, text) for name, text in form.seen_devices.items()],
         "changes": present_changes(form) if form.is_bound else None,
         "token": uuid4().hex,
-        "may_change": visit.tier >= Tier.OPERATOR,
-        "refusal": sentence(Refusals(visit.state).everything, visit.names),
+        "may_change": not denied,
+        "refusal": sentence(Refusals(visit.state).everything or (denied if visit.has_actions else None), visit.names),
     }
     return render_page(request, visit, "vms/settings.html", _crumbs(visit, form.vm), context, status)
 

@@ -42,6 +42,7 @@ def _add(action: Action, *, is_first: bool) -> None:
         response=RESPONSES if is_first else dict.fromkeys(RESPONSES),
         tag="Simulation" if action.group is Group.BREAK else "Actions",
         can_check=True,
+        accepts_limits=True,
         extra=extra if is_first else extra | {"responses": REFERENCES},
     )(view)
 

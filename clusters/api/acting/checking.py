@@ -36,14 +36,18 @@ class ActionCheck(ForecastFields):
 def check_action(request: ApiRequest, moment: Moment, action: Action, body: ActionBody) -> HttpResponseBase:
     """Return the answer, as soon as the forecast is known. Raises Problem for a wrong answer."""
     state, names = moment.state, names_of(moment.state)
-    steps = _as_if_requested(moment, plans.plan(moment, action, body))
+    steps = plans.plan(moment, action, body)
+    denied = plans.denials(request.caller, moment, steps)
+    steps = _as_if_requested(moment, plans.without_denied(steps, denied))
+    keys = [step.key for step in steps if step.key]
+    may_request = not permission_refusal(request.caller, moment.cluster, action, moment.state, keys)
     if getattr(body, "confirm", ""):
         require_confirmation(moment, action, body, steps)
     needed = [step for step in steps if step.is_needed]
     keys = [step.key for step in needed if step.key]
     fields = {
         "changed": bool(needed),
-        "may_request": not permission_refusal(request.caller, moment.cluster, action),
+        "may_request": may_request and not plans.are_all_denied(steps, denied),
         "confirm": confirmation(moment, action, steps) or None,
         "effects": [message_json(effect, names) for effect in registry.consequences(action, state, keys)],
         "unchanged": unchanged_json(steps, state),

@@ -20,7 +20,7 @@ from clusters.presenters.words.names import names_of
 PATH = "clusters/{cluster}/operations/{operation}"
 
 
-@route("POST", f"{PATH}/cancel", Scope.ACT, response=OperationValue, tag=TAG)
+@route("POST", f"{PATH}/cancel", Scope.ACT, response=OperationValue, tag=TAG, accepts_limits=True)
 def cancel_operation(request: ApiRequest, cluster: str, operation: str) -> HttpResponse:
     """Cancel an operation.
 
@@ -31,7 +31,7 @@ def cancel_operation(request: ApiRequest, cluster: str, operation: str) -> HttpR
     return operation_response(_find(request, cluster, operation))
 
 
-@route("POST", f"{PATH}/undo", Scope.ACT, response={202: OperationValue}, tag=TAG)
+@route("POST", f"{PATH}/undo", Scope.ACT, response={202: OperationValue}, tag=TAG, accepts_limits=True)
 def undo_operation(request: ApiRequest, cluster: str, operation: str) -> HttpResponse:
     """Undo an operation that has succeeded in the last ten minutes.
 
@@ -48,7 +48,7 @@ def undo_operation(request: ApiRequest, cluster: str, operation: str) -> HttpRes
     return operation_response(undoing, 202)
 
 
-@route("POST", f"{PATH}/repeat", Scope.ACT, response={202: OperationValue}, tag=TAG)
+@route("POST", f"{PATH}/repeat", Scope.ACT, response={202: OperationValue}, tag=TAG, accepts_limits=True)
 def repeat_operation(request: ApiRequest, cluster: str, operation: str) -> HttpResponse:
     """Request a failed or refused operation again.
 

@@ -7,6 +7,7 @@ from django.http import HttpResponse
 from ninja import Query
 from pydantic import BaseModel, Field
 
+from clusters.access import permissions
 from clusters.api.acting.bodies import Name, is_required
 from clusters.api.acting.objects import find_key
 from clusters.api.caller import ApiRequest, Caller
@@ -15,7 +16,7 @@ from clusters.api.reading.finding import Finder
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Answer, Question, Tier
+from clusters.domain.actions.definition import Action, Answer, Question
 from clusters.domain.actions.json_answers import Value, is_list, to_json
 from clusters.domain.commands import CLUSTER, setting_text
 from clusters.domain.keys import Key
@@ -79,12 +80,13 @@ def scope_of(action: Action) -> Scope:
     return Scope.DESTROY if action.wants_name else Scope.ACT
 
 
-def permission_refusal(caller: Caller, cluster: Cluster, action: Action) -> Message:
-    """Return why the caller may not request the action, or NOTHING."""
+def permission_refusal(caller: Caller, cluster: Cluster, action: Action, state: State, keys: Sequence[Key]) -> Message:
+    """Return why the caller may request the action for none of the objects, or NOTHING."""
     try:
-        caller.require(scope_of(action), cluster)
-    except Problem as problem:
-        return problem.message
+        caller.require(scope_of(action))
+        permissions.require_action(caller.audience, cluster, action.name, state, keys or [CLUSTER])
+    except (Problem, permissions.Denied) as refused:
+        return refused.message
     return NOTHING
 
 
@@ -97,12 +99,13 @@ def list_actions(request: ApiRequest, cluster: str, query: Query[MenuQuery]) -> 
     found = request.caller.cluster(cluster)
     state = state_of(found)
     keys, names = _keys(found, state, query), names_of(state)
-    entries = registry.menu(state, keys, Tier.OPERATOR)
+    rights = request.caller.audience.rights(found.pk)
+    entries = registry.menu(state, keys, rights)
     if Trait.SIMULATED in state.cluster.traits:
-        entries += registry.break_panel(state, keys, Tier.OPERATOR)
+        entries += registry.break_panel(state, keys, rights)
     unavailable, limits, items = services.unavailable_reason(found), Refusals(state), []
     for entry in entries:
-        refusal = permission_refusal(request.caller, found, entry.action)
+        refusal = permission_refusal(request.caller, found, entry.action, state, keys)
         refusal = refusal or (NOTHING if limits.is_exempt(entry.action.command) else unavailable) or entry.refusal
         items.append(_action_json(entry.action, refusal, state, keys, names))
     return json_response({"items": items})

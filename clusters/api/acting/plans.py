@@ -1,11 +1,13 @@
 """Decides for each object of a request: its command is needed, its goal is reached already, or it is refused."""
 
-from collections.abc import Container, Sequence
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from clusters.access import permissions
 from clusters.api.acting.answers import Answers
 from clusters.api.acting.bodies import ActionBody
 from clusters.api.acting.objects import find_key
+from clusters.api.caller import Caller
 from clusters.api.reading.finding import Finder
 from clusters.api.reading.moments import Moment
 from clusters.domain.actions import answer_checks, goals, registry
@@ -41,7 +43,7 @@ def plan(moment: Moment, action: Action, body: ActionBody, done: Container[int] 
     """Return a step for each object, except for those at the positions in `done`. Raises Problem for a wrong answer."""
     steps = _with_goals(moment, action, _found(moment, action, body, done))
     keys = [step.key for step in steps if step.key and step.is_needed]
-    # The permission was checked before. This checks whether the cluster allows the action.
+    # `denials` checks the permission. This checks whether the cluster allows the action.
     reasons = dict(registry.check_action(action, moment.state, keys, action.tier).refuses)
     context = ActionContext(moment.state)
     return [
@@ -50,6 +52,31 @@ def plan(moment: Moment, action: Action, body: ActionBody, done: Container[int] 
         else step
         for step in steps
     ]
+
+
+def denials(caller: Caller, moment: Moment, steps: Sequence[Step]) -> dict[int, Message]:
+    """Return why limited permissions do not include some steps, by their position."""
+    if not caller.is_limited(moment.cluster):
+        return {}
+    reasons = {
+        step.position: permissions.command_refusal(caller.audience, moment.cluster, step.command, moment.state)
+        for step in steps
+        if step.command
+    }
+    return {position: reason for position, reason in reasons.items() if reason}
+
+
+def without_denied(steps: Sequence[Step], denied: Mapping[int, Message]) -> list[Step]:
+    """Return the steps, with the denied ones as refused, also if their goal is reached."""
+    return [
+        replace(step, refusal=denied[step.position], is_reached=False) if step.position in denied else step
+        for step in steps
+    ]
+
+
+def are_all_denied(steps: Sequence[Step], denied: Mapping[int, Message]) -> bool:
+    """Return whether none of the objects that were found is permitted."""
+    return bool(denied) and all(step.position in denied for step in steps if step.command)
 
 
 def _found(moment: Moment, action: Action, body: ActionBody, done: Container[int]) -> list[Step]:

@@ -38,9 +38,14 @@ def request_action(request: ApiRequest, moment: Moment, action: Action, body: Ac
     cluster, state = moment.cluster, moment.state
     beginning, earlier = idempotency.earlier_request(request, cluster, action, body)
     steps = plans.plan(moment, action, body, earlier)
+    denied = plans.denials(request.caller, moment, steps)
+    if plans.are_all_denied(steps, denied) and not earlier:
+        raise Problem(403, denied[min(denied)])
+    steps = plans.without_denied(steps, denied)
     require_confirmation(moment, action, body, steps)
     tokens = [f"{beginning}-{position}" for position in range(len(body.objects))]
-    steps = _store(request, moment, body, steps, tokens, beginning if len(tokens) > 1 else "")
+    if any(step.command and not step.is_reached and step.position not in denied for step in steps):
+        steps = _store(request, moment, body, steps, tokens, beginning if len(tokens) > 1 else "")
     operations = list(cluster.operations.filter(token__in=tokens).order_by("pk"))
     # The same request may have arrived twice at the same time.
     stored = {operation.token for operation in operations}

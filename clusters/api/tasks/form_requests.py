@@ -7,6 +7,7 @@ from typing import Any
 from django.http import HttpResponse
 from pydantic import Field
 
+from clusters.access import permissions
 from clusters.api.acting import idempotency
 from clusters.api.acting.operation_values import OperationValue, operations_json
 from clusters.api.caller import ApiRequest
@@ -77,6 +78,8 @@ def request_form(
             raise Problem(409, doubt, names=names_of(state))
         return _answer(state, [], (), changed=False)
     if check:
+        if request.caller.is_limited(cluster):
+            permissions.require_command(request.caller.user, cluster, command, state)
         if refusal := services.unavailable_reason(cluster) or admission.refusal(command, ActionContext(state)):
             raise Problem(409, refusal, names=names_of(state))
         return _answer(state, [], lines, changed=True)

@@ -61,7 +61,14 @@ def list_incidents(request: ApiRequest, cluster: str, query: Query[IncidentFilte
     return cluster_list_response(moment, [describe_incident(found.slug, row, names) for row in page], after)
 
 
-@route("POST", "clusters/{cluster}/incidents/acknowledge", Scope.ACT, response=AcknowledgedIncidents, tag=TAG)
+@route(
+    "POST",
+    "clusters/{cluster}/incidents/acknowledge",
+    Scope.ACT,
+    response=AcknowledgedIncidents,
+    tag=TAG,
+    accepts_limits=True,
+)
 def acknowledge_all_incidents(request: ApiRequest, cluster: str) -> HttpResponse:
     """Acknowledge all open incidents."""
     seen = acknowledging.acknowledge_all(request.caller.cluster(cluster), request.caller.user, timezone.now())
@@ -76,7 +83,14 @@ def get_incident(request: ApiRequest, cluster: str, incident: str) -> HttpRespon
     return json_response(describe_incident(found.slug, row, names_of(state_of(found))))
 
 
-@route("POST", "clusters/{cluster}/incidents/{incident}/acknowledge", Scope.ACT, response=AcknowledgedIncident, tag=TAG)
+@route(
+    "POST",
+    "clusters/{cluster}/incidents/{incident}/acknowledge",
+    Scope.ACT,
+    response=AcknowledgedIncident,
+    tag=TAG,
+    accepts_limits=True,
+)
 def acknowledge_incident(request: ApiRequest, cluster: str, incident: str, body: Acknowledgement) -> HttpResponse:
     """Acknowledge an incident.
 
@@ -84,6 +98,7 @@ def acknowledge_incident(request: ApiRequest, cluster: str, incident: str, body:
     """
     found, user = request.caller.cluster(cluster), request.caller.user
     row = row_of(found.incidents.all(), incident)
+    acknowledging.require_permission(row, user)
     note = row.note if body.note is None else body.note.strip()
     changed = row.acknowledged_at is None or (row.acknowledged_by_name, row.note) != (user.get_username(), note)
     if changed:

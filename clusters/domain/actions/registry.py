@@ -24,10 +24,12 @@ from clusters.domain.actions import (
     upkeep,
 )
 from clusters.domain.actions.conditions import GONE
-from clusters.domain.actions.definition import Action, ActionContext, Group, Tier, Unanswered
+from clusters.domain.actions.definition import Action, ActionContext, Group, Unanswered
 from clusters.domain.commands import Command, PatchNode
 from clusters.domain.keys import Key
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message
+from clusters.domain.rights import permits
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.domain.versions import missing_feature
 
@@ -70,23 +72,23 @@ OBSERVED = frozenset({"node", "role", "vm", "resource", "disk", "network", "rule
 """Kinds of objects that may disappear while a page still shows them."""
 
 
-def check_action(action: Action, state: State, keys: Sequence[Key], tier: Tier) -> Entry:
+def check_action(action: Action, state: State, keys: Sequence[Key], rights: Rights) -> Entry:
     """Check one action for many objects. Much faster than one call for each object."""
-    return _entry(action, ActionContext(state), keys, tier)
+    return _entry(action, ActionContext(state), keys, rights)
 
 
-def menu(state: State, keys: Sequence[Key], tier: Tier) -> tuple[Entry, ...]:
+def menu(state: State, keys: Sequence[Key], rights: Rights) -> tuple[Entry, ...]:
     """Return the menu of the selected objects, in FCM's order. Impossible actions keep their place, with a reason."""
     context = ActionContext(state)
     rows = [row for row in shared_actions(state, keys) if row.group is not Group.BREAK]
-    return tuple(_entry(row, context, keys, tier) for row in rows)
+    return tuple(_entry(row, context, keys, rights) for row in rows)
 
 
-def break_panel(state: State, keys: Sequence[Key], tier: Tier) -> tuple[Entry, ...]:
+def break_panel(state: State, keys: Sequence[Key], rights: Rights) -> tuple[Entry, ...]:
     """Return the faults that can be simulated on these objects."""
     context = ActionContext(state)
     rows = [row for row in shared_actions(state, keys) if row.group is Group.BREAK]
-    return tuple(_entry(row, context, keys, tier) for row in rows)
+    return tuple(_entry(row, context, keys, rights) for row in rows)
 
 
 def consequences(action: Action, state: State, keys: Sequence[Key]) -> tuple[Message, ...]:
@@ -134,9 +136,9 @@ def shared_actions(state: State, keys: Sequence[Key]) -> list[Action]:
     return sorted(shared, key=lambda row: (row.group, row.place))
 
 
-def _check(action: Action, context: ActionContext, key: Key, tier: Tier) -> Message:
-    if tier < action.tier:
-        return say("needs-operator")
+def _check(action: Action, context: ActionContext, key: Key, rights: Rights) -> Message:
+    if reason := permits.refusal(rights, action.name, context.state, key):
+        return reason
     if key.kind in OBSERVED and context.state.get(key) is None:
         return GONE
     # Reasons that always hold come first: "only in the simulator" is more useful than "not running".
@@ -155,9 +157,9 @@ def _against_protections(action: Action, state: State, key: Key) -> Message:
     return protections.refusal(state, unanswered)
 
 
-def _entry(action: Action, context: ActionContext, keys: Sequence[Key], tier: Tier) -> Entry:
+def _entry(action: Action, context: ActionContext, keys: Sequence[Key], rights: Rights) -> Entry:
     shared = action.together(context.state, keys)
-    checked = [(key, _check(action, context, key, tier) or shared) for key in keys]
+    checked = [(key, _check(action, context, key, rights) or shared) for key in keys]
     accepts = tuple(key for key, reason in checked if not reason)
     return Entry(action, accepts, tuple((key, reason) for key, reason in checked if reason))
 

@@ -40,15 +40,16 @@ BEST = "-best"
 
 
 def possible_actions(kind: LimitKind) -> frozenset[str]:
-    """Return the names of all actions that can be permitted with this kind of limit."""
-    if kind is LimitKind.CLUSTER:
-        return frozenset({*ACTIONS, SCREEN, ACKNOWLEDGE})
-    on_nodes = OF_NODES | OF_OTHER_ROLES if kind is LimitKind.NODE else frozenset()
+    """Return the names of all actions that can be permitted with this kind of limit.
+
+    The others, such as new machines, disks and the cluster's settings, need an operator of the whole cluster.
+    """
+    on_nodes = OF_NODES | OF_OTHER_ROLES if kind in (LimitKind.NODE, LimitKind.CLUSTER) else frozenset()
     return frozenset({*OF_MACHINES, *OF_RESOURCES, *on_nodes, ACKNOWLEDGE})
 
 
 def actions_of(action_set: ActionSet, kind: LimitKind, chosen: Iterable[str] = ()) -> frozenset[str]:
-    """Return the names of the permitted actions. Who may choose the target of a move may also let the cluster choose."""
+    """Return the names of the permitted actions. A move to a chosen node includes the one to the best node."""
     match action_set:
         case ActionSet.USE:
             return USE

@@ -1,6 +1,6 @@
 """Decides whether somebody may use an action on an object. `requests` decides about a command with its answers."""
 
-from collections.abc import Iterable
+from collections.abc import Collection
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -69,6 +69,19 @@ def tier_of(rights: Rights) -> Tier:
     return rights if isinstance(rights, Tier) else Tier.READER
 
 
+def operator_refusal(rights: Rights) -> Message:
+    """Return why something is not permitted that only operators of the whole cluster may do, or NOTHING."""
+    if not isinstance(rights, Tier):
+        return say("needs-whole-cluster")
+    return NOTHING if rights >= Tier.OPERATOR else say("needs-operator")
+
+
+def name_of(state: State, key: Key) -> str:
+    """Return the name of an object. Refusals contain names, because they are shown in places without the state."""
+    item = state.get(key)
+    return item.name if item else key.id
+
+
 def role_of(state: State, key: Key) -> Role | None:
     """Return the role that the object is, or belongs to. A machine has the id of its role."""
     if key.kind == Resource.kind:
@@ -87,7 +100,7 @@ def has_action(rights: Rights, action: str) -> bool:
 def refusal(rights: Rights, action: str, state: State, key: Key) -> Message:
     """Return why the action is not permitted on the object, or NOTHING."""
     if isinstance(rights, Tier):
-        return NOTHING if rights >= Tier.OPERATOR else say("needs-operator")
+        return operator_refusal(rights)
     with_action = [permit for permit in rights if action in permit.actions]
     if any(permit.covers(state, key) for permit in with_action):
         return NOTHING
@@ -95,15 +108,16 @@ def refusal(rights: Rights, action: str, state: State, key: Key) -> Message:
         return say("action-not-permitted")
     if any(permit.limit.contains(state, key) for permit in with_action):
         return say("only-for-machines")
-    return _outside(permit.limit for permit in with_action)
+    return _outside(state, {permit.limit for permit in with_action})
 
 
-def _outside(limits: Iterable[Limit]) -> Message:
+def _outside(state: State, limits: Collection[Limit]) -> Message:
     """Return the message that names the limits."""
-    ordered = sorted(set(limits))
-    kinds, values = {limit.kind for limit in ordered}, ",".join(limit.value for limit in ordered)
+    kinds, values = {limit.kind for limit in limits}, sorted(limit.value for limit in limits)
     if kinds == {LimitKind.TAG}:
-        return say("only-with-tag", tags=values)
+        return say("only-with-tag", tags=", ".join(values))
     if kinds == {LimitKind.NODE}:
-        return say("only-on-node", nodes=values)
-    return say("only-for-machine", roles=values) if kinds == {LimitKind.MACHINE} else say("outside-limits")
+        return say("only-on-node", names=", ".join(name_of(state, Key("node", value)) for value in values))
+    if kinds == {LimitKind.MACHINE}:
+        return say("only-for-machine", names=", ".join(name_of(state, Key("role", value)) for value in values))
+    return say("outside-limits")

@@ -10,7 +10,8 @@ from clusters.domain.commands import CLUSTER, Command
 from clusters.domain.items import GroupSet, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
-from clusters.domain.rights.permits import role_of
+from clusters.domain.quorum import votes_without
+from clusters.domain.rights.permits import name_of, role_of
 from clusters.domain.start_order import roles_before
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, Priority, RoleState
@@ -34,9 +35,11 @@ TAG_CHANGES: list[Callable[[Command, State], Iterable[str]]] = []
 """Functions that return the tags that a command adds or removes. `vms` adds one."""
 
 
-def affected(role: str) -> Need:
-    """Return that the command also affects this role."""
-    return Need(Key(Role.kind, role), say("affects-role-outside-limits", role=role))
+def affected(state: State, roles: Iterable[str]) -> Iterator[Need]:
+    """Yield that the command also affects these roles."""
+    for key in sorted({Key(Role.kind, role) for role in roles}):
+        if key in state:
+            yield Need(key, say("affects-role-outside-limits", name=name_of(state, key)))
 
 
 def _claimed(command: Command, state: State) -> Iterator[Need]:
@@ -44,14 +47,14 @@ def _claimed(command: Command, state: State) -> Iterator[Need]:
         role = state.find(Role, key.id) if key.kind == Role.kind else None
         # The cluster's own roles leave every node that is drained.
         if not (role and role.type in INTERNAL_ROLES and drained_node(command)):
-            yield affected(key.id) if role else Need(key, say("outside-limits"))
+            yield from affected(state, [key.id]) if role else [Need(key, say("outside-limits"))]
 
 
 def _started_first(command: Command, state: State) -> Iterator[Need]:
     role = role_of(state, command.subject)
     if role and isinstance(command, commands.StartRole | commands.BringOnline):
         earlier = (state.find(Role, identity) for identity in roles_before(role.id, state.all(GroupSet)))
-        yield from (affected(other.id) for other in earlier if other and other.state is not RoleState.ONLINE)
+        yield from affected(state, (other.id for other in earlier if other and other.state is not RoleState.ONLINE))
 
 
 def _kept_together(command: Command, state: State) -> Iterator[Need]:
@@ -60,7 +63,7 @@ def _kept_together(command: Command, state: State) -> Iterator[Need]:
     role = role_of(state, command.subject)
     if role and (type(command) in MOVES or values.keys() & {"preferred_owners", "possible_owners"}):
         rules = (rule for rule in state.all(AffinityRule) if rule.rule_type in TOGETHER and role.id in rule.members)
-        yield from map(affected, sorted({member for rule in rules for member in rule.members}))
+        yield from affected(state, (member for rule in rules for member in rule.members))
 
 
 def _kept_apart(command: Command, state: State) -> Iterator[Need]:
@@ -70,7 +73,7 @@ def _kept_apart(command: Command, state: State) -> Iterator[Need]:
         if role and field in ("anti_affinity", "apart_always"):
             changed = _names(text.split(",")) ^ _names(getattr(role, field))
             sharing = (other for other in state.all(Role) if changed & _names(other.anti_affinity + other.apart_always))
-            yield from map(affected, sorted(other.id for other in sharing))
+            yield from affected(state, (other.id for other in sharing))
 
 
 def _names(texts: Iterable[str]) -> set[str]:
@@ -85,7 +88,14 @@ def _raised_priority(command: Command, state: State) -> Iterator[Need]:
             yield Need(CLUSTER, say("priority-needs-cluster"))
 
 
-FINDERS: list[Finder] = [_claimed, _started_first, _kept_together, _kept_apart, _raised_priority]
+def _lost_quorum(command: Command, state: State) -> Iterator[Need]:
+    """A cluster without quorum stops the roles of all nodes."""
+    stops = isinstance(command, commands.StopNode | commands.ShutDownNode)
+    if stops and state.cluster.has_quorum is not False and not votes_without(state, {command.subject.id}).quorum:
+        yield Need(CLUSTER, say("quorum-needs-cluster"))
+
+
+FINDERS: list[Finder] = [_claimed, _started_first, _kept_together, _kept_apart, _raised_priority, _lost_quorum]
 """`vms` adds its own."""
 
 

@@ -1,11 +1,13 @@
 """Decides whether somebody may request a command, with all its answers and all objects that it affects."""
 
 from collections.abc import Collection
+from dataclasses import fields
+from typing import Any
 
-from clusters.domain.actions.definition import Tier
+from clusters.domain.actions.definition import Action, Tier
 from clusters.domain.actions.origins import OF_FORMS, QUESTIONS_OF, action_of
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.commands import CLUSTER, Command, SetResource, SetRole
+from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.rights import permits, reach
 from clusters.domain.rights.permits import Rights
@@ -29,20 +31,27 @@ def refusal(rights: Rights, command: Command, state: State, tags_of_limits: Coll
 def _needed_actions(command: Command, state: State) -> list[list[str]]:
     """Return lists of names. One action of each list must be permitted."""
     rows = [row for row in ACTIONS.values() if row.command is type(command)]
-    if isinstance(command, SetRole | SetResource) and command.values:
-        # The form *Properties* changes the values of several actions with one command.
-        asked = [{name, QUESTIONS_OF.get(name, name)} for name, _ in command.values]
-        return [[row.name for row in rows if names & {each.name for each in row.questions}] for names in asked]
+    form = [OF_FORMS[command.name]] if command.name in OF_FORMS else []
+    # The form *Properties* changes the values of several actions with one command.
+    if names := _only_values(command):
+        return [[*(row.name for row in rows if _asks_for(row, name)), *form] for name in names]
     if action := action_of(command, state):
-        form = [OF_FORMS[command.name]] if command.name in OF_FORMS else []
         return [[action.name, *form]]
     return [[row.name] for row in rows] or [[]]
 
 
+def _only_values(command: Any) -> list[str]:
+    """Return the names of the settings of a role or resource that the command changes, if it changes nothing else."""
+    filled = {field.name for field in fields(command) if getattr(command, field.name)}
+    return [name for name, _ in command.values] if filled in ({"role", "values"}, {"resource", "values"}) else []
+
+
+def _asks_for(action: Action, value: str) -> bool:
+    return any(question.name in (value, QUESTIONS_OF.get(value)) for question in action.questions)
+
+
 def _refusal_as(action: str, rights: Rights, command: Command, state: State) -> Message:
-    # A new object is within no limit, also if it gets the name of one that exists.
-    subject = CLUSTER if ACTIONS[action].kinds == {CLUSTER.kind} else command.subject
-    if reason := permits.refusal(rights, action, state, subject):
+    if reason := permits.refusal(rights, action, state, command.subject):
         return reason
     needs = reach.needs(command, state)
     return next(

@@ -26,7 +26,7 @@ OBJECT_PAGES.append(
         lazy("Show Critical Events"),
         "calendar-event",
         lambda state, key: key.kind in KINDS,
-        lambda state, key, tier: NOTHING,
+        lambda state, key, rights: NOTHING,
         lambda slug, key: events_address(slug, key, "critical,error"),
         Group.CHANGE,
         30,

@@ -8,10 +8,11 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Tier
+from clusters.domain.actions.definition import Action
 from clusters.domain.actions.registry import Entry
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.fields import Field, dialog_field
@@ -60,10 +61,12 @@ class Dialog:
     has_target: bool = False  # whether the node was selected before, so that Enter confirms
 
 
-def dialog(cluster: Cluster, action: Action, keys: Sequence[Key], tier: Tier, token: str, error: str = "") -> Dialog:
+def dialog(
+    cluster: Cluster, action: Action, keys: Sequence[Key], rights: Rights, token: str, error: str = ""
+) -> Dialog:
     """Return the dialog of an action: objects, cluster, effects and possible losses."""
     state = state_of(cluster)
-    entry = registry.check_action(action, state, keys, tier)
+    entry = registry.check_action(action, state, keys, rights)
     names = names_of(state)
     titles = {key: name_of(state, key) for key in keys}
     text = ACTIONS.get(action.name)

@@ -6,8 +6,9 @@ from urllib.parse import urlencode
 from django.urls import reverse
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Answer, Tier
+from clusters.domain.actions.definition import Action, Answer
 from clusters.domain.keys import Key
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.presenters.words.actions import ACTIONS, action_label
 from clusters.presenters.words.names import names_of
@@ -36,9 +37,9 @@ def action_title(action: Action, what: str) -> str:
     return str(text.verb) % {"what": what} if text and text.verb else f"{action_label(action.name)}: {what}"
 
 
-def refusal_text(action: str, state: State, key: Key, tier: Tier) -> str:
+def refusal_text(action: str, state: State, key: Key, rights: Rights) -> str:
     """Return why this action on the object is refused now, or ""."""
-    return sentence(registry.check_action(registry.ACTIONS[action], state, [key], tier).refusal, names_of(state))
+    return sentence(registry.check_action(registry.ACTIONS[action], state, [key], rights).refusal, names_of(state))
 
 
 def opens_node_menu(action: Action, keys: Sequence[Key]) -> bool:

@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Tier
 from clusters.domain.commands import CLUSTER
+from clusters.domain.rights.permits import Rights
 from clusters.models import Cluster
 from clusters.presenters.actions.menu import Menu, MenuGroup, MenuItem, menu_item, page_items
 from clusters.presenters.current_state import state_of
@@ -20,14 +20,14 @@ LIST_ACTIONS: dict[str, tuple[str, ...]] = {
 """For each kind of list the actions and pages of the cluster that belong to it. `vms` adds its own."""
 
 
-def list_actions(cluster: Cluster, kind: str, tier: Tier) -> tuple[MenuItem, ...]:
+def list_actions(cluster: Cluster, kind: str, rights: Rights) -> tuple[MenuItem, ...]:
     """Return what can be added to the list or done with all its objects."""
     state, wanted = state_of(cluster), LIST_ACTIONS.get(kind, ())
     names = names_of(state)
-    found = {item.name: item for item in page_items(state, CLUSTER, tier, cluster.slug, names)} if wanted else {}
+    found = {item.name: item for item in page_items(state, CLUSTER, rights, cluster.slug, names)} if wanted else {}
     for action in (registry.ACTIONS[name] for name in wanted if name in registry.ACTIONS):
         if action.applies(state, CLUSTER):
-            entry = registry.check_action(action, state, [CLUSTER], tier)
+            entry = registry.check_action(action, state, [CLUSTER], rights)
             found[action.name] = menu_item(entry, [CLUSTER], cluster.slug, names)
     return tuple(_with_own_id(found[name]) for name in wanted if name in found)
 
@@ -38,7 +38,7 @@ def _with_own_id(item: MenuItem) -> MenuItem:
     return replace(item, dom_id=dom_id, reason_id=dom_id if item.reason else "")
 
 
-def list_menu(cluster: Cluster, kind: str, tier: Tier) -> Menu:
+def list_menu(cluster: Cluster, kind: str, rights: Rights) -> Menu:
     """Return the menu of a list without selected objects."""
-    items = list_actions(cluster, kind, tier)
+    items = list_actions(cluster, kind, rights)
     return Menu(str(KINDS[kind].title) if items else "", "", (MenuGroup(items),) if items else ())

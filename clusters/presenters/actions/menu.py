@@ -12,6 +12,7 @@ from clusters.domain.actions.registry import Entry
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.links import (
@@ -83,7 +84,7 @@ class Line:
 def action_menu(
     cluster: Cluster,
     keys: Sequence[Key],
-    tier: Tier,
+    rights: Rights,
     title: str,
     state_word: str = "",
     pane: bool = True,
@@ -95,7 +96,7 @@ def action_menu(
     `list_filter` is the filter that selects the objects, if all objects that match it are selected.
     """
     state = state_of(cluster)
-    entries = _entries(state, keys, tier)
+    entries = _entries(state, keys, rights)
     has_node_menus, names = not pane and not submenu, names_of(state)
     actions = [
         Line(
@@ -106,28 +107,28 @@ def action_menu(
         )
         for entry in entries
     ]
-    lines = [*actions, *_page_lines(state, keys, tier, cluster.slug, names)]
+    lines = [*actions, *_page_lines(state, keys, rights, cluster.slug, names)]
     if submenu:
         shown = [_with_hint(line) for line in lines if line.submenu and line.submenu.name == submenu]
         title = f"{SUBMENUS[submenu]} · {title}" if submenu in SUBMENUS else title
         return Menu(title, "", _in_groups(shown), is_submenu=True)
-    notice = sentence(entries[0].refusal) if tier < Tier.OPERATOR and entries else ""
+    notice = sentence(entries[0].refusal) if rights is Tier.READER and entries else ""
     return Menu(title, state_word, _in_groups(_folded(lines, cluster.slug, keys, list_filter)), notice)
 
 
-def _entries(state: State, keys: Sequence[Key], tier: Tier) -> list[Entry]:
+def _entries(state: State, keys: Sequence[Key], rights: Rights) -> list[Entry]:
     """Return the actions on these objects. A menu of nodes already contains the best one."""
     return [
-        _one_by_one(entry, state, keys, tier) if opens_patching(entry.action, keys) else entry
-        for entry in (registry.menu(state, keys, tier) if keys else ())
+        _one_by_one(entry, state, keys, rights) if opens_patching(entry.action, keys) else entry
+        for entry in (registry.menu(state, keys, rights) if keys else ())
         if not (entry.action.name.endswith(BEST) and opens_node_menu(entry.action, keys))
     ]
 
 
-def _one_by_one(entry: Entry, state: State, keys: Sequence[Key], tier: Tier) -> Entry:
+def _one_by_one(entry: Entry, state: State, keys: Sequence[Key], rights: Rights) -> Entry:
     """Return the entry without the check of the whole selection: the nodes are drained one after the other."""
     action: Action = replace(entry.action, together=any_selection)
-    return registry.check_action(action, state, keys, tier)
+    return registry.check_action(action, state, keys, rights)
 
 
 def _folded(lines: Sequence[Line], slug: str, keys: Sequence[Key], list_filter: str) -> list[Line]:
@@ -191,18 +192,18 @@ def _with_hint(line: Line) -> Line:
     return replace(line, item=replace(line.item, hint=hint))
 
 
-def page_items(state: State, key: Key, tier: Tier, slug: str, names: dict[str, str]) -> list[MenuItem]:
+def page_items(state: State, key: Key, rights: Rights, slug: str, names: dict[str, str]) -> list[MenuItem]:
     """Return the pages of the object."""
-    return [line.item for line in _page_lines(state, [key], tier, slug, names)]
+    return [line.item for line in _page_lines(state, [key], rights, slug, names)]
 
 
-def _page_lines(state: State, keys: Sequence[Key], tier: Tier, slug: str, names: dict[str, str]) -> list[Line]:
+def _page_lines(state: State, keys: Sequence[Key], rights: Rights, slug: str, names: dict[str, str]) -> list[Line]:
     """Return the pages of the object. Several objects have none together."""
     if len(keys) != 1 or state.get(keys[0]) is None:
         return []
     key, lines = keys[0], []
     for page in [page for page in OBJECT_PAGES if page.applies(state, key)]:
-        reason = sentence(page.refusal(state, key, tier), names)
+        reason = sentence(page.refusal(state, key, rights), names)
         item = MenuItem(
             name=page.name,
             dom_id=f"act-{page.name}",

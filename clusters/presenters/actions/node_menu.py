@@ -7,9 +7,10 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Tier
+from clusters.domain.actions.definition import Action
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.rights.permits import Rights
 from clusters.models import Cluster
 from clusters.presenters.actions.links import BEST, action_title, address, refusal_text
 from clusters.presenters.actions.targets import Option, node_options
@@ -38,13 +39,13 @@ class NodeMenu:
     reason: str = ""
 
 
-def node_menu(cluster: Cluster, action: Action, key: Key, tier: Tier) -> NodeMenu | None:
+def node_menu(cluster: Cluster, action: Action, key: Key, rights: Rights) -> NodeMenu | None:
     """Return the nodes to move the role to; None if the role no longer exists."""
     state = state_of(cluster)
     role = state.find(Role, key.id)
     if role is None:
         return None
-    title, reason = action_title(action, role.name), refusal_text(action.name, state, key, tier)
+    title, reason = action_title(action, role.name), refusal_text(action.name, state, key, rights)
     options = node_options(state, [key], optional=False, uses_migration_slot=action.uses_migration_slot)
     if reason:
         return NodeMenu(title, "", None, (), reason)

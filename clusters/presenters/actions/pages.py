@@ -15,6 +15,7 @@ from clusters.domain.actions.submenus import MORE_SETTINGS, REMOVE, REPORTS
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.rights.permits import Rights, operator_refusal
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.traits import Trait
@@ -32,7 +33,7 @@ class ObjectPage:
     label: Promise
     icon: str
     applies: Callable[[State, Key], bool]
-    refusal: Callable[[State, Key, Tier], Message]
+    refusal: Callable[[State, Key, Rights], Message]
     address: Callable[[str, Key], str]  # for the slug of the cluster and the object
     group: Group = Group.MORE
     place: int = 20
@@ -46,11 +47,11 @@ def _query(key: Key) -> str:
     return urlencode({"kind": key.kind, "key": key.id})
 
 
-def _destruction_refusal(state: State, key: Key, tier: Tier) -> Message:
+def _destruction_refusal(state: State, key: Key, rights: Rights) -> Message:
     """Return why this user cannot destroy the cluster with the console, or NOTHING."""
     if Trait.SIMULATED not in state.cluster.traits:
         return say("destroyed-with-own-tools")
-    return protections.cluster_refusal(state) if tier >= Tier.SUPERUSER else say("needs-superuser")
+    return protections.cluster_refusal(state) if rights is Tier.SUPERUSER else say("needs-superuser")
 
 
 def _may_fail(state: State, key: Key) -> bool:
@@ -66,7 +67,7 @@ def _cluster_page(name: str, label: Promise, icon: str, url_name: str, submenu: 
         label,
         icon,
         lambda state, key: key.kind == "cluster",
-        lambda state, key, tier: NOTHING,
+        lambda state, key, rights: NOTHING,
         lambda slug, key: reverse(url_name, args=[slug]),
         Group.CHANGE,
         place,
@@ -99,7 +100,7 @@ OBJECT_PAGES: list[ObjectPage] = [
         format_lazy("{}…", lazy("Patch nodes")),
         "download",
         lambda state, key: key.kind in ("cluster", "node"),
-        lambda state, key, tier: NOTHING,
+        lambda state, key, rights: NOTHING,
         lambda slug, key: reverse("patching", args=[slug]) + (f"?{_query(key)}" if key.kind == "node" else ""),
     ),
     _cluster_page(
@@ -115,7 +116,7 @@ OBJECT_PAGES: list[ObjectPage] = [
         lazy("Why did it move?"),
         "question-mark",
         lambda state, key: key.kind == "role",
-        lambda state, key, tier: NOTHING,
+        lambda state, key, rights: NOTHING,
         lambda slug, key: f"{reverse('role', args=[slug, key.id])}?tab=history",
         place=60,
         letter="h",
@@ -125,7 +126,7 @@ OBJECT_PAGES: list[ObjectPage] = [
         lazy("What if this node fails?"),
         "bolt",
         _may_fail,
-        lambda state, key, tier: NOTHING,
+        lambda state, key, rights: NOTHING,
         lambda slug, key: reverse("lost", args=[slug, key.id]),
         Group.CHANGE,
         submenu=REPORTS,
@@ -135,7 +136,7 @@ OBJECT_PAGES: list[ObjectPage] = [
         lazy("Show Dependency Report"),
         "route",
         lambda state, key: key.kind == "role",
-        lambda state, key, tier: NOTHING,
+        lambda state, key, rights: NOTHING,
         lambda slug, key: reverse("dependencies", args=[slug, key.id]),
         Group.CHANGE,
         40,
@@ -146,7 +147,7 @@ OBJECT_PAGES: list[ObjectPage] = [
         format_lazy("{}…", lazy("Download cluster logs")),
         "download",
         lambda state, key: key.kind == "cluster",
-        lambda state, key, tier: NOTHING if tier >= Tier.OPERATOR else say("needs-operator"),
+        lambda state, key, rights: operator_refusal(rights),
         lambda slug, key: reverse("logs", args=[slug]),
         Group.CHANGE,
         30,
@@ -157,7 +158,7 @@ OBJECT_PAGES: list[ObjectPage] = [
         lazy("Reset recent events"),
         "rotate-clockwise",
         lambda state, key: key.kind == "cluster",
-        lambda state, key, tier: NOTHING if tier >= Tier.OPERATOR else say("needs-operator"),
+        lambda state, key, rights: operator_refusal(rights),
         lambda slug, key: reverse("reset-events", args=[slug]),
         Group.CHANGE,
         40,

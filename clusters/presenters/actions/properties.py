@@ -9,9 +9,10 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Answer, Question, Tier
+from clusters.domain.actions.definition import Answer, Question
 from clusters.domain.actions.submenus import MORE_SETTINGS, PROPERTIES
 from clusters.domain.keys import Key
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.cluster_settings import label_and_hint
@@ -101,7 +102,13 @@ class Properties:
 
 
 def present_properties(
-    cluster: Cluster, keys: Sequence[Key], tier: Tier, token: str, posted: QueryDict, error: str = "", wrong: str = ""
+    cluster: Cluster,
+    keys: Sequence[Key],
+    rights: Rights,
+    token: str,
+    posted: QueryDict,
+    error: str = "",
+    wrong: str = "",
 ) -> Properties:
     """Return the form with the stored values, and with the changes that the user has entered.
 
@@ -112,7 +119,7 @@ def present_properties(
     sections: dict[str, Section] = {}
     wants_reason = False
     for part in parts(state, keys):
-        shown = dialog(cluster, part.action, part.keys, tier, token)
+        shown = dialog(cluster, part.action, part.keys, rights, token)
         title = str(part.group.title if part.group else SECTIONS.get(part.action.name, ""))
         title = title or action_label(part.action.name)
         icon = part.group.icon if part.group else part.action.icon

@@ -10,9 +10,9 @@ from urllib.parse import urlencode
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Tier
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.links import action_title, address
@@ -46,7 +46,7 @@ class Answers:
     nodes: tuple[Answer, ...]
 
 
-def present_answers(cluster: Cluster, ids: Sequence[str], tier: Tier) -> Answers | None:
+def present_answers(cluster: Cluster, ids: Sequence[str], rights: Rights) -> Answers | None:
     """Return whether these roles can move to each node; None if none of them exists any more."""
     state = state_of(cluster)
     roles = [role for role in (state.find(Role, identity) for identity in ids) if role]
@@ -56,7 +56,7 @@ def present_answers(cluster: Cluster, ids: Sequence[str], tier: Tier) -> Answers
     what = roles[0].name if len(roles) == 1 else counts.count_text("roles", len(roles))
     memory_mb = _memory_of(roles)
     size = f" ({values.memory(memory_mb)})" if memory_mb else ""
-    entry = next((found for found in registry.menu(state, keys, tier) if found.action.letter == MOVE_LETTER), None)
+    entry = next((found for found in registry.menu(state, keys, rights) if found.action.letter == MOVE_LETTER), None)
     if entry is None:
         return Answers(f"{what}{size}", _("These roles cannot be moved together. Move them one by one."), ())
     reason = sentence(entry.refusal, names)

@@ -9,10 +9,10 @@ from urllib.parse import urlencode
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Tier
 from clusters.domain.faults import FaultType
 from clusters.domain.items import ActiveFault, Disk, Interface, Node, Resource, Role, VolumeAccess, Witness, key_of
 from clusters.domain.keys import Key, dom_id
+from clusters.domain.rights.permits import Rights, operator_refusal
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, NetworkState, NodeState, RoleType
 from clusters.models import Cluster, Ledger, LogEntry
@@ -138,11 +138,11 @@ class BreakPanel:
     at: datetime | None
 
 
-def possible_faults(cluster: Cluster, kind: str, identity: str, tier: Tier) -> FaultBlock:
+def possible_faults(cluster: Cluster, kind: str, identity: str, rights: Rights) -> FaultBlock:
     """Return the failures that can be simulated for one object."""
     state = state_of(cluster)
     key = Key(kind, identity)
-    entries = registry.break_panel(state, [key], tier)
+    entries = registry.break_panel(state, [key], rights)
     names = names_of(state)
     actions = []
     for entry in entries:
@@ -151,7 +151,7 @@ def possible_faults(cluster: Cluster, kind: str, identity: str, tier: Tier) -> F
         item = menu_item(entry, [key], cluster.slug, names)
         hint = str(ACTIONS[item.name].hint) if item.name in ACTIONS else ""
         # The page tells readers once, above all actions, that they cannot use them.
-        text = hint if tier < Tier.OPERATOR else item.reason or hint
+        text = hint if operator_refusal(rights) else item.reason or hint
         actions.append(FaultAction(f"{item.dom_id}-{kind}", item.label, text, item.icon, item.href, item.reason))
     target = state.get(key)
     return FaultBlock(kind, target.name if target and kind != "cluster" else _("Cluster"), tuple(actions))

@@ -5,12 +5,12 @@ from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.definition import Tier
 from clusters.domain.commands import CLUSTER, Command, SetMigrationNetworks, SetNetwork
 from clusters.domain.items import Interface, Network, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.migration_networks import migration_networks
 from clusters.domain.networks import automatic_metrics, migration_mb_s, refusal
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState, NetworkUse, RoleType
 from clusters.models import Cluster
@@ -122,7 +122,7 @@ def summarize(state: State, network: Network, seen: Settings, entered: Settings)
 
 
 def present_page(
-    cluster: Cluster, state: State, network: Network, tier: Tier, seen: Settings, entered: Settings
+    cluster: Cluster, state: State, network: Network, rights: Rights, seen: Settings, entered: Settings
 ) -> SettingsPage:
     """Return the page for one network, with the entered values."""
     adapters = [interface for interface in state.all(Interface) if interface.network == network.id]
@@ -147,8 +147,8 @@ def present_page(
             [replace(row, is_selected=True, is_last=row is chosen[-1]) for row in chosen]
             + [replace(row, is_selected=False) for row in unselected]
         ),
-        network_refusal=refusal_text("set-network", state, Key("network", network.id), tier),
-        migration_refusal=refusal_text("set-migration-networks", state, CLUSTER, tier),
+        network_refusal=refusal_text("set-network", state, Key("network", network.id), rights),
+        migration_refusal=refusal_text("set-migration-networks", state, CLUSTER, rights),
         summary=summarize(state, network, seen, entered),
     )
 

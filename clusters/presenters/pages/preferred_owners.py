@@ -6,11 +6,12 @@ from urllib.parse import urlencode
 
 from clusters.domain import placement
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Group, Tier
+from clusters.domain.actions.definition import Group
 from clusters.domain.commands import SetRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.operations import OPEN
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
 from clusters.models import Cluster, Operation
@@ -47,14 +48,14 @@ def chosen_role(state: State, text: str) -> Role | None:
     return exact or next((role for role in roles if role.name.casefold() == wanted.casefold()), None)
 
 
-def present_owners(cluster: Cluster, role: Role, tier: Tier, token: str) -> PreferredOwners:
+def present_owners(cluster: Cluster, role: Role, rights: Rights, token: str) -> PreferredOwners:
     """Return the preferred owners of a role. While a change of them is in progress, the requested order is shown."""
     state, key = state_of(cluster), Key("role", role.id)
-    shown = dialog(cluster, ACTION, [key], tier, token)
+    shown = dialog(cluster, ACTION, [key], rights, token)
     requested = _requested_owners(cluster, role.id)
     if requested is not None:
         shown = prefill(shown, {FIELD: requested})
-    href, label = _move_link(cluster, state, key, tier)
+    href, label = _move_link(cluster, state, key, rights)
     owner = next((node.name for node in state.nodes() if node.id == role.owner), role.owner)
     return PreferredOwners(
         role, shown, owner, requested is not None, Trait.PLACES_CONTINUOUSLY in state.cluster.traits, href, label
@@ -82,13 +83,13 @@ def _requested_owners(cluster: Cluster, role: str) -> Sequence[str] | None:
     return None
 
 
-def _move_link(cluster: Cluster, state: State, key: Key, tier: Tier) -> tuple[str, str]:
+def _move_link(cluster: Cluster, state: State, key: Key, rights: Rights) -> tuple[str, str]:
     """Return address and label of the move to the first preferred owner that can take the role, or empty texts."""
     role = state.find(Role, key.id)
     best = placement.rank(state, key.id).best
     if role is None or best == role.owner or best not in role.preferred_owners:
         return "", ""
-    for entry in registry.menu(state, [key], tier):
+    for entry in registry.menu(state, [key], rights):
         action = entry.action
         is_move = action.group is Group.MOVE and not action.name.endswith(BEST) and opens_node_menu(action, [key])
         if is_move and entry.accepts:

@@ -146,10 +146,16 @@ def _permissions(user: User, clusters: list[Cluster]) -> str:
         return _("Disabled")
     audience = permissions.audience(user)
     operated = [cluster.name for cluster in clusters if audience.may_operate(cluster.pk)]
-    read = [cluster.name for cluster in clusters if audience.may_read(cluster.pk) and cluster.name not in operated]
+    limited = [
+        cluster.name for cluster in clusters if audience.has_actions(cluster.pk) and cluster.name not in operated
+    ]
+    read = [
+        cluster.name for cluster in clusters if audience.may_read(cluster.pk) and not audience.has_actions(cluster.pk)
+    ]
     everything = [_("all clusters")]
     tiers = {
         _("Operator"): everything if audience.operates is None else operated,
+        _("Limited permissions"): limited,
         _("Reader"): everything if audience.reads is None and audience.operates is not None else read,
     }
     return "; ".join(f"{tier}: {', '.join(names)}" for tier, names in tiers.items() if names) or _("No access")

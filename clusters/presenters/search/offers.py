@@ -7,10 +7,11 @@ from functools import cache, partial
 from django.utils.functional import Promise
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Group, Risk, Tier, any_selection
+from clusters.domain.actions.definition import Action, Group, Risk, any_selection
 from clusters.domain.actions.submenus import PROPERTIES
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.presenters.actions.links import BEST, WITH_PROPERTIES, action_title, address, properties_address
 from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage
@@ -24,7 +25,7 @@ KINDS = ("role", "node", "disk", "network", "cluster")
 SETTINGS = ("set-", "configure-")
 """The names of settings begin so."""
 
-Refusals = Callable[[State, Sequence[Key], Tier], Mapping[Key, Message]]
+Refusals = Callable[[State, Sequence[Key], Rights], Mapping[Key, Message]]
 
 
 @dataclass(frozen=True, eq=False)
@@ -104,8 +105,8 @@ def _action_offer(action: Action) -> Offer:
     )
 
 
-def _action_refusals(action: Action, state: State, keys: Sequence[Key], tier: Tier) -> Mapping[Key, Message]:
-    return dict(registry.check_action(action, state, keys, tier).refuses)
+def _action_refusals(action: Action, state: State, keys: Sequence[Key], rights: Rights) -> Mapping[Key, Message]:
+    return dict(registry.check_action(action, state, keys, rights).refuses)
 
 
 def _page_offer(page: ObjectPage) -> Offer:
@@ -138,7 +139,7 @@ def _properties_offer() -> Offer:
         kinds=WITH_PROPERTIES & set(KINDS),
         phrases=phrases_of(PROPERTIES.name, [label]),
         applies=lambda state, key: key.kind in WITH_PROPERTIES,
-        refusals=lambda state, keys, tier: {},
+        refusals=lambda state, keys, rights: {},
         address=lambda slug, key: properties_address(slug, [key]),
         place=(PROPERTIES.group, PROPERTIES.place),
         is_frequent=True,
@@ -151,8 +152,8 @@ def _page_title(label: Promise, what: str) -> str:
     return f"{what}: {text}" if text.endswith("?") else f"{text}: {what}"
 
 
-def _page_refusals(page: ObjectPage, state: State, keys: Sequence[Key], tier: Tier) -> Mapping[Key, Message]:
-    reasons = ((key, page.refusal(state, key, tier)) for key in keys)
+def _page_refusals(page: ObjectPage, state: State, keys: Sequence[Key], rights: Rights) -> Mapping[Key, Message]:
+    reasons = ((key, page.refusal(state, key, rights)) for key in keys)
     return {key: reason for key, reason in reasons if reason}
 
 

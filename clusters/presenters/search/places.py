@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
 from clusters.models import QuietHours
@@ -58,12 +59,12 @@ def _is_simulated(state: State, key: Key) -> bool:
     return Trait.SIMULATED in state.cluster.traits
 
 
-def _open_to_all(state: State, key: Key, tier: Tier) -> Message:
+def _open_to_all(state: State, key: Key, rights: Rights) -> Message:
     return NOTHING
 
 
-def _open_to_superusers(state: State, key: Key, tier: Tier) -> Message:
-    return NOTHING if tier >= Tier.SUPERUSER else say("needs-superuser")
+def _open_to_superusers(state: State, key: Key, rights: Rights) -> Message:
+    return NOTHING if rights is Tier.SUPERUSER else say("needs-superuser")
 
 
 def _page(
@@ -71,7 +72,7 @@ def _page(
     label: Promise,
     icon: str,
     applies: Callable[[State, Key], bool] = _always,
-    refusal: Callable[[State, Key, Tier], Message] = _open_to_all,
+    refusal: Callable[[State, Key, Rights], Message] = _open_to_all,
 ) -> ObjectPage:
     """Return a page of a cluster. `name` is also the name of its address."""
     return ObjectPage(name, label, icon, applies, refusal, lambda slug, key: reverse(name, args=[slug]))

@@ -7,8 +7,8 @@ from typing import Self
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
+from clusters.domain.rights.permits import Rights
 from clusters.domain.search_text import Match
 from clusters.models import Cluster
 from clusters.presenters.pages.search_results import Hit
@@ -38,7 +38,7 @@ class Searcher:
     """The user who searches, and the open page."""
 
     clusters: Sequence[Cluster]  # all that the user may read, the one of the page first
-    tiers: Mapping[int, Tier]
+    rights: Mapping[int, Rights]
     account: Account
     page: OpenPage
 

@@ -80,7 +80,7 @@ def object_hits(searcher: Searcher, offer: Offer, candidates: Iterable[Candidate
     for cluster, found in by_cluster.items():
         state = state_of(cluster)
         keys = [key_of(candidate.item) for candidate in found]
-        reasons = offer.refusals(state, keys, searcher.tiers[cluster.pk])
+        reasons = offer.refusals(state, keys, searcher.rights[cluster.pk])
         names = names_of(state)
         for key, candidate in zip(keys, found, strict=True):
             yield candidate, _hit(offer, candidate, key, reasons.get(key, NOTHING), names)
@@ -115,7 +115,7 @@ def nodes_to_select(searcher: Searcher, text: str) -> tuple[str, list[Hit]] | No
             return None
         for action, candidate in _moves(searcher, request):
             cluster, key = candidate.cluster, key_of(candidate.item)
-            menu = node_menu(cluster, action, key, searcher.tiers[cluster.pk])
+            menu = node_menu(cluster, action, key, searcher.rights[cluster.pk])
             if menu and (hits := _node_hits(menu, candidate, request.node)):
                 return _("%(move)s to") % {"move": menu.title}, hits
     return None

@@ -4,6 +4,7 @@ from functools import partial
 
 from django.http import HttpResponse
 
+from clusters.access import permissions
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.reading.finding import find
@@ -39,7 +40,7 @@ def get_machine_settings(request: ApiRequest, cluster: str, machine: str) -> Htt
     return json_response(describe_settings(state, *_machine(found, state, machine)))
 
 
-@route("PATCH", PATH, Scope.ACT, tag=TAG, **FORM_ROUTE)
+@route("PATCH", PATH, Scope.ACT, tag=TAG, accepts_limits=True, **FORM_ROUTE)
 def change_machine_settings(
     request: ApiRequest, cluster: str, machine: str, body: ChangedSettings, check: bool = False
 ) -> HttpResponse:
@@ -47,7 +48,12 @@ def change_machine_settings(
 
     All changes are one operation. If nothing differs, nothing is requested, and `changed` is false.
     """
-    wanted = partial(_wanted, request.caller.cluster(cluster), machine, body)
+    found = request.caller.cluster(cluster)
+    if request.caller.is_limited(found):
+        state = state_of(found)
+        key = Key(Role.kind, find(state, VirtualMachine.kind, machine).id)
+        permissions.require_action(request.caller.audience, found, "configure-machine", state, [key])
+    wanted = partial(_wanted, found, machine, body)
     return request_form(request, cluster, body.model_dump(), body.reason, check, wanted)
 
 

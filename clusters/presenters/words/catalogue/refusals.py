@@ -11,16 +11,19 @@ PERMISSIONS = {
     "needs-whole-cluster": lazy("Only operators of the whole cluster can do this."),
     "action-not-permitted": lazy("Your permissions do not include this action."),
     "only-with-tag": lazy("You may do this only for machines with the tag %(tags)s."),
-    "only-on-node": lazy("You may do this only on the node %(nodes)s."),
-    "only-for-machine": lazy("You may do this only for the machine %(roles)s."),
+    "only-on-node": lazy("You may do this only on the node %(names)s."),
+    "only-for-machine": lazy("You may do this only for the machine %(names)s."),
     "only-for-machines": lazy("You may do this only for virtual machines."),
     "outside-limits": lazy("Your permissions for this action do not include this object."),
-    "affects-role-outside-limits": lazy("This also affects %(role)s, for which you may not do this."),
+    "affects-role-outside-limits": lazy("This also affects %(name)s, for which you may not do this."),
     "tag-gives-rights": lazy(
         "The tag %(tag)s gives permissions. Only operators of the whole cluster can add or remove it."
     ),
     "priority-needs-cluster": lazy(
         "A high priority can take other roles offline. You need a permission for the whole cluster to set it."
+    ),
+    "quorum-needs-cluster": lazy(
+        "Without this node, the cluster could lose its quorum. You need a permission for the whole cluster to stop it."
     ),
     "offline-action-needs-turn-off": lazy("This offline action turns the machine off, which you may not do."),
     "file-needs-cluster": lazy(
