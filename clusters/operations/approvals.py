@@ -17,8 +17,8 @@ from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.audit.recording import record
 from clusters.domain import codec
+from clusters.domain.actions.command_risks import effects_of, highest_risk, risk_of
 from clusters.domain.actions.definition import Risk
-from clusters.domain.actions.risks import effects_of, highest_risk, risk_of
 from clusters.domain.approvals import Level, Outcome, Topic, valid_requests
 from clusters.domain.audit_events import AuditEvent
 from clusters.domain.commands import Command

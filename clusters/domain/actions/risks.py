@@ -1,50 +1,56 @@
-"""The risk and the effects of commands. Operations store only the command, and several actions may share its class."""
+"""The effects of an action that fails, for its dialog. A failed stop can lead to fencing of the node, and a failed live
+migration to a restart of the virtual machine. Clusters report this for each role (`failing`).
+"""
 
-from collections import defaultdict
-from collections.abc import Iterator, Sequence
-
-from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Risk
-from clusters.domain.actions.origins import action_of
-from clusters.domain.commands import Command
+from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.keys import Key
-from clusters.domain.messages import Message
+from clusters.domain.messages import Message, say
 from clusters.domain.state import State
+from clusters.domain.states import INTERNAL_ROLES, RoleState
+
+STOP = say("stop-fails-fences")
+MIGRATION = say("migration-fails-reboots")
 
 
-def highest_risk(command: Command) -> Risk:
-    """Return the highest risk of all actions with this class of commands. Patching a node has no action."""
-    return max((row.risk for row in _rows(command)), default=Risk.INTERRUPTS)
+def of_stopping(state: State, key: Key) -> tuple[Message, ...]:
+    """Return the effects of a failed stop, once for each node."""
+    nodes = dict.fromkeys(owner for owner, failing in _stopped(state, key) if STOP in failing)
+    return tuple(_fencing(state, owner) for owner in nodes)
 
 
-def risk_of(command: Command, state: State) -> Risk:
-    """Return the risk of the command. If it changes several settings, the one with the highest risk counts."""
-    if action := action_of(command, state):
-        return action.risk
-    changed = dict(getattr(command, "values", ())).keys()
-    risks = [row.risk for row in _rows(command) if changed & {question.name for question in row.questions}]
-    return max(risks, default=highest_risk(command))
+def of_migrating(state: State, key: Key) -> tuple[Message, ...]:
+    """Return the effects of a failed live migration; for a node, with the number of roles."""
+    count = sum(1 for role in _roles(state, key) if MIGRATION in role.failing)
+    effect = say("failed-migrations-reboot", count=count) if key.kind == Node.kind else MIGRATION
+    return (effect,) if count else ()
 
 
-def effects_of(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
-    """Return what the commands do, as the dialogs of their actions say it."""
-    found = (registry.consequences(action, state, keys) for action, keys in _selections(commands, state))
-    return tuple(dict.fromkeys(effect for effects in found for effect in effects))
+def of_emptying(state: State, key: Key) -> tuple[Message, ...]:
+    """Return the effects of a drain that fails."""
+    return (*of_stopping(state, key), *of_migrating(state, key))
 
 
-def refusals_together(commands: Sequence[Command], state: State) -> list[Message]:
-    """Return why the commands are not possible together, although each of them may be."""
-    return [reason for action, keys in _selections(commands, state) if (reason := action.together(state, keys))]
+def _fencing(state: State, owner: str) -> Message:
+    node = state.find(Node, owner)
+    if node is None:  # on several nodes, or unknown
+        return STOP
+    roles = (role for role in state.roles_on(owner) if role.type not in INTERNAL_ROLES)
+    running = sum(1 for role in roles if role.state is not RoleState.OFFLINE)
+    return say("failed-stop-fences", node=node.name, count=running)
 
 
-def _selections(commands: Sequence[Command], state: State) -> Iterator[tuple[Action, list[Key]]]:
-    keys = defaultdict[str, list[Key]](list)
-    for command in commands:
-        action = action_of(command, state)
-        if action and command.subject.kind in action.kinds and command.subject in state:
-            keys[action.name].append(command.subject)
-    return ((registry.ACTIONS[name], selected) for name, selected in keys.items())
+def _stopped(state: State, key: Key) -> list[tuple[str, tuple[Message, ...]]]:
+    """Return owner and failure policy of everything that the action stops."""
+    resource = state.find(Resource, key.id) if key.kind == Resource.kind else None
+    if resource is not None:
+        role = state.find(Role, resource.role)
+        return [(role.owner if role else "", resource.failing)]
+    return [(role.owner, role.failing) for role in _roles(state, key)]
 
 
-def _rows(command: Command) -> list[Action]:
-    return [row for row in registry.ACTIONS.values() if row.command is type(command)]
+def _roles(state: State, key: Key) -> list[Role]:
+    """Return the roles that the action is about: those of a node, a single one, or that of a disk."""
+    disk = state.find(Disk, key.id) if key.kind == Disk.kind else None
+    role = state.find(Role, disk.role if disk else key.id)
+    roles = state.roles_on(key.id) if key.kind == Node.kind else (role,) if role else ()
+    return [role for role in roles if role.state is not RoleState.OFFLINE]

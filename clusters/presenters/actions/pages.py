@@ -82,7 +82,7 @@ def _protection_page(name: str, label: Promise, *, on: bool) -> ObjectPage:
         format_lazy("{}…", label),
         "shield-lock",
         lambda state, key: key.kind in protections.KINDS and (protections.find(state, key) is None) is on,
-        lambda state, key, tier: NOTHING if tier >= Tier.OPERATOR else say("needs-operator"),
+        lambda state, key, rights: operator_refusal(rights),
         lambda slug, key: dialog_address(slug, key, on=on),
         Group.DANGER,
         95,
