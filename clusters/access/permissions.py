@@ -13,12 +13,13 @@ from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
 from django.db.models import Q, QuerySet, Value
 from django.utils import timezone
 
+from clusters.domain.actions import permits
 from clusters.domain.actions.definition import Tier
+from clusters.domain.actions.permits import LimitKind, Permit, Rights
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.rights import permits, reach, requests
-from clusters.domain.rights.permits import LimitKind, Permit, Rights
+from clusters.domain.rights import reach, requests
 from clusters.domain.scopes import Scope, included
 from clusters.domain.state import State
 from clusters.models import ApiToken, Cluster, Grant, GroupGrant, LimitedPermission

@@ -11,7 +11,7 @@ from clusters.api.caller import ApiRequest
 from clusters.api.routes import route
 from clusters.api.schemas import Output, json_response
 from clusters.domain.actions.definition import Tier
-from clusters.domain.rights.permits import Rights
+from clusters.domain.actions.permits import Rights
 from clusters.domain.scopes import Scope
 
 

@@ -9,13 +9,13 @@ from django.db.models import QuerySet
 
 from clusters.access import permissions
 from clusters.access.permissions import User
+from clusters.domain.actions import permits
+from clusters.domain.actions.permits import ACKNOWLEDGE
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.causes import by_cause
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
-from clusters.domain.rights import permits
-from clusters.domain.rights.permits import ACKNOWLEDGE
 from clusters.incidents.records import cause_of_row
 from clusters.ledger import ledger, notify, snapshots
 from clusters.models import Cluster, Incident

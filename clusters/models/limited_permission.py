@@ -9,8 +9,8 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from clusters.domain.actions.permits import Limit, LimitKind, Permit
 from clusters.domain.rights.action_sets import ActionSet, is_operator, permit_of, possible_actions
-from clusters.domain.rights.permits import Limit, LimitKind, Permit
 from clusters.models.cluster import Cluster
 
 LIMIT_KINDS = {

@@ -9,9 +9,9 @@ from django.contrib.auth.models import User
 from clusters.access import permissions
 from clusters.access.permissions import Audience, Denied
 from clusters.domain.actions.definition import Tier
+from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.ledger.positions import Position
 from clusters.ledger.snapshots import Snapshot

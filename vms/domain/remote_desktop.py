@@ -5,9 +5,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from ipaddress import IPv6Address
 
+from clusters.domain.actions.permits import Rights
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import Message, say
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
 from vms.domain.items import VirtualMachine

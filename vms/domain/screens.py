@@ -2,11 +2,11 @@
 
 from typing import ClassVar
 
+from clusters.domain.actions import permits
+from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.rights import permits
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 
 

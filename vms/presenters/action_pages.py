@@ -10,10 +10,10 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain import codec
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Group
+from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.presenters.actions.cures import TO_LEAVE, CureText
 from clusters.presenters.actions.links import PAGES

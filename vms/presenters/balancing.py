@@ -9,15 +9,15 @@ from itertools import islice
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from clusters.domain.actions import permits
 from clusters.domain.actions.definition import ActionContext, Tier
+from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.balancing import Mode, ProcessorUse, Recommendation, level, mode, recommend
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.rights import permits
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.ledger.readings import latest_at, mean_processor_use
 from clusters.ledger.spans import HOUR

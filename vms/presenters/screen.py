@@ -10,9 +10,9 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters import models
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Group
+from clusters.domain.actions.permits import Rights
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.domain.rights.permits import Rights
 from clusters.domain.traits import Trait
 from clusters.presenters.actions.links import address
 from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage

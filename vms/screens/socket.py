@@ -19,10 +19,10 @@ from django.utils import translation
 
 from clusters.access import permissions, selectors
 from clusters.backends.base import BackendError, Stream
+from clusters.domain.actions import permits
 from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
-from clusters.domain.rights import permits
 from clusters.domain.state import State
 from clusters.live import page_limit
 from clusters.live.consumers import FAILED, FORBIDDEN, TOO_MANY_PAGES

@@ -12,7 +12,9 @@ from clusters.api.caller import ApiRequest
 from clusters.api.reading.moments import moment_of
 from clusters.api.routes import route
 from clusters.domain.actions.definition import Action, Group
+from clusters.domain.actions.permits import LimitKind
 from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.rights.action_sets import possible_actions
 from clusters.presenters.words.actions import action_label
 
 RESPONSES = {200: ActionResult | ActionCheck, 202: ActionResult}
@@ -42,7 +44,7 @@ def _add(action: Action, *, is_first: bool) -> None:
         response=RESPONSES if is_first else dict.fromkeys(RESPONSES),
         tag="Simulation" if action.group is Group.BREAK else "Actions",
         can_check=True,
-        accepts_limits=True,
+        accepts_limits=action.name in possible_actions(LimitKind.CLUSTER),
         extra=extra if is_first else extra | {"responses": REFERENCES},
     )(view)
 

@@ -14,6 +14,7 @@ from clusters.domain.actions import (
     faults,
     networks,
     nodes,
+    permits,
     placement,
     reports,
     role_configuration,
@@ -25,11 +26,10 @@ from clusters.domain.actions import (
 )
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import Action, ActionContext, Group, Unanswered
+from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import Command, PatchNode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.rights import permits
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.domain.versions import missing_feature
 

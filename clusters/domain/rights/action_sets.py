@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from enum import StrEnum
 
 from clusters.domain.actions.definition import Risk
+from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, Limit, LimitKind, Permit
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.rights.permits import ACKNOWLEDGE, SCREEN, Limit, LimitKind, Permit
 
 
 class ActionSet(StrEnum):

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
 from clusters.domain import commands
+from clusters.domain.actions.permits import name_of, role_of
 from clusters.domain.affinity import TOGETHER, AffinityRule
 from clusters.domain.claims import claims, drained_node
 from clusters.domain.commands import CLUSTER, Command
@@ -11,7 +12,6 @@ from clusters.domain.items import GroupSet, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.quorum import votes_without
-from clusters.domain.rights.permits import name_of, role_of
 from clusters.domain.start_order import roles_before
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, Priority, RoleState

@@ -4,13 +4,14 @@ from collections.abc import Collection
 from dataclasses import fields
 from typing import Any
 
+from clusters.domain.actions import permits
 from clusters.domain.actions.definition import Action, Tier
 from clusters.domain.actions.origins import OF_FORMS, QUESTIONS_OF, action_of
+from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.rights import permits, reach
-from clusters.domain.rights.permits import Rights
+from clusters.domain.rights import reach
 from clusters.domain.state import State
 
 

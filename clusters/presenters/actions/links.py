@@ -7,8 +7,8 @@ from django.urls import reverse
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Answer
+from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.presenters.words.actions import ACTIONS, action_label
 from clusters.presenters.words.names import names_of

@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from clusters.domain.actions import registry
+from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import CLUSTER
-from clusters.domain.rights.permits import Rights
 from clusters.models import Cluster
 from clusters.presenters.actions.menu import Menu, MenuGroup, MenuItem, menu_item, page_items
 from clusters.presenters.current_state import state_of

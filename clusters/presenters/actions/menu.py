@@ -8,11 +8,11 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Group, Risk, Submenu, Tier, any_selection
+from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import Entry
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.links import (

@@ -8,9 +8,9 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action
+from clusters.domain.actions.permits import Rights
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.domain.rights.permits import Rights
 from clusters.models import Cluster
 from clusters.presenters.actions.links import BEST, action_title, address, refusal_text
 from clusters.presenters.actions.targets import Option, node_options

@@ -11,11 +11,11 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import protections
 from clusters.domain.actions.definition import Group, Submenu, Tier
+from clusters.domain.actions.permits import Rights, operator_refusal
 from clusters.domain.actions.submenus import MORE_SETTINGS, REMOVE, REPORTS
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.rights.permits import Rights, operator_refusal
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.traits import Trait

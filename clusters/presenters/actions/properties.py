@@ -10,9 +10,9 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Answer, Question
+from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.submenus import MORE_SETTINGS, PROPERTIES
 from clusters.domain.keys import Key
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.cluster_settings import label_and_hint

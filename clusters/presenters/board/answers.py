@@ -10,9 +10,9 @@ from urllib.parse import urlencode
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
+from clusters.domain.actions.permits import Rights
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.links import action_title, address

@@ -9,10 +9,10 @@ from urllib.parse import urlencode
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
+from clusters.domain.actions.permits import Rights, operator_refusal
 from clusters.domain.faults import FaultType
 from clusters.domain.items import ActiveFault, Disk, Interface, Node, Resource, Role, VolumeAccess, Witness, key_of
 from clusters.domain.keys import Key, dom_id
-from clusters.domain.rights.permits import Rights, operator_refusal
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, NetworkState, NodeState, RoleType
 from clusters.models import Cluster, Ledger, LogEntry

@@ -5,12 +5,12 @@ from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
+from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import CLUSTER, Command, SetMigrationNetworks, SetNetwork
 from clusters.domain.items import Interface, Network, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.migration_networks import migration_networks
 from clusters.domain.networks import automatic_metrics, migration_mb_s, refusal
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState, NetworkUse, RoleType
 from clusters.models import Cluster

@@ -7,11 +7,11 @@ from urllib.parse import urlencode
 from clusters.domain import placement
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Group
+from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import SetRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.operations import OPEN
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
 from clusters.models import Cluster, Operation

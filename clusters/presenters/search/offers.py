@@ -8,10 +8,10 @@ from django.utils.functional import Promise
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Group, Risk, any_selection
+from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.submenus import PROPERTIES
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
-from clusters.domain.rights.permits import Rights
 from clusters.domain.state import State
 from clusters.presenters.actions.links import BEST, WITH_PROPERTIES, action_title, address, properties_address
 from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage

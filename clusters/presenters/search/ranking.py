@@ -7,8 +7,8 @@ from typing import Self
 
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
-from clusters.domain.rights.permits import Rights
 from clusters.domain.search_text import Match
 from clusters.models import Cluster
 from clusters.presenters.pages.search_results import Hit

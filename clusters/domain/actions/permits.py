@@ -1,4 +1,4 @@
-"""Decides whether somebody may use an action on an object. `requests` decides about a command with its answers."""
+"""Decides whether somebody may use an action on an object. Commands with their answers are in `domain.rights`."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
