@@ -1,10 +1,14 @@
-"""The lines about directories on the page Sign-in."""
+"""The line about the directory on the page Sign-in."""
 
 from typing import Any
 
+from django.utils import timezone
+
+from clusters.people.directory import configuration, status
 from clusters.views.frame import UserRequest
 
 
 def context(request: UserRequest) -> dict[str, Any]:
     """Return the values for access/ways/directory.html."""
-    return {}
+    directory = configuration.current()
+    return {"directory": directory, "directory_status": directory and status.of(directory, timezone.now())}

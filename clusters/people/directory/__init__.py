@@ -1,0 +1,1 @@
+"""Sign-in with Active Directory or another LDAP directory."""

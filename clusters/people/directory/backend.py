@@ -1,0 +1,90 @@
+"""Checks passwords at the directory, after Django has tried the local ones."""
+
+import logging
+import re
+from typing import Any
+
+from django.contrib.auth.backends import BaseBackend
+from django.contrib.auth.models import User
+from django.core.exceptions import ValidationError
+from django.db import connection as database
+from django.http import HttpRequest
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.debug import sensitive_variables
+
+from clusters.access.company_accounts import NoMappedGroup
+from clusters.access.signin import DirectoryUnavailable
+from clusters.models import CompanyAccount, Directory
+from clusters.people.directory import accounts, configuration, searches
+from clusters.people.directory.connection import connect
+from clusters.people.directory.problems import DirectoryError
+
+PASSWORD_EXPIRED = re.compile(r"\bdata (532|773)\b")  # Active Directory says this only if the password is right
+
+log = logging.getLogger(__name__)
+
+
+class DirectoryBackend(BaseBackend):
+    """Only checks passwords. Django's own backend reads the users of sessions."""
+
+    @sensitive_variables()
+    def authenticate(
+        self, request: HttpRequest | None, username: str | None = None, password: str | None = None, **also: Any
+    ) -> User | None:
+        """Return the user, or None for a wrong name or password. Raises DirectoryUnavailable.
+
+        At a sign-in, raises ValidationError with the reason if the password is right but does not give access.
+        """
+        directory = configuration.current()
+        if directory is None or not username or not password:
+            return None
+        # Passwords of local accounts never go to the directory, and wrong ones are counted also while it is down.
+        if User.objects.filter(username=username, company_account=None).exists():
+            return None
+        confirming = _signed_in_account(request, directory, username)
+        try:
+            return _check(directory, username, password, confirming)
+        except DirectoryError as error:
+            log.warning("the directory cannot check a password: %s", error)
+            raise DirectoryUnavailable from error
+        except ValidationError:
+            if confirming:
+                return None
+            raise
+
+
+def _signed_in_account(request: HttpRequest | None, directory: Directory, name: str) -> CompanyAccount | None:
+    """Return the account of a person who confirms the password. Its name can be that of another one in the directory."""
+    user = getattr(request, "user", None)
+    if user is None or user.get_username() != name:
+        return None
+    return CompanyAccount.objects.filter(user_id=user.pk, source=directory.source).first()
+
+
+@sensitive_variables()
+def _check(directory: Directory, name: str, password: str, confirming: CompanyAccount | None) -> User | None:
+    now, search_password = timezone.now(), configuration.search_password()
+    if database.vendor != "sqlite" and not database.in_atomic_block:
+        database.close()  # people who wait for a directory that hangs must not use up the pool
+    with connect(directory, search_password) as connection:
+        if confirming:
+            people = searches.by_identifier(connection, directory, confirming.identifier, now)
+        else:
+            people = searches.by_name(connection, directory, name, now)
+        if len(people) > 1:
+            log.warning("sign-in refused: one name fits %s", [person.distinguished_name for person in people[:5]])
+        if len(people) != 1 or people[0].is_disabled:
+            return None
+        groups = searches.groups_of(connection, directory, people[0])
+        refusal = connection.refusal(people[0].distinguished_name, password)  # last: it ends the search account's use
+    if PASSWORD_EXPIRED.search(refusal):
+        raise ValidationError(_("Your company password has expired. Change it, then sign in again."))
+    if refusal:
+        return None
+    try:
+        user = accounts.admit(directory, people[0], groups, now)
+    except NoMappedGroup as error:
+        text = _("None of your groups has access to this console. Ask an administrator of the console for access.")
+        raise ValidationError(text) from error
+    return user if user.is_active else None

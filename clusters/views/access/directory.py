@@ -1,0 +1,102 @@
+"""The page on which superusers connect, test and remove the directory."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import path
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.debug import sensitive_post_parameters, sensitive_variables
+from django.views.decorators.http import require_http_methods
+
+from clusters.access import company_accounts, signin
+from clusters.models import CompanyAccount, Directory, DirectoryGroup
+from clusters.people.directory import configuration, connection_test, status
+from clusters.people.directory.form import DirectoryForm
+from clusters.people.directory.problems import DirectoryError, explanation
+from clusters.views.access.frame import manages_access, render_access_page
+from clusters.views.frame import UserRequest
+from clusters.views.signin import password_error
+
+
+@manages_access
+@require_http_methods(["GET", "HEAD", "POST"])
+@sensitive_post_parameters()
+def page(request: UserRequest) -> HttpResponse:
+    """Show the settings. A POST with "test" tries the entered ones without storing them; any other stores them."""
+    stored = configuration.current()
+    if request.method != "POST" or not configuration.is_installed():
+        return _render(request, stored, DirectoryForm(None, stored))
+    form = DirectoryForm(request.POST, stored)
+    if "test" in request.POST:
+        result = {"form": form, "tested": True, "results": _test(form)}
+        if request.htmx:  # only the result, so that the entered password stays in its field
+            return render(request, "access/directory/_test.html", result)
+        return _render(request, stored, form, result)
+    if not form.is_valid():
+        return _render(request, stored, form, status_code=422)
+    if error := _confirmation_error(request):
+        return _render(request, stored, form, {"confirmation_errors": [error]}, 422)
+    configuration.save(form.directory(), form.cleaned_data["search_password"], request.user)
+    return redirect("directory")
+
+
+@manages_access
+@require_http_methods(["GET", "HEAD", "POST"])
+@sensitive_post_parameters()
+def remove(request: UserRequest) -> HttpResponse:
+    """Say who loses access, and on a POST remove the directory."""
+    directory, error = get_object_or_404(Directory), ""
+    if request.method == "POST" and not (error := _confirmation_error(request)):
+        configuration.remove(directory, request.user, timezone.now())
+        return redirect("access-sign-in")
+    content = {
+        "directory": directory,
+        "people": CompanyAccount.objects.filter(source=directory.source, user__is_active=True).count(),
+        "is_own": not company_accounts.is_local(request.user) and signin.way_of(request) is signin.SignInWay.DIRECTORY,
+        "needs_password": signin.is_password_entry_old(request),
+        "confirmation_errors": [error] if error else [],
+    }
+    title = _("Remove the directory")
+    return render_access_page(request, "access/directory/remove.html", "sign-in", title, content, 422 if error else 200)
+
+
+def _confirmation_error(request: UserRequest) -> str:
+    return password_error(request) if signin.is_password_entry_old(request) else ""
+
+
+@sensitive_variables()
+def _test(form: DirectoryForm) -> dict[str, list[connection_test.Step]]:
+    if not form.is_valid():
+        return {}
+    try:
+        password = form.cleaned_data["search_password"] or configuration.search_password()
+    except DirectoryError as error:
+        form.add_error("search_password", explanation(error.problem, error.detail))
+        return {}
+    return connection_test.run(form.directory(), password, form.cleaned_data["person"], timezone.now())
+
+
+def _render(
+    request: UserRequest,
+    stored: Directory | None,
+    form: DirectoryForm,
+    more: Mapping[str, Any] | None = None,
+    status_code: int = 200,
+) -> HttpResponse:
+    content = {
+        "form": form,
+        "directory": stored,
+        "status": stored and status.of(stored, timezone.now()),
+        "is_mapped": stored and DirectoryGroup.objects.filter(source=stored.source).exists(),
+        "is_installed": configuration.is_installed(),
+        "needs_password": signin.is_password_entry_old(request),
+        **(more or {}),
+    }
+    title = _("Active Directory or LDAP")
+    return render_access_page(request, "access/directory/page.html", "sign-in", title, content, status_code)
+
+
+urlpatterns = [path("", page, name="directory"), path("remove/", remove, name="directory-remove")]
