@@ -167,6 +167,11 @@ STORAGES = {
 WHITENOISE_ALLOW_ALL_ORIGINS = False  # other sites do not need them
 
 # Signing in
+# Local passwords first, so that they work while the directory is down.
+AUTHENTICATION_BACKENDS = [
+    "django.contrib.auth.backends.ModelBackend",
+    "clusters.people.directory.backend.DirectoryBackend",
+]
 LOGIN_URL = "login"
 CSRF_FAILURE_VIEW = "clusters.views.login_required.csrf_failure"
 LOGIN_REDIRECT_URL = "/"

@@ -69,6 +69,7 @@ register_converter(KeyConverter, "key")
 urlpatterns: list[URLPattern | URLResolver] = [
     path("", pages.start, name="start"),
     path("access/", include("clusters.views.access.rights_urls")),
+    path("access/sign-in/directory/", include("clusters.views.access.directory")),
     path("find/", find.find, name="find"),
     path("help/terms/<slug:language>/", documents.terms, name="terms"),
     path("help/<slug:name>/", documents.document, name="document"),

@@ -87,6 +87,8 @@ def remove(account: CompanyAccount, now: datetime, reason: str = "removed") -> N
     with transaction.atomic():
         account = _locked(account)
         user = account.user
+        if account.removed_at and not user.is_active:
+            return
         _give(account, MappedRights())
         if user.is_active or account.removed_at is None:
             record(

@@ -7,12 +7,13 @@ from clusters.alerts.worker import AlertWorker
 from clusters.connecting.self_test_worker import SelfTestWorker
 from clusters.incidents.worker import IncidentWorker
 from clusters.operations.supervisor import Supervisor
+from clusters.people.directory.worker import DirectoryWorker
 from clusters.runs.worker import patching_worker, validation_worker
 
 
 async def run_workers() -> None:
     """Run until cancelled, then wait until all workers have ended. If one of them fails, the others end, too."""
     async with asyncio.TaskGroup() as group:
-        runs = (patching_worker(), validation_worker(), SelfTestWorker())
+        runs = (patching_worker(), validation_worker(), SelfTestWorker(), DirectoryWorker())
         for worker in (Supervisor(), IncidentWorker(), AlertWorker(), TokenWorker(), *runs):
             group.create_task(worker.run())

@@ -9,6 +9,7 @@ from clusters.models.choice import HiddenColumns, SavedQuery
 from clusters.models.cluster import Cluster
 from clusters.models.company_account import CompanyAccount, DirectoryGroup
 from clusters.models.credential import Credential
+from clusters.models.directory import Directory
 from clusters.models.history import Change, LogEntry, Transition
 from clusters.models.incident import Incident
 from clusters.models.information import ActiveFault, ClusterInfo, Limits
@@ -48,6 +49,7 @@ __all__ = (
     "ClusterInfo",
     "CompanyAccount",
     "Credential",
+    "Directory",
     "DirectoryGroup",
     "Disk",
     "Gauge",

@@ -9,7 +9,7 @@ from django.utils.module_loading import import_string
 from clusters.access.signin import SignInWay
 
 COMPANY_WAYS: Mapping[SignInWay, str] = {
-    # Directories
+    SignInWay.DIRECTORY: "clusters.people.directory.configuration.WAY",
     # OpenID providers
     # A proxy
 }

@@ -64,6 +64,7 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "add": (),
     "add-step": ("name",),
     "access-sign-in": (),
+    **dict.fromkeys(("directory", "directory-remove"), ()),
     "mapped-groups": ("proxy",),
     **dict.fromkeys(
         (

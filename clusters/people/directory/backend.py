@@ -13,8 +13,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_variables
 
-from clusters.access.company_accounts import NoMappedGroup
-from clusters.access.signin import DirectoryUnavailable
+from clusters.access.company_accounts import NoMappedGroup, SourceUnavailable
 from clusters.models import CompanyAccount, Directory
 from clusters.people.directory import accounts, configuration, searches
 from clusters.people.directory.connection import connect
@@ -32,7 +31,7 @@ class DirectoryBackend(BaseBackend):
     def authenticate(
         self, request: HttpRequest | None, username: str | None = None, password: str | None = None, **also: Any
     ) -> User | None:
-        """Return the user, or None for a wrong name or password. Raises DirectoryUnavailable.
+        """Return the user, or None for a wrong name or password. Raises SourceUnavailable.
 
         At a sign-in, raises ValidationError with the reason if the password is right but does not give access.
         """
@@ -47,7 +46,8 @@ class DirectoryBackend(BaseBackend):
             return _check(directory, username, password, confirming)
         except DirectoryError as error:
             log.warning("the directory cannot check a password: %s", error)
-            raise DirectoryUnavailable from error
+            text = _("The directory does not respond, so your password could not be checked. Try again later.")
+            raise SourceUnavailable(text) from error
         except ValidationError:
             if confirming:
                 return None
@@ -55,7 +55,7 @@ class DirectoryBackend(BaseBackend):
 
 
 def _signed_in_account(request: HttpRequest | None, directory: Directory, name: str) -> CompanyAccount | None:
-    """Return the account of a person who confirms the password. Its name can be that of another one in the directory."""
+    """Return the account of a person who confirms the password. In the directory, its name can be another."""
     user = getattr(request, "user", None)
     if user is None or user.get_username() != name:
         return None

@@ -1,6 +1,6 @@
 """Looks at the certificate of a directory server for the test of the connection.
 
-The LDAP library reports every certificate that it refuses as "Can't contact LDAP server". Python's TLS gives the reason.
+The LDAP library reports each refused certificate as "Can't contact LDAP server". Python's TLS gives the reason.
 """
 
 import socket

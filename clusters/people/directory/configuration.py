@@ -15,7 +15,7 @@ from clusters.models import Directory
 from clusters.people.directory.problems import DirectoryError, Problem
 from clusters.people.ways import CompanyWay
 
-SECRET = "directory-search-password"
+STORED_AS = "directory-search-account"
 
 
 def is_installed() -> bool:
@@ -31,9 +31,9 @@ def current() -> Directory | None:
 def search_password() -> str:
     """Return the password of the search account. Raises DirectoryError."""
     try:
-        return stored_secrets.read(SECRET)
+        return stored_secrets.read(STORED_AS)
     except keyring.Unreadable as unreadable:
-        raise DirectoryError(Problem.NO_PASSWORD) from unreadable
+        raise DirectoryError(Problem.UNREADABLE) from unreadable
 
 
 @sensitive_variables()
@@ -46,7 +46,7 @@ def save(directory: Directory, password: str, by: AbstractBaseUser | None) -> No
     directory.problem = directory.problem_detail = ""
     directory.save()
     if password:
-        stored_secrets.save(SECRET, password)
+        stored_secrets.save(STORED_AS, password)
     record(
         AuditEvent.SETTING_CHANGED,
         by,
@@ -68,7 +68,7 @@ def remove(directory: Directory, by: AbstractBaseUser | None, now: datetime) -> 
     """Delete the settings and the mapped groups, and end the access of all people of the directory."""
     record(AuditEvent.SETTING_CHANGED, by, f"directory {directory.name}", change="removed")
     company_accounts.remove_source(directory.source, now)
-    stored_secrets.delete(SECRET)
+    stored_secrets.delete(STORED_AS)
     directory.delete()
 
 

@@ -18,6 +18,7 @@ from clusters.people.directory import accounts, certificates, searches
 from clusters.people.directory.connection import LIMIT_SECONDS, Connection
 from clusters.people.directory.problems import DirectoryError, Problem, explanation
 from clusters.people.directory.searches import Person
+from clusters.presenters.words.states import StateMark
 
 
 class StepName(StrEnum):
@@ -40,6 +41,23 @@ class Step:
     text: str = ""
     lines: tuple[str, ...] = ()
     groups: tuple[Group, ...] = ()
+
+    @property
+    def title(self) -> str:
+        return {
+            StepName.CONNECT: _("Connection"),
+            StepName.CERTIFICATE: _("Certificate"),
+            StepName.SEARCH_ACCOUNT: _("Search account"),
+            StepName.PERSON: _("Person"),
+            StepName.GROUPS: _("Groups"),
+            StepName.RIGHTS: _("Resulting rights"),
+        }[self.name]
+
+    @property
+    def mark(self) -> StateMark:
+        if self.passed is None:
+            return StateMark("off", "calm", _("Not tested"))
+        return StateMark("good", "good", _("Passed")) if self.passed else StateMark("crit", "crit", _("Failed"))
 
 
 @sensitive_variables()

@@ -148,9 +148,7 @@ class DirectoryForm(forms.Form):
             elif any(
                 values[name] != getattr(self._stored, name) for name in ("servers", "ca_certificate", "search_account")
             ):
-                message = _(
-                    "Enter the password again, because the servers, certificate or search account have changed."
-                )
+                message = _("Enter the password again after changing the servers, certificate or search account.")
                 self.add_error("search_password", message)
         if not _has_local_superuser():
             raise ValidationError(

@@ -13,7 +13,7 @@ class Problem(StrEnum):
     NOT_INSTALLED = "not-installed"
     NO_CONNECTION = "no-connection"
     NO_RESPONSE = "no-response"
-    NO_PASSWORD = "no-password"
+    UNREADABLE = "unreadable"
     SEARCH_ACCOUNT_REFUSED = "search-account-refused"
     NO_BASE = "no-base"
     ATTRIBUTE_HIDDEN = "attribute-hidden"
@@ -24,7 +24,7 @@ TEXTS = {
     Problem.NOT_INSTALLED: _("The package for directories is not installed."),
     Problem.NO_CONNECTION: _("No encrypted connection to the directory is possible."),
     Problem.NO_RESPONSE: _("The directory did not respond within 3 seconds."),
-    Problem.NO_PASSWORD: _("The stored password of the search account cannot be read. Enter it again."),
+    Problem.UNREADABLE: _("The stored password of the search account cannot be read. Enter it again."),
     Problem.SEARCH_ACCOUNT_REFUSED: _("The directory refuses the search account. Check its name and password."),
     Problem.NO_BASE: _("The search base does not exist on this server, or the search account may not read it."),
     Problem.ATTRIBUTE_HIDDEN: _(

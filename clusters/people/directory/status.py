@@ -26,8 +26,12 @@ def of(directory: Directory, now: datetime) -> Status:
     if directory.checked_at is None:
         return Status(StateMark("unknown", "unk", _("Not checked yet")))
     if pauses.is_over(OVERDUE, directory.checked_at, now):
-        text = _("The people of the directory have not been checked for more than 5 minutes. Check that a controller runs.")
+        text = _(
+            "The people of the directory have not been checked for more than 5 minutes. Check that a controller runs."
+        )
         return Status(StateMark("unknown", "unk", _("Unknown")), text)
     if directory.problem:
-        return Status(StateMark("crit", "crit", _("Check failed")), explanation(directory.problem, directory.problem_detail))
+        return Status(
+            StateMark("crit", "crit", _("Check failed")), explanation(directory.problem, directory.problem_detail)
+        )
     return Status(StateMark("running", "calm", _("Connected")))

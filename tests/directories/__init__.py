@@ -1,0 +1,1 @@
+"""Real directory servers for tests."""
