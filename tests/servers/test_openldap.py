@@ -20,7 +20,7 @@ from tests.directories.openldap import OpenLdap
 from tests.directories.people import LOCAL_PASSWORD, WRONG, attempt, check_everybody, map_group, sign_in, steps, user_of
 from tests.directories.server import BASE, PASSWORD
 from tests.free_ports import free_port
-from tests.web import sample_cluster
+from tests.web import stored_cluster
 from tests.winlab.server import certificates
 
 pytestmark = [pytest.mark.servers, pytest.mark.django_db]
@@ -137,7 +137,9 @@ def test_referrals_are_not_followed(server, tmp_path_factory):
 def test_starttls_encrypts_before_any_password_is_sent(server):
     people.connect(server, servers=server.starttls)
     assert sign_in("anna")
-    binds = [line for line in (server.folder / "log").read_text().splitlines() if "mech=" in line and "admin" not in line]
+    binds = [
+        line for line in (server.folder / "log").read_text().splitlines() if "mech=" in line and "admin" not in line
+    ]
     assert binds
     assert not [line for line in binds if line.endswith(" ssf=0")]
 
@@ -232,7 +234,7 @@ def test_a_removed_person_loses_sessions_and_tokens(server, removal):
 
 
 def test_leaving_one_group_takes_only_its_rights(server):
-    cluster = sample_cluster.create()
+    cluster = stored_cluster.add()
     operators = server.add_group("operators", ANNA)
     GroupGrant.objects.create(group=map_group(operators, "operators"), cluster=cluster, tier=2)
     map_group(operators, "administrators", makes_superuser=True)
