@@ -64,11 +64,6 @@ Rights = Tier | frozenset[Permit]
 """What somebody may do in one cluster. With permits, they are a reader for everything else."""
 
 
-def tier_of(rights: Rights) -> Tier:
-    """Return the permission on the cluster as a whole."""
-    return rights if isinstance(rights, Tier) else Tier.READER
-
-
 def operator_refusal(rights: Rights) -> Message:
     """Return why something is not permitted that only operators of the whole cluster may do, or NOTHING."""
     if not isinstance(rights, Tier):

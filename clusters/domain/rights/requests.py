@@ -10,6 +10,7 @@ from clusters.domain.actions.origins import OF_FORMS, QUESTIONS_OF, action_of
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import Command
+from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.rights import reach
 from clusters.domain.state import State
@@ -52,7 +53,9 @@ def _asks_for(action: Action, value: str) -> bool:
 
 
 def _refusal_as(action: str, rights: Rights, command: Command, state: State) -> Message:
-    if reason := permits.refusal(rights, action, state, command.subject):
+    # A migration is the subject of its cancellation, and belongs to its role.
+    role = getattr(command, "role", "")
+    if reason := permits.refusal(rights, action, state, Key("role", role) if role else command.subject):
         return reason
     needs = reach.needs(command, state)
     return next(
