@@ -66,6 +66,7 @@ MIDDLEWARE = [
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "clustermgr.middleware.session_expiry.expire_sessions",
+    "clustermgr.middleware.session_rules.apply_session_rules",
     "django.contrib.messages.middleware.MessageMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
@@ -179,6 +180,7 @@ LOGOUT_REDIRECT_URL = "login"
 ACCOUNT_ADAPTER = "clusters.people.account_adapter.AccountAdapter"
 ACCOUNT_EMAIL_VERIFICATION = "none"
 ACCOUNT_LOGIN_TIMEOUT = 600  # seconds between the password and the second factor
+MFA_WEBAUTHN_USER_VERIFICATION = "required"  # a passkey alone can confirm an action
 # No rules for letters and digits: a long password that is not common is hard to guess.
 PASSWORD_LENGTH = 12  # of new passwords; shorter ones that exist still work
 AUTH_PASSWORD_VALIDATORS = [

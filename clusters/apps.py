@@ -17,9 +17,10 @@ class ClustersConfig(AppConfig):
     def ready(self) -> None:
         """Register how each kind of item is stored, and load the modules that add texts and tabs."""
         from clusters import models
-        from clusters.access import sessions, signin
+        from clusters.access import session_keys, sessions, signin
         from clusters.domain import affinity, items, protections, storage_pools, unclustered_disks
         from clusters.ledger import mapping
+        from clusters.people.factors import stored as stored_factors
         from clusters.presenters.details import places, roles  # noqa: F401 (words, tabs)
         from clusters.presenters.operations import details  # noqa: F401 (words, tabs)
         from clusters.presenters.words import catalogue, role_actions  # noqa: F401 (words, tabs)
@@ -27,6 +28,8 @@ class ClustersConfig(AppConfig):
 
         user_logged_in.connect(signin.remember_password_entry)
         user_logged_in.connect(sessions.remember_sign_in)
+        user_logged_in.connect(session_keys.remember_rights)
+        post_delete.connect(stored_factors.delete_secret, sender="mfa.Authenticator")
         user_logged_out.connect(sessions.close_pages_on_sign_out)
         for changed in (post_save, post_delete):
             changed.connect(sessions.close_pages_on_account_change, sender=settings.AUTH_USER_MODEL)

@@ -4,7 +4,8 @@ Browser, address and time of the sign-in are stored in the session itself, so th
 key works like a password, so pages identify a session by a digest of its key.
 """
 
-from collections.abc import Callable, Collection, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
@@ -12,14 +13,16 @@ from typing import Any
 
 from asgiref.sync import async_to_sync
 from django.contrib.auth import HASH_SESSION_KEY, SESSION_KEY
-from django.contrib.auth.models import AbstractBaseUser
+from django.contrib.auth.models import AbstractBaseUser, User
 from django.contrib.sessions.models import Session
 from django.db import transaction
 from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.crypto import constant_time_compare, salted_hmac
 
-from clusters.access.signin import PROVED_AT, SEEN_AT, address_of
+from clusters.access.signin import PROVED_AT, REPLACED, SEEN_AT, address_of
+from clusters.audit.recording import record
+from clusters.domain.audit_events import AuditEvent
 from clusters.ledger import notify
 
 BEGAN = "began"
@@ -73,25 +76,49 @@ def check_pages_on_group_change(sender: object, action: str = "post_save", **als
 
 def list_sessions(user: AbstractBaseUser, key: str | None) -> tuple[SignedInSession, ...]:
     """Return the user's sessions: first the one with that key, then the last used ones."""
-    sessions = [_describe(session.session_key, data, key) for session, data in _valid_sessions(user)]
+    return _listed(_valid_sessions(user), key)
+
+
+def list_all(key: str | None) -> list[tuple[User, tuple[SignedInSession, ...]]]:
+    """Return all users who are signed in, by name, with their sessions."""
+    stored = defaultdict(list)
+    for session in Session.objects.filter(expire_date__gt=timezone.now()):
+        data = session.get_decoded()
+        stored[data.get(SESSION_KEY)].append((session, data))
+    found = (
+        (user, _listed((pair for pair in stored[str(user.pk)] if _has_current_password(user, pair[1])), key))
+        for user in User.objects.filter(is_active=True).order_by("username")
+    )
+    return [(user, sessions) for user, sessions in found if sessions]
+
+
+def end(user: AbstractBaseUser, identity: str) -> int:
+    """End one of the user's sessions, and return how many have ended. Sessions of other users are never ended."""
+    return _end(user, lambda key: constant_time_compare(_digest(key), identity))
+
+
+def end_others(user: AbstractBaseUser, key: str | None) -> int:
+    """End all of the user's sessions except the one with that key, and return how many have ended."""
+    return _end(user, lambda other: other != key)
+
+
+def record_end(by: User, user: User, count: int) -> None:
+    """Record that a person has ended sessions of this user."""
+    if count:
+        record(AuditEvent.SESSION_ENDED, by, user.username, count=count)
+
+
+def _end(user: AbstractBaseUser, is_meant: Callable[[str], bool]) -> int:
+    keys = [session.session_key for session, _data in _valid_sessions(user) if is_meant(session.session_key)]
+    if count := Session.objects.filter(session_key__in=keys).delete()[0]:
+        notify.account_changed(user.pk)
+    return count
+
+
+def _listed(stored: Iterable[tuple[Session, dict[str, Any]]], key: str | None) -> tuple[SignedInSession, ...]:
+    sessions = [_describe(session.session_key, data, key) for session, data in stored if REPLACED not in data]
     long_ago = datetime.min.replace(tzinfo=UTC)
     return tuple(sorted(sessions, key=lambda session: (session.here, session.seen_at or long_ago))[::-1])
-
-
-def end(user: AbstractBaseUser, identity: str) -> None:
-    """End one of the user's sessions. Sessions of other users are never ended."""
-    _end(user, lambda key: constant_time_compare(_digest(key), identity))
-
-
-def end_others(user: AbstractBaseUser, key: str | None) -> None:
-    """End all of the user's sessions except the one with that key."""
-    _end(user, lambda other: other != key)
-
-
-def _end(user: AbstractBaseUser, is_meant: Callable[[str], bool]) -> None:
-    keys = [session.session_key for session, _data in _valid_sessions(user) if is_meant(session.session_key)]
-    if Session.objects.filter(session_key__in=keys).delete()[0]:
-        notify.account_changed(user.pk)
 
 
 def _valid_sessions(user: AbstractBaseUser) -> Iterator[tuple[Session, dict[str, Any]]]:

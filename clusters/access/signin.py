@@ -1,7 +1,6 @@
-"""Asks for the password again before a destructive action, if the user entered it too long ago.
+"""What a session knows about its sign-in: the way, the second factor, and when the user last proved who they are.
 
-The time is stored in the session. Wrong passwords are counted as at the sign-in, but for this session only, so that
-somebody who guesses the password elsewhere does not block a signed-in user.
+A destructive action needs a confirmation if that was too long ago.
 """
 
 from datetime import UTC, datetime, timedelta
@@ -9,13 +8,11 @@ from enum import StrEnum
 from typing import Any
 
 from django.conf import settings
-from django.contrib.auth import authenticate
 from django.contrib.auth.models import AbstractBaseUser, User
 from django.http import HttpRequest
 from django.utils import timezone
 
-from clusters.access import failed_logins, programs, throttle
-from clusters.access.throttle import Attempt, MustWait
+from clusters.access import programs
 from clusters.audit.recording import record
 from clusters.domain import pauses
 from clusters.domain.actions.definition import Action
@@ -26,12 +23,13 @@ PROVED_AT = "proved_at"  # seconds of the epoch
 SEEN_AT = "seen_at"  # the same, of the last request that was recorded
 WAY = "way"  # a SignInWay
 FACTOR = "factor"  # what gave the second factor: "code", "passkey" or the way itself; "" if there was none
+REPLACED = "replaced"  # marks a session that has a successor with a new key, and ends in some seconds
 
 
 class SignInWay(StrEnum):
     """How a person was identified. The values are stored in sessions."""
 
-    PASSWORD = "password"
+    PASSWORD = "password"  # noqa: S105 (the name of a way)
     PASSKEY = "passkey"
     DIRECTORY = "directory"
     OPENID = "openid"
@@ -39,14 +37,6 @@ class SignInWay(StrEnum):
 
 
 LOCAL_WAYS = frozenset({SignInWay.PASSWORD, SignInWay.PASSKEY})
-
-
-class DirectoryUnavailable(Exception):
-    """Raised by an authentication backend that cannot tell whether a password is right."""
-
-
-class WrongPassword(Exception):
-    """This is not the password of the signed-in user."""
 
 
 def way_of(request: HttpRequest) -> SignInWay:
@@ -85,23 +75,6 @@ def is_password_entry_old(request: HttpRequest) -> bool:
     # A session without this time needs the password, too.
     proved_at = datetime.fromtimestamp(request.session.get(PROVED_AT, 0), UTC)
     return pauses.is_over(timedelta(minutes=settings.PROOF_MINUTES), proved_at, timezone.now())
-
-
-def check_password(request: HttpRequest, password: str) -> None:
-    """Check the password of the signed-in user and remember the time. Raises WrongPassword, MustWait."""
-    assert isinstance(request.user, AbstractBaseUser)
-    attempt = Attempt(request.user.get_username(), address_of(request), f"session {request.session.session_key}")
-    try:
-        throttle.count_attempt(attempt, timezone.now())
-    except MustWait:
-        failed_logins.record(attempt, timezone.now())
-        raise
-    # Through Django's authentication backends, so that this also works with another sign-in service.
-    if authenticate(request, username=request.user.get_username(), password=password) != request.user:
-        failed_logins.record(attempt, timezone.now())
-        raise WrongPassword
-    throttle.forget_failures(attempt)
-    remember_confirmation(request)
 
 
 def address_of(request: HttpRequest) -> str:

@@ -92,6 +92,12 @@ def forget_failures(attempt: Attempt) -> None:
             counter.filter(tries__gt=0).update(tries=F("tries") - 1)
 
 
+def take_back(attempt: Attempt) -> None:
+    """Correct the counters after an attempt that could not be checked. Earlier mistakes stay counted."""
+    for kind, digest in attempt.counters().items():
+        WrongTries.objects.filter(kind=kind, digest=digest, tries__gt=0).update(tries=F("tries") - 1)
+
+
 def seconds_to_wait(kind: CountedBy, tries: int, since: datetime, now: datetime) -> int:
     """Return the seconds until the next attempt is allowed. `since` is the time of the last one."""
     pause = timedelta(seconds=max((seconds for minimum, seconds in WAITS[kind] if tries >= minimum), default=0))

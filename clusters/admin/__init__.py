@@ -3,13 +3,26 @@
 Observed objects and history are read-only.
 """
 
-from clusters.admin import access, alerting, credentials, names, observed, people, records, self_tests, tokens, walls
+from clusters.admin import (
+    access,
+    alerting,
+    credentials,
+    factors,
+    names,
+    observed,
+    people,
+    records,
+    self_tests,
+    tokens,
+    walls,
+)
 
 # Importing these modules registers their pages.
 __all__ = (
     "access",
     "alerting",
     "credentials",
+    "factors",
     "names",
     "observed",
     "people",

@@ -12,7 +12,9 @@ from channels.db import database_sync_to_async
 from django.conf import settings
 from django.contrib.auth import HASH_SESSION_KEY, get_user_model
 from django.contrib.auth.base_user import AbstractBaseUser
+from django.contrib.auth.models import User
 from django.urls import Resolver404, resolve
+from django.utils import timezone
 from django.utils.crypto import constant_time_compare
 
 from clusters.access import permissions
@@ -20,6 +22,7 @@ from clusters.ledger.notify import Account
 from clusters.live import page_limit, page_views, wall_view
 from clusters.live.regions import View
 from clusters.models import Screen
+from clusters.people.factors import requirement
 from clusters.walls import screens
 
 Scope = Mapping[str, Any]
@@ -68,10 +71,11 @@ def _is_wall(address: str, slug: str) -> bool:
     return match.url_name == "wall" and match.kwargs == {"slug": slug}
 
 
-def _is_signed_in(scope: Scope, user: AbstractBaseUser) -> bool:
-    """Return whether the session still exists and the password has not changed since."""
+def _is_signed_in(scope: Scope, user: User) -> bool:
+    """Return whether the session still exists, the password is the same, and no second factor is overdue."""
     session = scope.get("session")
     if session is None:
         return True
     stored = import_module(settings.SESSION_ENGINE).SessionStore(session.session_key)
-    return constant_time_compare(stored.get(HASH_SESSION_KEY, ""), user.get_session_auth_hash())
+    is_valid = constant_time_compare(stored.get(HASH_SESSION_KEY, ""), user.get_session_auth_hash())
+    return is_valid and not requirement.is_overdue(user, stored, timezone.now())

@@ -10,6 +10,7 @@ from clusters.models.cluster import Cluster
 from clusters.models.company_account import CompanyAccount, DirectoryGroup
 from clusters.models.credential import Credential
 from clusters.models.directory import Directory
+from clusters.models.factor import FactorNotice, FactorRule
 from clusters.models.history import Change, LogEntry, Transition
 from clusters.models.incident import Incident
 from clusters.models.information import ActiveFault, ClusterInfo, Limits
@@ -52,6 +53,8 @@ __all__ = (
     "Directory",
     "DirectoryGroup",
     "Disk",
+    "FactorNotice",
+    "FactorRule",
     "Gauge",
     "Grant",
     "GroupGrant",

@@ -5,12 +5,12 @@ from django.contrib.auth import logout
 from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
 
 from clusters.access import signin
+from clusters.access.passwords import SESSION_BACKEND
 from clusters.access.signin import SignInWay
-
-SESSION_BACKEND = "django.contrib.auth.backends.ModelBackend"  # reads the user of a session, for all ways
 
 
 def sign_in(
@@ -23,7 +23,7 @@ def sign_in(
     if request.user.is_authenticated:
         logout(request)
     if not signin.may_sign_in(user, way):
-        return redirect("login")
+        return redirect(f"{reverse('login')}?closed=1")
     request.session.cycle_key()
     request.session[signin.WAY] = way.value
     request.session[signin.FACTOR] = way.value if has_second_factor else ""

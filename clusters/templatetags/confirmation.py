@@ -1,18 +1,40 @@
-"""The part of a form in which people confirm that it is them. `clusters.views.signin.password_error` checks it."""
+"""The parts of pages in which people prove who they are. `clusters.views.confirmation` checks what they enter."""
 
 from typing import Any
 
 from django import template
+from django.utils import timezone
 
 from clusters.access import signin
+from clusters.domain.factor_rule import Deadline
 from clusters.people import ways
+from clusters.people.factors import checks, passkeys, requirement, stored
 
 register = template.Library()
 
 
 @register.inclusion_tag("registration/confirm/fields.html", takes_context=True)
 def confirm_identity(context: template.Context) -> dict[str, Any]:
-    """Ask in the way in which the person signed in."""
+    """Ask in the way in which the person signed in. People with a password can always use that instead."""
     request = context["request"]
-    other = ways.confirmation_of(signin.way_of(request))
-    return {"request": request, "template": other.template if other else "registration/confirm/password.html"}
+    if other := ways.confirmation_of(signin.way_of(request)):
+        return {"request": request, "template": other.template}
+    factor, kinds = request.session.get(signin.FACTOR), stored.kinds_of(request.user)
+    if factor == checks.PASSKEY and stored.PASSKEY in kinds:
+        name = "passkey"
+    else:
+        name = "code" if factor == checks.CODE and stored.APP in kinds else "password"
+    return {"request": request, "template": f"registration/confirm/{name}.html"}
+
+
+@register.simple_tag(takes_context=True)
+def opened_by_address(context: template.Context) -> bool:
+    """Return whether passkeys cannot work, because the browser uses an IP address."""
+    return passkeys.is_opened_by_address(context["request"])
+
+
+@register.simple_tag(takes_context=True)
+def factor_deadline(context: template.Context) -> Deadline | None:
+    """Return until when the user must set up a second factor."""
+    request = context["request"]
+    return requirement.deadline(request.user, request.session, timezone.now())

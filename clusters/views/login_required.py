@@ -29,7 +29,7 @@ def signed_in(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpRespon
 
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """Refuse a form without a valid CSRF token. Usually its page was opened before the user signed in."""
-    if _is_script_request(request):
+    if is_script_request(request):
         reason = _(
             "This page was opened before you signed in, so nothing was changed. Reload the page, then try again."
         )
@@ -38,7 +38,7 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
 
 
 def _login_response(request: HttpRequest) -> HttpResponse:
-    if not _is_script_request(request):
+    if not is_script_request(request):
         return redirect_to_login(request.get_full_path())
     if request.headers.get("HX-Target") == DIALOG:
         # Only path and query, so that the header cannot redirect to another site after the sign-in.
@@ -49,6 +49,6 @@ def _login_response(request: HttpRequest) -> HttpResponse:
     return HttpResponse(status=401, headers={"HX-Refresh": "true"})
 
 
-def _is_script_request(request: HttpRequest) -> bool:
+def is_script_request(request: HttpRequest) -> bool:
     """Return whether a script sent the request, so that the answer is not a page of its own."""
     return "HX-Request" in request.headers or "X-Requested-With" in request.headers

@@ -6,7 +6,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from clusters.access import sessions
+from clusters.access import company_accounts, sessions
 from clusters.presenters.pages.sessions import line
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.login_required import signed_in
@@ -19,6 +19,7 @@ def page(request: UserRequest) -> HttpResponse:
     context = {
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("My sessions"))),
         "themes": themes(),
+        "is_local": company_accounts.is_local(request.user),
         "lines": [line(session) for session in sessions.list_sessions(request.user, request.session.session_key)],
     }
     return render(request, "registration/sessions.html", context)
@@ -29,7 +30,8 @@ def page(request: UserRequest) -> HttpResponse:
 def end(request: UserRequest) -> HttpResponse:
     """End one session, or all except the present one."""
     if "others" in request.POST:
-        sessions.end_others(request.user, request.session.session_key)
+        count = sessions.end_others(request.user, request.session.session_key)
     else:
-        sessions.end(request.user, request.POST.get("session", ""))
+        count = sessions.end(request.user, request.POST.get("session", ""))
+    sessions.record_end(request.user, request.user, count)
     return redirect("sessions")

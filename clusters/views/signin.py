@@ -9,65 +9,44 @@ from uuid import uuid4
 
 from django.conf import settings
 from django.contrib.auth.forms import AuthenticationForm, PasswordChangeForm
-from django.contrib.auth.models import User
 from django.contrib.auth.password_validation import password_validators_help_texts
 from django.contrib.auth.views import LoginView, PasswordChangeDoneView, PasswordChangeView, redirect_to_login
 from django.core.exceptions import ValidationError
 from django.core.signing import BadSignature
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
-from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
 
-from clusters.access import failed_logins, programs, signin, throttle, token_lists, tokens
+from clusters.access import company_accounts, passwords, signin, token_lists, tokens
+from clusters.access.company_accounts import SourceUnavailable
+from clusters.access.signin import SignInWay
 from clusters.access.throttle import Attempt, MustWait
 from clusters.models import ApiToken
-from clusters.people import ways
+from clusters.people import entrance, ways
+from clusters.people.factors import passkeys
+from clusters.views.confirmation import password_error, wait_message
+from clusters.views.content_policy import allow_also
 from clusters.views.frame import Crumb, render_denial, themes
+
+__all__ = ("ChangePassword", "PasswordChanged", "SignIn", "admin_login", "password_error")
 
 log = logging.getLogger(__name__)
 
 BROWSER_COOKIE = "known"
 BROWSER_COOKIE_SECONDS = 365 * 24 * 3600
-WAIT = "wait"
+WAIT, UNAVAILABLE = "wait", "unavailable"
 MAX_NAME_LENGTH = 150  # the longest name that an account can have
-
-
-def wait_message(seconds: int) -> str:
-    """Return the message that says when the next attempt is possible."""
-    if seconds < 120:
-        text = ngettext(
-            "Too many wrong passwords. Try again in %(count)s second.",
-            "Too many wrong passwords. Try again in %(count)s seconds.",
-            seconds,
-        )
-        return text % {"count": seconds}
-    return _("Too many wrong passwords. Try again in %(count)s minutes.") % {"count": -(-seconds // 60)}
-
-
-def password_error(request: HttpRequest) -> str:
-    """Check the password of the request, and return what is wrong with it, or ""."""
-    if other := ways.confirmation_of(signin.way_of(request)):
-        return other.error(request)
-    if not (password := request.POST.get("password", "")):
-        return _("Enter your password again to confirm this action.")
-    try:
-        signin.check_password(request, password)
-    except signin.WrongPassword:
-        return _("The password is wrong.")
-    except MustWait as wait:
-        return wait_message(wait.seconds)
-    return ""
 
 
 class SignInForm(AuthenticationForm):
     """Name and password. After too many attempts, the form says how long to wait and ignores the password."""
 
+    way: SignInWay
     # The same text for both, so that it does not reveal which accounts are disabled.
     error_messages = dict.fromkeys(
         ("invalid_login", "inactive"), lazy("Wrong user name or password, or this account is disabled.")
@@ -86,38 +65,42 @@ class SignInForm(AuthenticationForm):
             raise self.get_invalid_login_error()
         attempt = Attempt(name, signin.address_of(self.request), browser_id(self.request, name))
         try:
-            throttle.count_attempt(attempt, timezone.now())
+            self.user_cache, self.way = passwords.identify(self.request, attempt, self.cleaned_data["password"])
+        except passwords.WrongPassword as wrong:
+            raise self.get_invalid_login_error() from wrong
+        except SourceUnavailable as unavailable:
+            raise ValidationError(str(unavailable), code=UNAVAILABLE) from unavailable
         except MustWait as wait:
-            failed_logins.record(attempt, timezone.now())
             log.warning(
                 "too many wrong passwords from %s: the next attempt is possible in %s s", attempt.address, wait.seconds
             )
             raise ValidationError(wait_message(wait.seconds), code=WAIT, params={"seconds": wait.seconds}) from wait
-        try:
-            cleaned: dict[str, Any] = super().clean()
-        except ValidationError:
-            failed_logins.record(attempt, timezone.now())
-            raise
-        throttle.forget_failures(attempt)
-        return cleaned
-
-    def confirm_login_allowed(self, user: User) -> None:
-        """Refuse programs, also if an administrator has given them a password. Raises ValidationError."""
-        super().confirm_login_allowed(user)
-        if programs.is_program(user):
-            raise self.get_invalid_login_error()
+        return self.cleaned_data
 
 
 class SignIn(LoginView):
-    """The sign-in page. Each sign-in also deletes expired sessions."""
+    """The sign-in page: company accounts first, then passkeys, then name and password."""
 
     authentication_form = SignInForm
 
+    def render_to_response(self, context: dict[str, Any], **options: Any) -> HttpResponse:
+        """Add the other ways. Browsers follow the redirect to a provider only if this page allows it."""
+        company = ways.configured()
+        buttons = [button for way in company.values() for button in way.buttons()]
+        context |= {
+            "buttons": buttons,
+            "has_directory": SignInWay.DIRECTORY in company,
+            "offers_passkey": passkeys.any_for_sign_in(),
+            "asks_password": not buttons or context["form"].is_bound or "local" in self.request.GET,
+        }
+        origins = sorted({origin for button in buttons for origin in button.origins})
+        return allow_also(super().render_to_response(context, **options), "form-action", *origins)
+
     def form_valid(self, form: AuthenticationForm) -> HttpResponse:
-        """Sign in, and set the cookie of this browser."""
-        response = super().form_valid(form)
-        self.request.session.clear_expired()
-        name = form.get_user().get_username()
+        """Sign in or ask for the second factor, and set the cookie of this browser."""
+        assert isinstance(form, SignInForm)
+        response = entrance.sign_in(self.request, form.get_user(), form.way, next_url=self.get_redirect_url())
+        name = form.cleaned_data["username"]
         response.set_signed_cookie(
             BROWSER_COOKIE,
             # A digest, because cookies are readable in the browser, and an id of this browser.
@@ -151,11 +134,13 @@ class CheckedPasswordForm(PasswordChangeForm):
         """Raises ValidationError."""
         old = str(self.cleaned_data["old_password"])
         try:
-            signin.check_password(self._request, old)
-        except signin.WrongPassword as wrong:
+            passwords.confirm(self._request, old)
+        except passwords.WrongPassword as wrong:
             raise ValidationError(self.error_messages["password_incorrect"], code="password_incorrect") from wrong
         except MustWait as wait:
             raise ValidationError(wait_message(wait.seconds), code=WAIT) from wait
+        except SourceUnavailable as unavailable:  # asked only after the local password was wrong
+            raise ValidationError(self.error_messages["password_incorrect"], code="password_incorrect") from unavailable
         return old
 
 
@@ -163,6 +148,13 @@ class ChangePassword(PasswordChangeView):
     """The page where users change their own password."""
 
     form_class = CheckedPasswordForm
+
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        """Refuse company accounts, which have no password here."""
+        if company_accounts.is_local(request.user):
+            return super().dispatch(request, *args, **kwargs)
+        text = _("You sign in with your company account. Change its password where your company manages it.")
+        return render_denial(request, _("Your account has no password in the console"), text, status=404)
 
     def get_form_kwargs(self) -> dict[str, Any]:
         """Pass the request to the form, which counts the attempts."""

@@ -19,7 +19,9 @@ from django.views.decorators.http import require_http_methods, require_safe
 from clusters.access import account_log, permissions, programs, signin, token_lists, tokens
 from clusters.access.token_form import MAX_DAYS, TokenForm
 from clusters.models import ApiToken, Program
+from clusters.people.factors import requirement
 from clusters.presenters.pages.tokens import SCOPES, present_created, program_lines, token_lines
+from clusters.views.factors.required import demand_factor
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.login_required import signed_in
 from clusters.views.signin import password_error
@@ -37,13 +39,16 @@ def page(request: UserRequest) -> HttpResponse:
 
 @signed_in
 @never_cache
-@sensitive_post_parameters("password")
+@sensitive_post_parameters("password", "confirmation_code")
 @sensitive_variables()
 @require_http_methods(["GET", "HEAD", "POST"])
 def new(request: UserRequest, program: int | None = None, renewed: int | None = None) -> HttpResponse:
     """Show the form, and create the token. Its secret is only in this response, so there is no redirect."""
     old = None if renewed is None else get_object_or_404(token_lists.visible(request.user), pk=renewed)
     owner = _owner(request.user, old.owner_id if old else program)
+    # Also before the deadline, because a token would work without a second factor for much longer.
+    if requirement.deadline(request.user, request.session, timezone.now()):
+        return demand_factor(request)
     form = TokenForm(owner, request.POST if request.method == "POST" else None, old)
     if not form.is_bound:
         return show(request, _form_context(request, form, old))

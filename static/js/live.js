@@ -112,8 +112,10 @@
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
     const mine = (socket = new WebSocket(`${scheme}://${location.host}/live/?${query}`));
     const timeout = setTimeout(() => mine.close(), CONNECT_TIMEOUT);
+    let wasAccepted = false;
     mine.onmessage = (event) => {
       if (mine !== socket) return;
+      wasAccepted = true;
       clearTimeout(timeout);
       attempts = 0;
       lastMessage = Date.now();
@@ -127,7 +129,9 @@
       if (mine !== socket) return;
       socket = null;
       closedSince ||= Date.now();
-      if (event.code in DO_NOT_RECONNECT) {
+      if (wasAccepted && DO_NOT_RECONNECT[event.code] === 'refused') {
+        connect(); /* once more, because the session may only have a new key */
+      } else if (event.code in DO_NOT_RECONNECT) {
         refusal = DO_NOT_RECONNECT[event.code];
         showDisconnected();
       } else if (event.code !== CLOSED_NORMALLY || !isReloading) {

@@ -65,6 +65,9 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "add-step": ("name",),
     "access-sign-in": (),
     **dict.fromkeys(("directory", "directory-remove"), ()),
+    "factor-rule": (),
+    "all-sessions": (),
+    "all-sessions-end": (1,),
     "mapped-groups": ("proxy",),
     **dict.fromkeys(
         (

@@ -107,6 +107,7 @@ CONSOLE_PAGES = (
     ConsolePage("add", lazy("Add cluster"), "plus", "add", Account.SUPERUSER),
     ConsolePage("administration", lazy("Administration"), "settings", "admin:index", Account.STAFF),
     ConsolePage("health", lazy("Console health"), "stethoscope", "health", Account.SUPERUSER),
+    ConsolePage("factors", lazy("Second factor"), "key", "factors"),
     ConsolePage("sessions", lazy("My sessions"), "shield-lock", "sessions"),
     ConsolePage("tokens", lazy("Tokens"), "plug", "tokens"),
     ConsolePage("programs", lazy("Programs"), "plug", "tokens", Account.SUPERUSER, "programs"),

@@ -1,10 +1,11 @@
-"""The lines about the second factor on the page Sign-in."""
+"""The lines about the second factor and the sessions on the page Sign-in."""
 
 from typing import Any
 
+from clusters.people.factors import requirement
 from clusters.views.frame import UserRequest
 
 
 def context(request: UserRequest) -> dict[str, Any]:
     """Return the values for access/ways/factor.html."""
-    return {}
+    return {"factor_rule": requirement.rule().value}

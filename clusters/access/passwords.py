@@ -1,0 +1,61 @@
+"""Checks passwords, and counts the wrong ones. Local accounts are asked first, then the directory."""
+
+from django.contrib.auth import authenticate
+from django.contrib.auth.models import User
+from django.http import HttpRequest
+from django.utils import timezone
+from django.views.decorators.debug import sensitive_variables
+
+from clusters.access import company_accounts, failed_logins, signin, throttle
+from clusters.access.company_accounts import SourceUnavailable
+from clusters.access.signin import SignInWay
+from clusters.access.throttle import Attempt, MustWait
+
+SESSION_BACKEND = "django.contrib.auth.backends.ModelBackend"  # checks local passwords, and reads users of sessions
+
+
+class WrongPassword(Exception):
+    """Name and password do not belong to an account that may sign in with them."""
+
+
+@sensitive_variables()
+def identify(request: HttpRequest, attempt: Attempt, password: str) -> tuple[User, SignInWay]:
+    """Return the user with this name and password. Raises WrongPassword, MustWait, SourceUnavailable."""
+    try:
+        throttle.count_attempt(attempt, timezone.now())
+        found = _authenticate(request, attempt, password)
+    except (MustWait, WrongPassword):
+        failed_logins.record(attempt, timezone.now())
+        raise
+    throttle.forget_failures(attempt)
+    return found
+
+
+@sensitive_variables()
+def confirm(request: HttpRequest, password: str) -> None:
+    """Check the password of the signed-in user and remember the time. Raises as `identify`.
+
+    Attempts are counted for this session only, so that somebody who guesses elsewhere does not block the user.
+    """
+    attempt = Attempt(request.user.get_username(), signin.address_of(request), f"session {request.session.session_key}")
+    if identify(request, attempt, password)[0] != request.user:
+        raise WrongPassword
+    signin.remember_confirmation(request)
+
+
+@sensitive_variables()
+def _authenticate(request: HttpRequest, attempt: Attempt, password: str) -> tuple[User, SignInWay]:
+    try:
+        user = authenticate(request, username=attempt.name, password=password)
+    except SourceUnavailable:
+        # A local password was checked and was wrong: otherwise it could be guessed without limit meanwhile.
+        named = User.objects.filter(username=attempt.name).first()
+        if named and company_accounts.is_local(named):
+            failed_logins.record(attempt, timezone.now())
+        else:
+            throttle.take_back(attempt)
+        raise
+    way = SignInWay.PASSWORD if getattr(user, "backend", "") == SESSION_BACKEND else SignInWay.DIRECTORY
+    if not isinstance(user, User) or not signin.may_sign_in(user, way):
+        raise WrongPassword
+    return user, way
