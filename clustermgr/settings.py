@@ -72,6 +72,7 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "clustermgr.middleware.nul_characters.refuse_nul",
+    "clustermgr.middleware.view_as.ViewAs",
 ]
 ROOT_URLCONF = "clustermgr.urls"
 ASGI_APPLICATION = "clustermgr.asgi.application"

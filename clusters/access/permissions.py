@@ -139,7 +139,7 @@ def _own_audience(user: User) -> Audience:
     return Audience(
         _cluster_ids(cluster for cluster, _ in grants),
         _cluster_ids((*operated, *(row.cluster_id for row in rows if row.makes_operator))),
-        frozenset((row.cluster_id, row.permit) for row in rows if not row.makes_operator),
+        frozenset((row.cluster_id, row.permit) for row in rows if not row.makes_operator and row.permit.actions),
     )
 
 

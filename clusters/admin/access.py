@@ -8,19 +8,22 @@ from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
-from django.forms import ModelForm
+from django.forms import ModelForm, MultipleChoiceField
 from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from clusters.admin.readonly import BySuperusers, Scoped
 from clusters.connecting.addresses import parse_name
 from clusters.connecting.registration import RESERVED, count_unfinished, name_in_use
 from clusters.connecting.windows import passwords
+from clusters.domain.actions.permits import LimitKind
 from clusters.domain.messages import say
 from clusters.domain.protections import cluster_refusal
+from clusters.domain.rights.action_sets import possible_actions
 from clusters.ledger import lease, ledger, notify
-from clusters.models import Cluster, Grant, GroupGrant
+from clusters.models import Cluster, Grant, GroupGrant, LimitedPermission
 from clusters.operations import connections, services
 from clusters.presenters.current_state import state_of
 from clusters.presenters.pages.connection import removal_refusal
@@ -29,9 +32,10 @@ from clusters.presenters.words.sentences import sentence
 if TYPE_CHECKING:
     Inline = admin.TabularInline[Any, Any]
     FormOfCluster = ModelForm[Cluster]
+    FormOfPermission = ModelForm[LimitedPermission]
 else:
     Inline = admin.TabularInline
-    FormOfCluster = ModelForm
+    FormOfCluster = FormOfPermission = ModelForm
 
 
 class GrantInline(BySuperusers, Inline):
@@ -174,3 +178,30 @@ class GroupGrantAdmin(BySuperusers, Scoped):
     search_fields = ("group__name", "cluster__name")
     autocomplete_fields = ("group", "cluster")
     list_select_related = ("group", "cluster")
+
+
+class LimitedPermissionForm(FormOfPermission):
+    actions = MultipleChoiceField(
+        choices=lambda: sorted((name, name) for name in possible_actions(LimitKind.CLUSTER)),
+        required=False,
+        label=gettext_lazy("Chosen actions"),
+    )
+
+    def clean(self) -> dict[str, Any]:
+        """Require a user or a group. Raises ValidationError."""
+        cleaned: dict[str, Any] = super().clean() or {}
+        if bool(cleaned.get("user")) == bool(cleaned.get("group")):
+            raise ValidationError(_("Select a person or a group, not both."))
+        return cleaned
+
+
+@admin.register(LimitedPermission)
+class LimitedPermissionAdmin(BySuperusers, Scoped):
+    """Limited permissions. The page Access is easier, and shows their effect."""
+
+    list_display = ("limit_kind", "limit_value", "user", "group", "cluster", "action_set", "expires_at")
+    list_filter = ("limit_kind", "action_set", "cluster")
+    search_fields = ("user__username", "group__name", "cluster__name", "limit_value")
+    autocomplete_fields = ("user", "group", "cluster")
+    list_select_related = ("user", "group", "cluster")
+    form = LimitedPermissionForm

@@ -7,26 +7,78 @@ from typing import TYPE_CHECKING, Any
 
 from django.contrib import admin
 from django.contrib.auth.admin import GroupAdmin, UserAdmin
+from django.contrib.auth.forms import AdminPasswordChangeForm, UserChangeForm
 from django.contrib.auth.models import Group, User
-from django.http import HttpRequest
+from django.core.exceptions import PermissionDenied, ValidationError
+from django.db import transaction
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse
 
+from clusters.access import administrators
 from clusters.admin.readonly import BySuperusers, InPlainWords
 from clusters.models import GroupGrant, HiddenColumns, RefusedSignIn, SavedQuery, WrongTries
+from clusters.presenters.access.right_words import last_administrator
 
 if TYPE_CHECKING:
     People = UserAdmin[User]
+    ChangeForm = UserChangeForm[User]
+    PasswordForm = AdminPasswordChangeForm[User]
     Inline = admin.TabularInline[Any, Any]
 else:
     People = UserAdmin
+    ChangeForm = UserChangeForm
+    PasswordForm = AdminPasswordChangeForm
     Inline = admin.TabularInline
 
 admin.site.unregister(User)
 admin.site.unregister(Group)
 
 
+class PersonForm(ChangeForm):
+    def clean(self) -> dict[str, Any]:
+        """Keep the last local administrator. Raises ValidationError."""
+        cleaned: dict[str, Any] = super().clean() or {}
+        stays = cleaned.get("is_active") and cleaned.get("is_superuser")
+        if not stays and administrators.are_the_last([self.instance.pk]):
+            raise ValidationError(last_administrator())
+        return cleaned
+
+
+class PersonPasswordForm(PasswordForm):
+    def clean(self) -> dict[str, Any]:
+        """Keep the password of the last local administrator. Raises ValidationError."""
+        cleaned: dict[str, Any] = super().clean() or {}
+        if not cleaned.get("set_usable_password", True) and administrators.are_the_last([self.user.pk]):
+            raise ValidationError({"usable_password": last_administrator()})
+        return cleaned
+
+
 @admin.register(User)
 class PersonAdmin(BySuperusers, People):
-    """Users. Their permissions on clusters are on the pages of the clusters."""
+    """Users. Their permissions on clusters are on the pages of the clusters. One local administrator remains."""
+
+    form = PersonForm
+    change_password_form = PersonPasswordForm
+
+    def user_change_password(self, request: HttpRequest, *args: Any, **options: Any) -> HttpResponse:
+        """Check and save in one transaction."""
+        with transaction.atomic():
+            return super().user_change_password(request, *args, **options)
+
+    def get_deleted_objects(
+        self, objs: Any, request: HttpRequest
+    ) -> tuple[list[Any], dict[str, int], set[str], list[str]]:
+        """Protect the last local administrator."""
+        deleted, counts, needed, protected = super().get_deleted_objects(objs, request)
+        is_last = administrators.are_the_last([user.pk for user in objs])
+        return deleted, counts, needed, [*protected, last_administrator()] if is_last else protected
+
+    def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> None:
+        """Check again, because Django has no transaction around its action."""
+        with transaction.atomic():
+            if administrators.are_the_last([user.pk for user in queryset]):
+                raise PermissionDenied
+            super().delete_queryset(request, queryset)
 
 
 class GroupGrantInline(BySuperusers, Inline):

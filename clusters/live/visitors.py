@@ -17,7 +17,7 @@ from django.urls import Resolver404, resolve
 from django.utils import timezone
 from django.utils.crypto import constant_time_compare
 
-from clusters.access import permissions
+from clusters.access import permissions, view_as
 from clusters.ledger.notify import Account
 from clusters.live import page_limit, page_views, wall_view
 from clusters.live.regions import View
@@ -41,7 +41,7 @@ def _find_view_now(scope: Scope, address: str, language: str) -> View | None:
     if screen := _find_screen_now(scope, address):
         screens.record_use(screen, page_limit.accounts())
         return wall_view.view_of_wall(screen.wall)
-    user = signed_in_user(scope)
+    user = _shown_user(scope)
     supported = language if language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE
     return page_views.view_of(address, permissions.audience(user), supported) if user else None
 
@@ -51,6 +51,15 @@ def signed_in_user(scope: Scope) -> AbstractBaseUser | None:
     user = scope["user"]
     fresh = get_user_model().objects.filter(pk=user.pk, is_active=True).first() if user.is_authenticated else None
     return fresh if fresh and _is_signed_in(scope, fresh) else None
+
+
+def _shown_user(scope: Scope) -> AbstractBaseUser | None:
+    """Return the user whose permissions the page shows: during "View as", the other person."""
+    user, session = signed_in_user(scope), scope.get("session")
+    if user is None or session is None or not permissions.may_configure(user):
+        return user
+    stored = import_module(settings.SESSION_ENGINE).SessionStore(session.session_key)
+    return view_as.viewed_person(user, stored) if view_as.VIEWED in stored else user
 
 
 def _find_screen_now(scope: Scope, address: str) -> Screen | None:

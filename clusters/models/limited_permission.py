@@ -99,7 +99,7 @@ class LimitedPermission(models.Model):
             raise ValidationError({"cluster": _("Select the cluster of this machine or node.")})
         if self.action_set != ActionSet.CHOSEN:
             self.actions = []
-        elif not self.actions:
+        elif not self.actions and kind is not LimitKind.CLUSTER:  # without a limit and actions, it makes a reader
             raise ValidationError({"actions": _("Select at least one action.")})
         elif impossible := sorted(set(self.actions) - possible_actions(kind)):
             text = _("These actions are not possible with this limit: %(actions)s.")

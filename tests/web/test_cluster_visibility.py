@@ -35,6 +35,10 @@ PAGE_MODULES = (
 )
 SUPERUSER_MODULES = tuple(f"clusters.views.{page}" for page in ("adding", "alerts", "connection", "self_test", "walls"))
 SUPERUSER_MODULES += ("clusters.views.programs",)
+SUPERUSER_MODULES += tuple(
+    f"clusters.views.access.{page}"
+    for page in "giving mapped_groups right_form rights sign_in_page sources view_as".split()
+)
 TOKEN_MODULES = ("clusters.views.tokens", "clusters.presenters.pages.tokens")
 """Tokens belong to accounts. Their page filters the names of clusters itself, because it also names disabled ones."""
 MODELS = [model for app in ("clusters", "vms") for model in apps.get_app_config(app).get_models()]
@@ -156,6 +160,7 @@ def test_a_member_of_staff_cannot_change_the_password_of_a_superuser(staff: Clie
 def test_every_admin_table_with_clusters_is_restricted() -> None:
     unrestricted = {model.__name__ for model in MODELS if not isinstance(admin.site._registry[model], ReadOnly)}
     of_superusers = {"ApiToken", "PairingCode", "Program", "Screen", "Wall"}
+    of_superusers |= {"LimitedPermission"}
     of_superusers |= {"AlertAddress", "AlertMessage", "AlertRule", "QuietHours", "Silence"}
     assert (
         unrestricted

@@ -22,7 +22,7 @@ from vms.urls import urlpatterns as machine_patterns
 
 USER_ADDRESSES = {"start": (), "find": (), "incidents": (), "sessions": (), "sessions-end": (), "columns": ("role",)}
 USER_ADDRESSES |= {"query-save": (), "query-delete": (1,), "handover": (), "document": ("terms",), "terms": ("en",)}
-USER_ADDRESSES |= {"access": ()}
+USER_ADDRESSES |= {"access": (), "view-as-stop": ()}
 USER_ADDRESSES |= {"view": ("node",), "powershell-module": ()}
 USER_ADDRESSES |= {"tokens": (), "token-new": (), "token-renew": (1,), "token-end": (1,), "program-token": (1,)}
 CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
@@ -69,6 +69,10 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "all-sessions": (),
     "all-sessions-end": (1,),
     "mapped-groups": ("proxy",),
+    **dict.fromkeys(("mapped-group", "mapped-group-remove"), ("proxy", 1)),
+    **dict.fromkeys(("access-give", "access-effect", "view-as"), ()),
+    **dict.fromkeys(("access-person", "access-group"), (1,)),
+    **dict.fromkeys(("access-change", "access-change-effect", "access-remove"), ("person", 1)),
     **dict.fromkeys(
         (
             "connection connection-name connection-tests connection-switch connection-patch-command connection-remove "

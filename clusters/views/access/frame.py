@@ -9,7 +9,9 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from clusters.access import signin
 from clusters.views.frame import Crumb, UserRequest, themes
+from clusters.views.signin import password_error
 from clusters.views.superusers import superusers_only
 
 manages_access = superusers_only(
@@ -26,3 +28,8 @@ def render_access_page(
     crumbs = (Crumb(_("Clusters"), reverse("start")), *parents, Crumb(title))
     context = {"crumbs": crumbs, "themes": themes(), "tab": tab, "title": title, **content}
     return render(request, template, context, status=status)
+
+
+def identity_error(request: UserRequest) -> str:
+    """Return "" if the user has recently confirmed that it is them, or does so with this request."""
+    return password_error(request) if signin.is_password_entry_old(request) else ""
