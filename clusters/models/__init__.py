@@ -20,6 +20,7 @@ from clusters.models.limited_permission import LimitedPermission
 from clusters.models.masked_number import MaskedNumber
 from clusters.models.node import Interface, Network, Node
 from clusters.models.observed import Observed
+from clusters.models.openid import OpenIdLinkRequest, OpenIdProvider, OpenIdRenewal
 from clusters.models.operation import Claim, Operation
 from clusters.models.program import Program
 from clusters.models.protection import Protection
@@ -71,6 +72,9 @@ __all__ = (
     "Network",
     "Node",
     "Observed",
+    "OpenIdLinkRequest",
+    "OpenIdProvider",
+    "OpenIdRenewal",
     "Operation",
     "PairingCode",
     "PatchingRun",

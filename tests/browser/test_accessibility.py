@@ -31,6 +31,7 @@ PAGES = (
     "/find/?q=sql", "/find/?q=nobody-at-all", "/sessions/", "/health/details/", "/accounts/password_change/",
     "/nowhere", "/clusters/nowhere/", "/clusters/add/", "/help/actions/", "/admin/",
     "/admin/vms/virtualmachine/", "/walls/", "/walls/?new", "/wall/", "/tokens/new/", "/tokens/programs/new/",
+    "/access/", "/access/people/1/?object=SQL-PROD-02", "/access/sign-in/", "/access/sign-in/groups/proxy/",
 )  # fmt: skip
 SWEEPS = [
     pytest.param(

@@ -2,8 +2,7 @@
 
 from django.utils.translation import gettext as _
 
-from clusters.models import Directory
-from clusters.models.openid import OpenIdProvider
+from clusters.models import Directory, OpenIdProvider
 
 
 def source_names() -> dict[str, str]:
