@@ -1,8 +1,12 @@
 """Signing in at a real OpenLDAP server, and losing access there."""
 
 import signal
+import socket
 import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from datetime import timedelta
+from pathlib import Path
 from threading import Event
 
 import pytest
@@ -15,7 +19,8 @@ from clusters.access import signin, tokens
 from clusters.domain.directories import parse_server
 from clusters.models import AuditEntry, CompanyAccount, Directory, GroupGrant, Secret, WrongTries
 from clusters.people.directory import connection, worker
-from tests.directories import people
+from clusters.people.directory.problems import DirectoryError
+from tests.directories import people, relay
 from tests.directories.openldap import OpenLdap
 from tests.directories.people import LOCAL_PASSWORD, WRONG, attempt, check_everybody, map_group, sign_in, steps, user_of
 from tests.directories.server import BASE, PASSWORD
@@ -191,10 +196,40 @@ def test_a_server_that_hangs_is_given_up(server, scheme, monkeypatch):
     monkeypatch.setattr(connection, "LIMIT_SECONDS", 1)
     people.connect(server, servers=getattr(server, scheme))
     server.process.send_signal(signal.SIGSTOP)
-    began, processor = time.monotonic(), time.process_time()
+    began = time.monotonic()
     assert DOWN in attempt("anna")[1]
     assert time.monotonic() - began < 20
-    print(time.monotonic() - began, time.process_time() - processor)
+
+
+@pytest.mark.timeout(60, method="thread")
+def test_a_server_that_hangs_after_accepting_starttls_is_given_up(monkeypatch):
+    pytest.importorskip("ldap")
+    monkeypatch.setattr(connection, "LIMIT_SECONDS", 1)
+    with socket.create_server(("127.0.0.1", 0)) as listener, ThreadPoolExecutor() as threads:
+        opening = threads.submit(connection.Connection, parse_server(f"ldap://127.0.0.1:{listener.getsockname()[1]}"), "")
+        with listener.accept()[0] as client:
+            client.recv(100)
+            client.sendall(bytes.fromhex("300c02010178070a010004000400"))
+            assert isinstance(opening.exception(20), DirectoryError)
+
+
+@pytest.mark.parametrize("scheme", ["ldaps", "starttls"])
+def test_a_connection_that_takes_time_works(server, scheme, monkeypatch):
+    """On loopback, connections take no time. With a full queue, the system repeats the request after a second."""
+    monkeypatch.setattr(connection, "LIMIT_SECONDS", 60)
+    real = parse_server(getattr(server, scheme))
+    with socket.create_server(("127.0.0.1", 0), backlog=0) as listener, ThreadPoolExecutor() as threads:
+        slow = replace(real, port=listener.getsockname()[1])
+        directory = Directory(servers=[str(slow)], ca_certificate=server.authority.pem, search_account=ANNA)
+        with socket.create_connection(listener.getsockname()):
+            opening = threads.submit(connection.connect, directory, PASSWORD)
+            while f":{slow.port:04X} 02 " not in Path("/proc/net/tcp").read_text() and not opening.done():  # SYN_SENT
+                time.sleep(0.01)
+            listener.accept()[0].close()
+        listener.settimeout(60)
+        threads.submit(relay.copy, listener.accept()[0], real.port)
+        with opening.result() as opened:
+            assert not opened.refusal(ANNA, PASSWORD)
 
 
 def test_the_next_server_is_used_if_one_is_down(server):

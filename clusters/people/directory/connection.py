@@ -1,5 +1,6 @@
 """Encrypted connections to the servers of a directory. The optional packages are imported when one is opened."""
 
+import socket
 import ssl
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
@@ -48,7 +49,9 @@ class Connection:
     def __init__(self, server: Server, ca_certificate: str) -> None:
         self._ldap = library()
         with directory_errors():
-            self.raw = self._ldap.initialize(str(server))
+            # With OPT_CONNECT_ASYNC, the library would send STARTTLS before its own connection is established.
+            descriptor = _open(server).detach() if server.uses_starttls else None
+            self.raw = self._ldap.initialize(str(server), fileno=descriptor)
             self._set_options(ca_certificate)
             if server.uses_starttls:
                 self.raw.start_tls_s()
@@ -108,6 +111,7 @@ class Connection:
         raw.set_option(ldap.OPT_NETWORK_TIMEOUT, LIMIT_SECONDS)
         raw.set_option(ldap.OPT_TIMEOUT, LIMIT_SECONDS)
         raw.timeout = LIMIT_SECONDS
+        raw.set_option(ldap.OPT_CONNECT_ASYNC, ldap.OPT_ON)  # without it, a TLS handshake has no time limit
         raw.set_option(ldap.OPT_X_TLS_REQUIRE_CERT, ldap.OPT_X_TLS_DEMAND)
         raw.set_option(ldap.OPT_X_TLS_PROTOCOL_MIN, ssl.TLSVersion.TLSv1_2.value)
         with NamedTemporaryFile("w", encoding="ascii", suffix=".pem") as file:
@@ -139,6 +143,13 @@ def connect(directory: Directory, password: str) -> Connection:
         else:
             return connection
     raise failure
+
+
+def _open(server: Server) -> socket.socket:
+    try:
+        return socket.create_connection((server.host.strip("[]"), server.port), LIMIT_SECONDS)
+    except (OSError, UnicodeError) as error:
+        raise DirectoryError(Problem.NO_CONNECTION, str(error)) from error
 
 
 def _detail(error: Exception) -> str:
