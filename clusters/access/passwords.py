@@ -1,7 +1,8 @@
-"""Checks passwords, and counts the wrong ones. Local accounts are asked first, then the directory."""
+"""Checks passwords, and counts the wrong ones. Local accounts come before the directory."""
 
 from django.contrib.auth import authenticate
 from django.contrib.auth.models import User
+from django.core.exceptions import ValidationError
 from django.http import HttpRequest
 from django.utils import timezone
 from django.views.decorators.debug import sensitive_variables
@@ -20,7 +21,10 @@ class WrongPassword(Exception):
 
 @sensitive_variables()
 def identify(request: HttpRequest, attempt: Attempt, password: str) -> tuple[User, SignInWay]:
-    """Return the user with this name and password. Raises WrongPassword, MustWait, SourceUnavailable."""
+    """Return the user with this name and password.
+
+    Raises WrongPassword, MustWait, SourceUnavailable, and ValidationError if a directory refuses a right password.
+    """
     try:
         throttle.count_attempt(attempt, timezone.now())
         found = _authenticate(request, attempt, password)
@@ -54,6 +58,9 @@ def _authenticate(request: HttpRequest, attempt: Attempt, password: str) -> tupl
             failed_logins.record(attempt, timezone.now())
         else:
             throttle.take_back(attempt)
+        raise
+    except ValidationError:
+        throttle.take_back(attempt)
         raise
     way = SignInWay.PASSWORD if getattr(user, "backend", "") == SESSION_BACKEND else SignInWay.DIRECTORY
     if not isinstance(user, User) or not signin.may_sign_in(user, way):

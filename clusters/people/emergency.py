@@ -1,5 +1,6 @@
 """Reports when a local superuser signs in although there is a company sign-in. The sign-in is never refused."""
 
+import logging
 from functools import partial
 
 from django.contrib.auth.models import User
@@ -15,13 +16,18 @@ from clusters.audit.recording import record
 from clusters.domain.audit_events import AuditEvent
 from clusters.people import ways
 
+log = logging.getLogger(__name__)
+
 
 def report_if_emergency(request: HttpRequest, user: User) -> None:
     """Call this after the sign-in."""
     if user.is_superuser and signin.way_of(request) in signin.LOCAL_WAYS and ways.configured():
         record(AuditEvent.EMERGENCY_SIGN_IN, user, user.username, factor=request.session[signin.FACTOR])
         words = partial(_words, user.username, network_of(signin.address_of(request)))
-        tell_everybody("emergency.sign-in", words, reverse("all-sessions"), timezone.now())
+        try:
+            tell_everybody("emergency.sign-in", words, reverse("all-sessions"), timezone.now())
+        except Exception:  # a broken receiver must not lock out the one account that can repair it
+            log.exception("the alert about an emergency sign-in could not be stored")
 
 
 def _words(name: str, address: str) -> tuple[str, str]:

@@ -6,6 +6,7 @@ from hashlib import sha256
 from secrets import token_bytes
 from typing import Any
 
+import pytest
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
 from django.contrib.auth.models import User
@@ -23,6 +24,8 @@ from clusters.people.factors import codes, recovery
 PASSWORD = "a password of hers"
 SECRET = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP"
 HOST = "testserver"
+# The warning is about pages in frames, which the console forbids. allauth has no setting for it.
+WITH_PASSKEYS = pytest.mark.filterwarnings("ignore:The default verify_top_origin:DeprecationWarning")
 
 
 def enter_password(name: str = "erin", password: str = PASSWORD, **fields: str) -> Client:

@@ -20,7 +20,19 @@ from clusters.models import AlertAddress, AlertMessage, AuditEntry, CompanyAccou
 from clusters.people import entrance, ways
 from clusters.people.factors import requirement
 from tests.factors.conftest import Directory
-from tests.factors.steps import PASSWORD, Device, create_token, enter_password, give_app, grant, is_signed_in, make_old
+from tests.factors.steps import (
+    PASSWORD,
+    WITH_PASSKEYS,
+    Device,
+    create_token,
+    enter_password,
+    give_app,
+    grant,
+    is_signed_in,
+    make_old,
+)
+
+pytestmark = WITH_PASSKEYS
 
 LOGIN = "/accounts/login/"
 
@@ -111,11 +123,17 @@ def test_company_accounts_have_no_password_in_the_console(anna: User) -> None:
 
 
 def test_a_local_superuser_beside_a_company_sign_in_is_reported(root: User, erin: User, provider: None) -> None:
-    AlertAddress.objects.create(name="mail", service="mail", created_at=timezone.now())
+    AlertAddress.objects.create(name="mail", service="email", created_at=timezone.now())
     enter_password()
     assert is_signed_in(enter_password("root"))
     assert AuditEntry.objects.get(event="emergency-sign-in").subject == "root"
     assert AlertMessage.objects.get().subject == "The local superuser root has signed in"
+
+
+def test_a_broken_receiver_of_alerts_does_not_lock_out_the_superuser(root: User, provider: None) -> None:
+    AlertAddress.objects.create(name="unknown", service="unknown", created_at=timezone.now())
+    assert is_signed_in(enter_password("root"))
+    assert AuditEntry.objects.filter(event="emergency-sign-in").exists()
 
 
 def test_without_a_company_sign_in_there_is_no_emergency(root: User) -> None:

@@ -10,7 +10,9 @@ from django.utils import timezone
 
 from clusters.models import ApiToken
 from clusters.people.factors import passkeys
-from tests.factors.steps import Device, create_token, enter_password, is_signed_in, make_old
+from tests.factors.steps import WITH_PASSKEYS, Device, create_token, enter_password, is_signed_in, make_old
+
+pytestmark = WITH_PASSKEYS
 
 ALONE, SECOND, CONFIRM = "/accounts/login/passkey/", "/accounts/factor/passkey/", "/accounts/confirm/passkey/"
 

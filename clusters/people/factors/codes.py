@@ -3,6 +3,7 @@
 allauth remembers used codes and wrong attempts in the cache of one process, so only its calculation is used here.
 """
 
+import re
 from datetime import datetime
 from urllib.parse import quote, urlencode
 
@@ -11,7 +12,6 @@ from allauth.mfa.totp.internal import auth as totp
 from django.contrib.auth.models import User
 from django.db import transaction
 from django.utils.crypto import constant_time_compare
-from django.utils.safestring import SafeString
 from django.views.decorators.debug import sensitive_variables
 
 from clusters.connecting import stored_secrets
@@ -26,13 +26,13 @@ def new_secret() -> str:
     return str(totp.generate_totp_secret())
 
 
-def qr_code(secret: str, name: str, host: str) -> str:
-    """Return the SVG element that an app scans. It consists of a path, without any of these texts."""
+def qr_code(secret: str, name: str, host: str) -> dict[str, str]:
+    """Return `viewBox` and the path `d` of the picture that an app scans."""
     issuer = host.replace(":", " ")  # a colon ends the issuer in the label
     query = urlencode({"secret": secret, "issuer": issuer}, quote_via=quote)
     url = f"otpauth://totp/{quote(issuer)}:{quote(name)}?{query}"
     document = str(get_adapter().build_totp_svg(url))
-    return SafeString(document[document.index("<svg") :])
+    return dict(re.findall(r' (viewBox|d)="([^"]*)"', document))
 
 
 def code_at(secret: str, period: int) -> str:

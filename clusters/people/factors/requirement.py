@@ -46,7 +46,7 @@ def covers(required_for: RequiredFor, user: User) -> bool:
 
 
 def applies(user: User, session: SessionBase) -> bool:
-    """Whether the user needs a factor of the console. Not if the company sign-in has asked for one."""
+    """Whether the user needs a factor of the console. Not if the company sign-in has checked one."""
     return session.get(signin.FACTOR) not in (SignInWay.OPENID, SignInWay.PROXY) and covers(rule(), user)
 
 

@@ -13,6 +13,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters, sensitive_variables
 from django.views.decorators.http import require_http_methods, require_POST
 
@@ -33,6 +34,7 @@ def confirmed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponseBa
     """Allow a change only shortly after a confirmation. Otherwise, the page asks for one."""
 
     @signed_in
+    @never_cache
     @require_POST
     @sensitive_post_parameters()
     @wraps(view)
