@@ -142,7 +142,7 @@ def test_the_pages_for_factors_are_accessible(
     enter_password(page, "/accounts/factors/")
     check_page(page)
     page.click("form[action$='/app/'] button")
-    secret = page.inner_text("#app-key").replace(" ", "")
+    secret = page.inner_text("#secret-key").replace(" ", "")
     check_page(page)
     page.fill("main [name=code]", code(secret=secret))
     page.keyboard.press("Enter")
