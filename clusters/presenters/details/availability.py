@@ -6,6 +6,7 @@ The actions depend on the user, so frames do not contain them. A page requests t
 from collections.abc import Sequence
 from zlib import crc32
 
+from clusters.domain.actions.permits import role_of
 from clusters.domain.items import Limits
 from clusters.domain.keys import Key
 from clusters.domain.limits import ANY
@@ -21,8 +22,10 @@ def availability(state: State, keys: Sequence[Key]) -> str:
     nodes = [(node.id, node.state, node.paused, node.drain) for node in state.nodes()]
     shares = [getattr(state.get(key), "shares", ()) for key in keys]
     protected = sorted(key.id for key in state.kinds.get(Protection.kind, ()))
+    # Limited permissions depend on the tags and the node of a role.
+    roles = [(role.tags, role.owner) for key in keys if (role := role_of(state, key))]
     decisive = state.cluster.has_quorum, nodes, [limit.refuses for limit in limits if limit], shares, protected
-    return f"{crc32(repr(decisive).encode()):x}"
+    return f"{crc32(repr((decisive, roles)).encode()):x}"
 
 
 def availability_of(operation: Operation) -> str:

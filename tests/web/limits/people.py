@@ -49,8 +49,10 @@ def browser_of(user):
 
 def store(cluster, tags, owners=None):
     """Store the sample cluster with these tags and nodes, both by machine."""
-    owners, changed = owners or {}, []
-    for item in sample_cluster.items():
-        if isinstance(item, Role | VirtualMachine) and item.id in {*tags, *owners}:
-            changed.append(replace(item, tags=tags.get(item.id, ()), owner=owners.get(item.id, item.owner)))
+    owners = owners or {}
+    changed = (
+        replace(item, tags=tags.get(item.id, ()), owner=owners.get(item.id, item.owner))
+        for item in sample_cluster.items()
+        if isinstance(item, Role | VirtualMachine) and item.id in {*tags, *owners}
+    )
     sample_cluster.store(cluster, instead=tuple(changed))

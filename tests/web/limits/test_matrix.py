@@ -46,7 +46,7 @@ REFUSALS = set(
     "only-for-machines outside-limits".split()
 )
 ANSWERS = {"priority": "1000", "action": "1", "tags": "", "volume": "csv-01", "memory_mb": "2048"}
-"""Answers that affect no other objects. `test_reach.py` has the others."""
+"""Answers that affect no other objects. `tests/domain/test_rights.py` has the others."""
 
 
 def draw_permission(random, limit, action_set, is_certain):
@@ -135,10 +135,10 @@ class Examination:
         except ValueError:
             assert action.name not in ON_NODES
             return
-        # These two set values that other actions ask for, too, or that the page of all settings has.
-        if action.name in ("set-failures", "set-failover", "set-resource-failures", "set-machine", "set-monitoring"):
-            if not self.person.may(self.world, action.name, key.kind, key.id) and self.has_twin(key):
-                return
+        # These set values that other actions ask for, too, or that the page of all settings has.
+        is_shared = action.name in ("set-failures", "set-resource-failures", "set-machine", "set-monitoring")
+        if is_shared and not self.person.may(self.world, action.name, key.kind, key.id) and self.has_twin(key):
+            return
         try:
             with rolled_back():
                 services.request(self.cluster, command, self.user)
@@ -148,7 +148,7 @@ class Examination:
             self.compare("service", action.name, key, True)
 
     def has_twin(self, key):
-        twins = ("set-failures", "set-failover", "set-policies", "configure-machine")
+        twins = ("set-failover", "set-policies", "configure-machine")
         return any(self.person.may(self.world, name, key.kind, key.id) for name in twins)
 
     def page(self, action, key, answers):
