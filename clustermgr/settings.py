@@ -73,6 +73,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "clustermgr.middleware.nul_characters.refuse_nul",
     "clustermgr.middleware.view_as.ViewAs",
+    "clustermgr.middleware.waiting_requests.WaitingRequests",
 ]
 ROOT_URLCONF = "clustermgr.urls"
 ASGI_APPLICATION = "clustermgr.asgi.application"

@@ -1,5 +1,7 @@
 """The clusters app; it knows nothing of virtual machines, which register themselves from `vms`."""
 
+from typing import Any
+
 from django.apps import AppConfig
 from django.conf import settings
 from django.contrib.auth import get_user_model
@@ -21,11 +23,13 @@ class ClustersConfig(AppConfig):
         from clusters.domain import affinity, items, protections, storage_pools, unclustered_disks
         from clusters.ledger import mapping
         from clusters.people.factors import stored as stored_factors
+        from clusters.operations import approvals
         from clusters.presenters.details import places, roles  # noqa: F401 (words, tabs)
         from clusters.presenters.operations import details  # noqa: F401 (words, tabs)
         from clusters.presenters.words import catalogue, role_actions  # noqa: F401 (words, tabs)
         from clusters.walls import planned_work
 
+        approvals.requested.connect(_report_request)
         user_logged_in.connect(signin.remember_password_entry)
         user_logged_in.connect(sessions.remember_sign_in)
         user_logged_in.connect(session_keys.remember_rights)
@@ -53,3 +57,9 @@ class ClustersConfig(AppConfig):
         mapping.register(protections.Protection, models.Protection, has_history=False)
         mapping.register(items.ActiveFault, models.ActiveFault)
         mapping.register(items.Limits, models.Limits, volatile=("refuses",), has_history=False)
+
+
+def _report_request(approval: Any, **also: object) -> None:
+    from clusters.approvals import notices  # late, because the modules for alerts are slow to load
+
+    notices.report_request(approval)

@@ -23,7 +23,7 @@ LAYERS: tuple[frozenset[str], ...] = tuple(
         "presenters",
         "connecting",
         "alerts logs",
-        "people",
+        "people approvals",
         "walls forms",
         "live",
         "screens",

@@ -10,7 +10,9 @@ from ninja.errors import HttpError, ValidationError
 from clustermgr.error_pages import RETRY_SECONDS, database_fault, renew_connections
 from clusters.access.permissions import Denied
 from clusters.api.problems import Problem
+from clusters.api.tasks.approvals import describe_approval
 from clusters.domain.messages import say
+from clusters.operations.approvals import AwaitsApproval
 from clusters.operations.services import Refused
 
 log = logging.getLogger(__name__)
@@ -25,6 +27,10 @@ def as_problem(request: HttpRequest, error: Exception) -> Problem:
             return Problem(403, error.message)
         case Refused():
             return Problem(409, error.message)
+        case AwaitsApproval():
+            # Not 202: clients that do not know approvals would report success.
+            waiting = error.approval
+            return Problem(409, say("approval-required", id=waiting.key), approval=describe_approval(waiting))
         case Http404():
             return Problem(404, say("not-found"))
         case ValidationError():

@@ -24,7 +24,8 @@ from clusters.domain.protections import cluster_refusal
 from clusters.domain.rights.action_sets import possible_actions
 from clusters.ledger import lease, ledger, notify
 from clusters.models import Cluster, Grant, GroupGrant, LimitedPermission
-from clusters.operations import connections, services
+from clusters.domain.actions.definition import Risk
+from clusters.operations import approvals, connections, services
 from clusters.presenters.current_state import state_of
 from clusters.presenters.pages.connection import removal_refusal
 from clusters.presenters.words.sentences import sentence
@@ -123,6 +124,8 @@ class ClusterAdmin(BySuperusers, Scoped):
         names, now = [str(cluster) for cluster in objs], timezone.now()
         busy = [(str(cluster), removal_refusal(count_unfinished(cluster, now), cluster.enabled)) for cluster in objs]
         busy += [(str(cluster), sentence(cluster_refusal(state_of(cluster)))) for cluster in objs]
+        approved = (cluster for cluster in objs if approvals.is_needed(cluster, Risk.DESTROYS))
+        busy += [(str(cluster), sentence(say("approval-for-removal"))) for cluster in approved]
         protected = [f"{name}: {reason}" for name, reason in busy if reason]
         return list(names), {str(Cluster._meta.verbose_name_plural): len(names)}, set(), protected
 

@@ -16,6 +16,7 @@ from clusters.access import failed_logins
 from clusters.domain.operations import OPEN, Status
 from clusters.ledger import ledger, mapping, sources, totals
 from clusters.models import (
+    Approval,
     Change,
     Incident,
     Ledger,
@@ -116,6 +117,8 @@ def _delete_history(cluster_id: int, before: datetime, now: datetime) -> dict[st
     deleted = {name: _delete(rows) for name, rows in tables.items()}
     deleted["operations"] = _delete_operations(cluster_id, ended)
     deleted["patching runs"] = _delete(PatchingRun.objects.filter(cluster_id=cluster_id, ended_at__lt=before))
+    of_cluster_or_none = Q(cluster_id=cluster_id) | Q(cluster=None)
+    deleted["requests for approval"] = _delete(Approval.objects.filter(of_cluster_or_none, requested_at__lt=before))
     deleted["validation reports"] = _delete(_old_reports(cluster_id, before))
     return {**deleted, "incidents": _delete(incidents.filter(ended_at__isnull=False))}
 

@@ -23,6 +23,8 @@ from vms.urls import urlpatterns as machine_patterns
 USER_ADDRESSES = {"start": (), "find": (), "incidents": (), "sessions": (), "sessions-end": (), "columns": ("role",)}
 USER_ADDRESSES |= {"query-save": (), "query-delete": (1,), "handover": (), "document": ("terms",), "terms": ("en",)}
 USER_ADDRESSES |= {"access": (), "view-as-stop": ()}
+USER_ADDRESSES |= {"approvals": (), "approval-count": ()}
+USER_ADDRESSES |= {f"approval-{end}": ("ap-1",) for end in ("approve", "reject", "withdraw", "emergency", "forecast")}
 USER_ADDRESSES |= {"view": ("node",), "powershell-module": ()}
 USER_ADDRESSES |= {"tokens": (), "token-new": (), "token-renew": (1,), "token-end": (1,), "program-token": (1,)}
 CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
@@ -63,6 +65,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
 SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "add": (),
     "add-step": ("name",),
+    "approval-level": ("ams",),
     "access-sign-in": (),
     **dict.fromkeys(("directory", "directory-remove"), ()),
     "factor-rule": (),

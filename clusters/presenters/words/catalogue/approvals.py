@@ -29,6 +29,7 @@ APPROVALS = {
     "approval-token-invalid": lazy("The token with which this was requested is no longer valid."),
     "approval-unreadable": lazy("Another version of the console stored this request. It must be requested again."),
     "approval-time-passed": lazy("The planned start of this patching run has passed. It must be requested again."),
+    "approval-unfinished-operations": lazy("The cluster has operations that are in progress or have just ended."),
     "approval-needs-two": lazy(
         "Approval needs at least two people who may operate %(cluster)s. Give a second person the Operator role first."
     ),

@@ -1,0 +1,124 @@
+"""Describes a waiting request for the person who decides: its exact settings, and its effects at this moment."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, fields
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+
+from clusters.approvals.contents import commands_of
+from clusters.domain import codec
+from clusters.domain.actions.origins import action_of
+from clusters.domain.actions.command_risks import effects_of
+from clusters.domain.approvals import Topic
+from clusters.domain.commands import Command, setting_text
+from clusters.domain.keys import Key
+from clusters.domain.patching.run import Run
+from clusters.domain.state import State
+from clusters.models import Approval, Cluster
+from clusters.operations import connections, services
+from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS
+from clusters.presenters.words.fields import field_word
+from clusters.presenters.words.names import Names, name_of, names_of
+from clusters.presenters.words.sentences import sentence
+
+
+@dataclass(frozen=True, slots=True)
+class Effect:
+    """`is_new`: the requester has not seen it."""
+
+    text: str
+    is_new: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Details:
+    """`refused` are the names of objects that would be left out now, each with the reason."""
+
+    settings: tuple[str, ...] = ()
+    effects: tuple[Effect, ...] = ()
+    refused: tuple[tuple[str, str], ...] = ()
+    has_forecast: bool = False
+
+
+def present_details(approval: Approval, cluster: Cluster, state: State) -> Details:
+    """Return the details. A request of another version has none."""
+    try:
+        if approval.topic == Topic.COMMANDS:
+            return _of_commands(approval, cluster, state)
+        settings = tuple(_run_settings(approval, cluster)) if approval.topic == Topic.PATCHING else ()
+    except codec.Unreadable:
+        return Details()
+    text = _effect(approval, cluster)
+    return Details(settings, (Effect(text),) if text else ())
+
+
+def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
+    commands, names = commands_of(approval), names_of(state)
+    earlier = [codec.decode(effect) for effect in approval.effects]
+    effects = (Effect(sentence(effect, names), effect not in earlier) for effect in effects_of(commands, state))
+    settings = dict.fromkeys(line for command in commands for line in _settings(command, state, names))
+    is_few = len(commands) <= MAX_FORECAST_OBJECTS
+    checked = commands if is_few and len(commands) > 1 else []  # each needs several queries
+    reasons = ((command.subject, services.expected_refusal(cluster, command, state)) for command in checked)
+    refused = tuple((name_of(state, key), sentence(reason, names)) for key, reason in reasons if reason)
+    has_forecast = is_few and any((action := action_of(one, state)) and action.has_forecast for one in commands)
+    return Details(tuple(settings), tuple(effects), refused, has_forecast)
+
+
+def _settings(command: Any, state: State, names: Names) -> Iterator[str]:
+    """Yield each field of the command that says more than its object, such as the target of a move."""
+    assert isinstance(command, Command)
+    for name, value in _values(command):
+        if value in ("", None, ()) or value is False or (name == command.subject.kind and value == command.subject.id):
+            continue
+        text = _("Yes") if value is True else setting_text(value)
+        named = state.get(Key(name, text))
+        yield f"{capfirst(_field_label(name))}: {named.name if named else names.get(text, text)}"
+
+
+def _field_label(name: str) -> str:
+    labels = {"target": _("To"), "drain": _("Drain roles")}
+    return labels.get(name) or field_word(name)
+
+
+def _values(command: Any) -> Iterator[tuple[str, Any]]:
+    for field in fields(command):
+        value = getattr(command, field.name)
+        if field.name == "values":
+            yield from ((name, text or "–") for name, text in value)
+        else:
+            yield field.name, value
+
+
+def _run_settings(approval: Approval, cluster: Cluster) -> Iterator[str]:
+    run: Run = codec.decode(approval.content["run"])
+    at = f"{run.begins_at.astimezone(ZoneInfo(cluster.time_zone)):%Y-%m-%d %H:%M} ({cluster.time_zone})"
+    yield _("Starts at %(at)s") % {"at": at} if approval.content["is_planned"] else _("Starts after the approval")
+    if run.runs_command:
+        yield _("The console runs the patch command on each drained node")
+    else:
+        yield _("The console restarts each drained node") if run.restarts else _("A person patches each drained node")
+    yield f"{_('Nodes out of service at the same time')}: {run.at_once}"
+    if run.fails_back:
+        yield _("Fail roles back to each node afterwards")
+    if run.unattended:
+        yield _("Continue after a failure, until a third of the nodes have failed")
+
+
+def _effect(approval: Approval, cluster: Cluster) -> str:
+    removal = (
+        _("The simulated cluster is destroyed, with its history.")
+        if connections.is_simulated(cluster.backend)
+        else _("The console deletes the history and the keys of this cluster. The cluster itself keeps running.")
+    )
+    effects: dict[str, str] = {
+        Topic.PATCHING: _("The nodes are drained and patched in this order. The steps need no further approval."),
+        Topic.VALIDATION: _("The disk moves to each node and back. Roles that use it may be interrupted."),
+        Topic.REMOVE_CLUSTER: removal,
+        Topic.LOWER_LEVEL: _("Afterwards, one person can do more without approval."),
+        Topic.UNPROTECT: _("Afterwards, it is possible to delete or remove this."),
+    }
+    return effects.get(approval.topic, "")

@@ -1,0 +1,65 @@
+"""The texts of requests for approval: their titles, outcomes and levels."""
+
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.domain.approvals import Level, Outcome, Topic
+from clusters.models import Approval
+from clusters.presenters.words.actions import operation_label
+from clusters.presenters.words.states import StateMark
+
+MAX_NAMES = 3  # in a title
+
+LEVELS = {
+    Level.OFF: (lazy("No approval"), lazy("Operators and administrators need no second person.")),
+    Level.DESTROYS: (
+        lazy("Actions that destroy"),
+        lazy(
+            "Actions that ask you to type a name, such as turn off, delete, evict and force quorum. Also removing "
+            "the cluster and switching off delete protection."
+        ),
+    ),
+    Level.INTERRUPTS: (
+        lazy("Actions that destroy or interrupt"),
+        lazy("Also actions such as shut down, stop, drain and quick migrate, and patching runs."),
+    ),
+}
+"""The name of each level, and what it means."""
+
+TITLES = {
+    Topic.PATCHING: lazy("Patch nodes: %(what)s"),
+    Topic.VALIDATION: lazy("Validate the cluster, with a failover of %(what)s"),
+    Topic.REMOVE_CLUSTER: lazy("Remove %(what)s from the console"),
+    Topic.UNPROTECT: lazy("Switch off the delete protection of %(what)s"),
+}
+
+OUTCOMES = {
+    Outcome.WAITING: ("queued", "calm", lazy("Waiting for approval")),
+    Outcome.APPROVED: ("running", "calm", lazy("Approved by %(user)s")),
+    Outcome.SKIPPED: ("warn", "warn", lazy("Done by %(user)s without a second person")),
+    Outcome.REJECTED: ("off", "calm", lazy("Rejected by %(user)s")),
+    Outcome.WITHDRAWN: ("off", "calm", lazy("Withdrawn by %(user)s")),
+    Outcome.EXPIRED: ("off", "calm", lazy("Expired")),
+}
+
+
+def title_of(approval: Approval) -> str:
+    """Return what is requested, such as "Turn off: DC-01, DC-02". It needs nothing of the cluster."""
+    what = ", ".join(approval.names[:MAX_NAMES])
+    if more := len(approval.names[MAX_NAMES:]):
+        what += " " + _("and %(count)s more") % {"count": more}
+    if approval.topic == Topic.LOWER_LEVEL:
+        if approval.content["level"] == Level.OFF:
+            return _("Switch off approval for %(what)s") % {"what": what}
+        return _("Require approval only for actions that destroy in %(what)s") % {"what": what}
+    if approval.topic in TITLES:
+        return str(TITLES[Topic(approval.topic)]) % {"what": what}
+    commands = approval.content.get("commands", ())
+    labels = dict.fromkeys(operation_label(command["$"].partition(".")[2], command) for command in commands)
+    return f"{', '.join(labels) or approval.topic}: {what}"
+
+
+def outcome_mark(approval: Approval, outcome: Outcome) -> StateMark:
+    """Return what became of the request, and who decided that."""
+    shape, tone, word = OUTCOMES[outcome]
+    return StateMark(shape, tone, str(word) % {"user": approval.decided_by_name})

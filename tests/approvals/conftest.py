@@ -1,0 +1,53 @@
+"""The sample cluster with approval for everything that interrupts. Alice and Olga operate it, Root is a superuser."""
+
+import pytest
+from django.contrib.auth.models import User
+from django.test import Client
+from django.utils import timezone
+
+from clusters.models import AlertAddress, Approval, ApprovalRule, Grant
+from tests.api.conftest import user_with
+from tests.web.conftest import alice, bob, charlie, cluster, pretend  # noqa: F401 (fixtures)
+
+PAGE = "/access/requests/"
+HTMX = {"HX-Request": "true", "HX-Target": "dialog"}
+TURN_OFF = "/clusters/ams/do/turn-off?kind=role&key=dc-02"
+
+
+@pytest.fixture(autouse=True)
+def rule(cluster):  # noqa: F811
+    return ApprovalRule.objects.create(cluster=cluster, level="interrupts")
+
+
+@pytest.fixture
+def olga(cluster):  # noqa: F811
+    return browser_of(user_with("olga", cluster, Grant.Tier.OPERATOR))
+
+
+@pytest.fixture
+def root(db):
+    return browser_of(User.objects.create_superuser("root"))
+
+
+def browser_of(user):
+    client = Client()
+    client.force_login(user)
+    return client
+
+
+def turn_off(client):
+    """Ask to turn off DC-02, and return the request."""
+    assert client.post(TURN_OFF, {"typed": "DC-02", "reason": "it <b>hangs</b>"}, headers=HTMX).status_code == 202
+    return Approval.objects.latest("pk")
+
+
+def decide(client, approval, decision="approve", **fields):
+    return client.post(f"{PAGE}{approval.key}/{decision}", fields)
+
+
+def outcome_of(approval):
+    return Approval.objects.get(pk=approval.pk).outcome
+
+
+def receiver(name, service="email", **values):
+    return AlertAddress.objects.create(name=name, service=service, created_at=timezone.now(), **values)
