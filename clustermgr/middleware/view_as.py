@@ -14,7 +14,9 @@ from clusters.access import view_as
 from clusters.views.access.view_as import ended, refused
 
 AS_SUPERUSER = frozenset({"view-as-stop", "logout", "set_language"})
-GENERAL_PAGES = frozenset("start find terms document incidents handover columns access approvals".split())
+GENERAL_PAGES = frozenset(
+    "start find terms document incidents handover columns access approvals approval-count".split()
+)
 """The only pages outside clusters. Tokens, sessions and second factors of the person stay private."""
 CLUSTER_PAGES = "clusters/<slug:slug>/"
 CLOSED_CLUSTER_PAGES = ("machine-screen", "logs", "connection")  # beginnings of names

@@ -6,6 +6,7 @@ Observed objects and history are read-only.
 from clusters.admin import (
     access,
     alerting,
+    approvals,
     credentials,
     factors,
     names,
@@ -21,6 +22,7 @@ from clusters.admin import (
 __all__ = (
     "access",
     "alerting",
+    "approvals",
     "credentials",
     "factors",
     "names",

@@ -122,7 +122,7 @@ def present_card(approval: Approval, user: User, audience: Audience, now: dateti
         left_out=tuple((name, sentence(why, names)) for name, why in contents.left_out(approval)),
         destroys=approval.risk == Risk.DESTROYS,
         obstacle=sentence(deciding.obstacle(approval, now), names),
-        denial=_("You asked for this. A second person must approve it.")
+        denial=_("This is your request. A second person must approve it.")
         if is_requester
         else sentence(deciders.refusal(user, audience, approval), names),
         is_own=is_own,

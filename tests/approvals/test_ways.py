@@ -3,9 +3,11 @@
 import pytest
 from django.contrib.auth.models import User
 from django.db import connection
+from django.db.models import F
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
+from clusters.admin.bulk import PREFIX
 from clusters.domain import protections
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import risk_of
@@ -86,7 +88,10 @@ def test_a_batch_is_one_request_without_the_objects_that_are_refused(alice, olga
 
 
 def test_harmless_commands_wait_with_the_dangerous_one_of_their_batch(alice, cluster):
-    requests = [batches.Request("a", SetRole("dc-01", (("priority", "1000"),))), batches.Request("b", StopRole("sofs-01"))]
+    requests = [
+        batches.Request("a", SetRole("dc-01", (("priority", "1000"),))),
+        batches.Request("b", StopRole("sofs-01")),
+    ]
     with pytest.raises(AwaitsApproval):
         batches.request_each(cluster, requests, account(), batch="both")
     assert not Operation.objects.exists()
@@ -102,8 +107,9 @@ def test_a_repetition_needs_its_own_approval(alice, olga):
 
 @pytest.mark.parametrize("together", ["", "?together"])
 def test_an_undo_that_interrupts_needs_approval(alice, olga, together):
-    alice.post("/clusters/ams/do/set-vote?kind=node&key=ams-hv01&key=ams-hv02", {"assigned_vote": "0"})
+    alice.post(f"{SHUT_DOWN}&key=dc-01&key=dc-02")
     decide(olga, Approval.objects.get())
+    Operation.objects.update(undo=F("command"))
     end_operations("succeeded")
     assert alice.post(f"/clusters/ams/undo/{Operation.objects.first().key}{together}", headers=HTMX).status_code == 202
     assert (Approval.objects.count(), Operation.objects.count()) == (2, 2)
@@ -114,6 +120,7 @@ def test_an_undo_that_interrupts_needs_approval(alice, olga, together):
 def test_a_bulk_edit_of_the_administration_says_that_it_waits(root):
     rows = list(VirtualMachine.objects.filter(key__in=["dc-01", "dc-02"]).values_list("pk", flat=True))
     fields = {"action": "stop-machine", "_selected_action": rows, "agreed": "1", "token": "click"}
+    fields |= {"rows": ",".join(map(str, rows)), f"{PREFIX}-reason": "maintenance"}
     answer = root.post("/admin/vms/virtualmachine/", fields, follow=True)
     assert "A second person must approve" in answer.text
     assert (Approval.objects.count(), Operation.objects.exclude(status="refused").count()) == (1, 0)
@@ -158,7 +165,10 @@ def test_removing_the_cluster_needs_a_second_superuser(root, olga, cluster):
 
 
 def test_the_cluster_cannot_be_removed_in_another_way(root, cluster):
-    assert "A second person must approve" in root.post(f"/admin/clusters/cluster/{cluster.pk}/delete/", {"post": "yes"}).text
+    assert (
+        "A second person must approve"
+        in root.post(f"/admin/clusters/cluster/{cluster.pk}/delete/", {"post": "yes"}).text
+    )
     with pytest.raises(services.Refused):
         services.remove_cluster(cluster)
     assert Cluster.objects.exists()

@@ -7,10 +7,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ccon.call import Call
-from ccon.errors import DONE, FAILED, WrongUse
+from ccon.errors import DONE, FAILED, Problem, WrongUse
 from ccon.results import print_answer, tell_refusals
 from ccon.tables import details
-from ccon.terminal import printable, sentence, show, show_json
+from ccon.terminal import printable, sentence, show, show_json, tell
 from ccon.waiting import finish
 
 
@@ -18,7 +18,13 @@ def change(call: Call) -> int:
     path, body = call.path, call.body() if call.command.has_body else None
     if call.command.is_action:
         body = _with_objects(call, body or {})
-    answer = call.connection.send(call.command.method, path, call.query, body, call.key())
+    try:
+        answer = call.connection.send(call.command.method, path, call.query, body, call.key())
+    except Problem as error:
+        if "approval" not in error.problem:
+            raise
+        tell(sentence(error.problem))
+        return finish(call, error.problem["approval"])
     if not isinstance(answer, dict):
         print_answer(call, answer)
         return DONE

@@ -22,6 +22,11 @@ def has_succeeded(work: Work) -> bool:
     return work.get("status") == "succeeded" or (work.get("status") == "ended" and work.get("result") != "failed")
 
 
+def is_approval(answer: Work) -> bool:
+    """Return whether the answer is a request that needs a second person."""
+    return "topic" in answer and "decided_by" in answer
+
+
 def needs_person(work: Work) -> bool:
     """Return whether a patching run cannot continue before somebody decides."""
     return "decisions" in work and work.get("status") in ("waiting", "paused")

@@ -10,6 +10,7 @@ from typing import Any
 
 from ccon.call import Call
 from ccon.errors import Failure, WrongUse
+from ccon.progress import is_approval
 from ccon.tables import details, table
 from ccon.terminal import printable, sentence, show, show_json, tell
 
@@ -27,7 +28,7 @@ def print_answer(call: Call, answer: Any) -> None:
     elif "items" in answer:
         show(*table(answer["items"], noun, call.values.get("columns", "")))
         tell(*([] if answer["items"] else [f"No {noun} found."]))
-    elif "operations" in answer:
+    elif "operations" in answer and not is_approval(answer):
         show(*table(answer["operations"], "operations"))
     else:
         show(*details(answer))

@@ -20,6 +20,7 @@ COLUMNS = {
     "patching": "id status progress begins_at ended_at requested_by detail",
     "events": "at level name message detail",
     "actions": "name title possible refusal",
+    "approvals": "id title status owner requested_at reason",
 }
 """By list. Other lists show their first fields."""
 MAX_COLUMNS = 8

@@ -10,7 +10,7 @@ from typing import Any
 from ccon.call import Call
 from ccon.connection import segment
 from ccon.errors import DONE, FAILED, INTERRUPTED, STILL_RUNNING, Failure, Unreachable
-from ccon.progress import Progress, has_ended, has_succeeded, needs_person
+from ccon.progress import Progress, has_ended, has_succeeded, is_approval, needs_person
 from ccon.results import print_answer
 from ccon.terminal import sentence, tell
 
@@ -37,6 +37,8 @@ def wait_for_ids(call: Call) -> int:
 
 def finish(call: Call, answer: dict[str, Any]) -> int:
     """Wait for the work in an answer if the options say so, print the result, and return the exit code."""
+    if is_approval(answer):
+        return _finish_approval(call, answer)
     noun, works = _work_in(call, answer)
     code = _wait(call, noun, works) if is_waiting(call) else DONE
     print_answer(call, answer)
@@ -47,6 +49,33 @@ def finish(call: Call, answer: dict[str, Any]) -> int:
         tell(f"The work has not ended. To wait for it: ccon -c {call.connection.settings.cluster} {again}")
     has_failed = any(has_ended(work) and not _is_as_wanted(call, work) for work in works)
     return code or (FAILED if has_failed or answer.get("refused") else DONE)
+
+
+def _finish_approval(call: Call, approval: dict[str, Any]) -> int:
+    """Do the same for a request that needs a second person. After its approval, its work counts."""
+    code = _wait(call, "approvals", [approval]) if is_waiting(call) else DONE
+    for left_out in approval["left_out"]:
+        tell(f"Refused: {left_out['name']}: {left_out['detail']}")
+    if approval["operations"]:
+        return finish(call, {"operations": approval["operations"]}) or (FAILED if approval["left_out"] else DONE)
+    if approval["run"] is not None and is_waiting(call):
+        noun = "patching" if approval["topic"] == "patching" else "validations"
+        return _finish_run(call, noun, call.connection.get(call.in_cluster(f"{noun}/{approval['run']}")))
+    print_answer(call, approval)
+    if not approval["ended"]:
+        cluster = call.connection.settings.cluster
+        tell(
+            f"The request waits for approval. To wait for it: ccon -c {cluster} approvals show {approval['id']} --wait"
+        )
+        return code or STILL_RUNNING
+    is_as_wanted = approval["status"] in ("approved", "skipped") or call.command.words[-1] in ("reject", "withdraw")
+    return DONE if is_as_wanted else FAILED
+
+
+def _finish_run(call: Call, noun: str, run: dict[str, Any]) -> int:
+    code = _wait(call, noun, [run])
+    print_answer(call, run)
+    return code or (DONE if has_succeeded(run) else FAILED)
 
 
 def _is_as_wanted(call: Call, work: dict[str, Any]) -> bool:

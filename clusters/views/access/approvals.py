@@ -6,7 +6,7 @@ from datetime import datetime
 
 from django.contrib.auth.models import User
 from django.http import Http404, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -14,7 +14,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 from django_htmx.http import HttpResponseClientRefresh
 
-from clusters.access import permissions, signin
+from clusters.access import permissions, selectors, signin
 from clusters.access.permissions import Denied
 from clusters.approvals import contents, deciders, deciding, levels
 from clusters.approvals.page import count_for, mark_seen, present_card, present_requests
@@ -144,7 +144,10 @@ def forecast(request: UserRequest, key: str) -> HttpResponse:
 @manages_access
 def level(request: UserRequest, slug: str) -> HttpResponse:
     """Show the dialog that chooses which actions of a cluster need approval (GET), or change that (POST)."""
-    cluster, error = get_object_or_404(Cluster, slug=slug), ""
+    try:
+        cluster, error = selectors.cluster(permissions.audience(request.user), slug), ""
+    except Cluster.DoesNotExist:
+        raise Http404 from None
     if request.method == "POST" and not (error := _change_level(request, cluster)):
         return _show_page(request)
     present = approvals.level_of(cluster)
@@ -174,7 +177,9 @@ def _change_level(request: UserRequest, cluster: Cluster) -> str:
 
 
 def _find(request: UserRequest, key: str) -> Approval:
-    return get_object_or_404(deciders.visible(request.user, permissions.audience(request.user)), key=key)
+    if (found := deciders.visible(request.user, permissions.audience(request.user)).filter(key=key).first()) is None:
+        raise Http404
+    return found
 
 
 def _show_page(request: UserRequest) -> HttpResponse:

@@ -29,6 +29,12 @@ options:
       - After that, the task fails and names its operations. They continue in the console.
     type: int
     default: 3600
+  wait_for_approval:
+    description:
+      - If the cluster requires the approval of a second person, wait for it until O(timeout), and then continue.
+      - Otherwise, the task fails with the code C(approval-required). The request keeps waiting in the console.
+    type: bool
+    default: false
 notes:
   - "The module calls the API of the console. Run it on the control node, with C(delegate_to: localhost)."
   - Check mode needs only a token with the scope C(read).

@@ -91,7 +91,7 @@ class Api:
             text = f"{problem['field']}: {text}"
         if problem.get("code") == "not-found":  # the sentence does not say what is missing
             text += f" Requested: {error.url}"
-        fields = {name: problem[name] for name in ("code", "refused") if name in problem}
+        fields = {name: problem[name] for name in ("code", "refused", "approval") if name in problem}
         after = error.headers.get("Retry-After", "0")
         if error.code not in TEMPORARY or not after.isdecimal() or int(after) > max(PAUSES_S):
             return Failure(text, status=error.code, **fields)

@@ -18,6 +18,7 @@ CONNECTION = {
     "ca_path": {"type": "path"},
     "allow_http": {"type": "bool", "default": False},
     "timeout": {"type": "int", "default": 3600},
+    "wait_for_approval": {"type": "bool", "default": False},
 }
 MAX_WAIT_S = 25  # of one request; proxies end longer ones
 POLL_S = 1.0
@@ -63,7 +64,14 @@ class Task:
     def change(self, method: str, path: tuple[str, ...], body: Json, wait: bool = True) -> Json:
         """Request a change, and wait for it. In check mode, only ask whether it is needed and possible."""
         body, check = {**self.values("reason"), **body}, "yes" if self.is_check else None
-        answer = self._api.send(method, (*self._cluster, *path), body, check=check)
+        try:
+            answer = self._api.send(method, (*self._cluster, *path), body, check=check)
+        except Failure as failure:
+            if "approval" not in failure.fields:
+                raise
+            if not self.params["wait_for_approval"]:
+                raise Failure(f"{failure} To wait for the decision, set wait_for_approval.", **failure.fields) from None
+            answer = self._after_approval(failure.fields["approval"])
         self.result["changed"] |= answer["changed"]
         self.result["operations"] += answer.get("operations", [])
         for name in ("effects", "forecast", "changes"):
@@ -75,6 +83,20 @@ class Task:
             text = " ".join(f"{refusal['object']}: {sentence(refusal)}" for refusal in refused)
             raise Failure(text, code=refused[0]["code"], refused=refused)
         return answer
+
+    def _after_approval(self, approval: Json) -> Json:
+        """Wait for the decision of a second person. Return what the request would have answered without approval."""
+        self.result["approval"] = approval
+        while not approval["ended"]:
+            left_s = self._ends_at - time.monotonic()
+            if left_s <= 0:
+                raise self._late(f"The request {approval['id']} still waits for approval in the console.")
+            wait_s = min(MAX_WAIT_S, math.ceil(left_s))
+            approval = self.result["approval"] = self.get("approvals", approval["id"], wait=wait_s)
+        if approval["status"] not in ("approved", "skipped"):
+            raise Failure(f"{approval['title']}: {approval['detail']}", code=f"approval-{approval['status']}")
+        refused = [{"object": one["name"], "code": "left-out", "detail": one["detail"]} for one in approval["left_out"]]
+        return {"changed": True, "operations": approval["operations"], "refused": refused, "unchanged": []}
 
     def wait_for(self, operations: list[Json]) -> list[Json]:
         """Return the operations when all have ended. The result of the task has their latest state."""
