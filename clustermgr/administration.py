@@ -15,6 +15,12 @@ INTERNALS = "internals"
 class Administration(AdminSite):
     """Groups the tables whose page sets `is_internal`."""
 
+    def __init__(self, name: str = "admin") -> None:
+        super().__init__(name)
+        from clusters.audit.deletions import delete_selected  # needs the tables, which are loaded after this module
+
+        self.add_action(delete_selected)
+
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
         """Return the tables that the user may see, with the internal ones in a group at the end."""
         apps: list[Any] = super().get_app_list(request, app_label)

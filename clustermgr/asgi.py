@@ -15,12 +15,12 @@ from channels.auth import AuthMiddlewareStack
 from channels.routing import ProtocolTypeRouter, URLRouter
 from channels.security.websocket import AllowedHostsOriginValidator
 
+from clustermgr.middleware.audit import RecordedSockets
 from clustermgr.middleware.origins import OwnPagesOnly
 from clusters.live.routing import websocket_urlpatterns
 from vms.screens.routing import screen_urlpatterns
 
 _sockets = URLRouter([*websocket_urlpatterns, *screen_urlpatterns])  # type: ignore[list-item]  # its stubs know consumers only
-# The origin is checked before the session is read, so that foreign pages cause no query.
-application = ProtocolTypeRouter(
-    {"http": _http, "websocket": AllowedHostsOriginValidator(OwnPagesOnly(AuthMiddlewareStack(_sockets)))}
-)
+# The origin is checked before the session is read, so that foreign pages cannot use it.
+_of_own_pages = AllowedHostsOriginValidator(OwnPagesOnly(AuthMiddlewareStack(RecordedSockets(_sockets, has_user=True))))
+application = ProtocolTypeRouter({"http": _http, "websocket": RecordedSockets(_of_own_pages, has_user=False)})

@@ -3,6 +3,8 @@
 import os
 import sys
 
+SERVERS = frozenset({"run", "serve", "runcontroller"})  # their work is that of the console, not of who started them
+
 
 def main() -> None:
     """Run the command that the arguments name."""
@@ -11,9 +13,13 @@ def main() -> None:
     from django.core.management import execute_from_command_line
 
     from clustermgr.environment import SettingError
+    from clusters.audit.origin import Origin, coming_from
+    from clusters.domain.audit_events import Way
 
+    name = "".join(sys.argv[1:2])
     try:
-        execute_from_command_line(sys.argv)
+        with coming_from(Origin() if name in SERVERS else Origin(Way.COMMAND, command=name)):
+            execute_from_command_line(sys.argv)
     except SettingError as error:
         sys.exit(f"Error in a setting. {error}.")
 

@@ -20,6 +20,8 @@ VAR_DIR = folders.data()
 try:
     VAR_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
     SECRET_KEY = os.environ.get("CLUSTERMGR_SECRET_KEY") or keyfile.read_or_create(VAR_DIR / "secret-key")
+    # The keys of the audit log, newest first. The first follows from the secret key, which all processes share.
+    AUDIT_KEYS = keyfile.audit_keys(text("CLUSTERMGR_AUDIT_KEYS"), VAR_DIR / "audit-keys", SECRET_KEY)
 except OSError as _error:
     raise SettingError(f"CLUSTERMGR_VAR_DIR: {VAR_DIR} cannot be used: {_error.strerror}") from _error
 
@@ -59,6 +61,7 @@ MIDDLEWARE = [
     "clustermgr.middleware.content_policy.send_policy",
     "clustermgr.middleware.private_pages.prevent_caching",
     "clustermgr.middleware.health.report_health",
+    "clustermgr.middleware.audit.record_requests",
     "clustermgr.middleware.api.serve_api",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.locale.LocaleMiddleware",
@@ -147,6 +150,7 @@ STALE_AFTER_SECONDS = 15  # after this time without a response, the quorum of a 
 LEASE_SECONDS = 15  # a controller that does not renew its lease for this long loses its cluster
 CONTROLLER_POLL_SECONDS = 1  # requests of other processes are found at the latest after this time
 TOMBSTONE_HOURS = 24  # browsers that were offline for longer load their page again
+AUDIT_DAYS = number("CLUSTERMGR_AUDIT_DAYS", 400)  # older entries of the audit log are deleted
 HISTORY_DAYS = 90  # older changes are deleted, except the newest value of each object
 
 # Languages and time

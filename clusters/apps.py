@@ -20,6 +20,7 @@ class ClustersConfig(AppConfig):
         """Register how each kind of item is stored, and load the modules that add texts and tabs."""
         from clusters import models
         from clusters.access import session_keys, sessions, signin
+        from clusters.audit import signals as audit_signals
         from clusters.domain import affinity, items, protections, storage_pools, unclustered_disks
         from clusters.ledger import mapping
         from clusters.people.factors import stored as stored_factors
@@ -41,6 +42,7 @@ class ClustersConfig(AppConfig):
             changed.connect(sessions.check_pages_on_group_change, sender=models.LimitedPermission)
             changed.connect(planned_work.show_change, sender=models.Silence)
         m2m_changed.connect(sessions.check_pages_on_group_change, sender=get_user_model().groups.through)
+        audit_signals.connect()
         mapping.register(items.ClusterInfo, models.ClusterInfo, volatile=("updating",))
         mapping.register(items.Node, models.Node, volatile=("memory_used_mb",))
         mapping.register(items.Network, models.Network)

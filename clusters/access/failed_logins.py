@@ -11,6 +11,7 @@ from django.contrib.auth import get_user_model
 from django.db.models import F
 
 from clusters.access.throttle import Attempt, network_of
+from clusters.audit.refusals import record_refused_sign_in
 from clusters.models import RefusedSignIn
 
 MAX_ROWS_PER_HOUR = 200
@@ -18,6 +19,7 @@ MAX_ROWS_PER_HOUR = 200
 
 def record(attempt: Attempt, now: datetime) -> None:
     """Count a refused attempt."""
+    record_refused_sign_in(attempt.name)
     hour = now.replace(minute=0, second=0, microsecond=0)
     row_of = {"hour": hour, "name": _existing_name(attempt.name), "address": network_of(attempt.address)}
     rows = RefusedSignIn.objects.filter(hour=hour)

@@ -13,7 +13,10 @@ from django.contrib.auth.models import User
 from django.db import transaction
 
 from clusters.access import throttle
+from clusters.audit import entries, refusals
+from clusters.audit.changes import record_change
 from clusters.domain import pauses
+from clusters.domain.audit_events import AuditEvent
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.scopes import included
 from clusters.ledger import notify
@@ -69,6 +72,8 @@ def check(text: str, address: str, now: datetime) -> ApiToken:
         throttle.count_attempt(throttle.Attempt("", address, f"token {throttle.network_of(address)}"), now)
         raise InvalidToken(say("no-valid-token"))
     if reason := refusal(token, address, now):
+        owner = token.owner.get_username()
+        refusals.add(entries.compose(AuditEvent.ACCESS_REFUSED, owner, token.name, "API", "", {"reason": reason.code}))
         raise InvalidToken(reason)
     _remember_use(token, address, now)
     return token
@@ -89,7 +94,9 @@ def refusal(token: ApiToken, address: str, now: datetime) -> Message:
 
 def end(token: ApiToken, now: datetime) -> None:
     """End the token, and make its open streams notice that."""
-    ApiToken.objects.filter(pk=token.pk, ended_at=None).update(ended_at=now)
+    with transaction.atomic():
+        if ApiToken.objects.filter(pk=token.pk, ended_at=None).update(ended_at=now):
+            record_change(token, "ended", {"owner": token.owner.get_username()})
     transaction.on_commit(partial(notify.account_changed, token.owner_id))
 
 

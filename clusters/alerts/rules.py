@@ -55,6 +55,8 @@ def save(cluster_id: int | None, chosen: Iterable[Setting]) -> None:
     """Store these rules for a cluster, or for all. Only what differs is stored, so that later changes for all apply."""
     for setting in chosen:
         code = setting.rule.code.value
+        if setting == Settings().of(cluster_id)[code]:  # the audit log shows only the rules that have changed
+            continue
         AlertRule.objects.filter(cluster=cluster_id, rule=code).delete()
         inherited = Settings().of(cluster_id)[code]
         if setting != inherited:

@@ -90,5 +90,6 @@ def identify(request: HttpRequest, needs: Scope, accepts_limits: bool = False) -
         raise Problem(401, invalid.message) from None
     except MustWait as wait:
         raise Problem(429, say("too-many-wrong-tokens"), retry_seconds=wait.seconds) from None
+    vars(request)["token_user"] = caller.user  # for the audit log, also if the scope is missing
     caller.require(needs)
     return caller

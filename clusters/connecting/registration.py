@@ -16,6 +16,7 @@ from django.contrib.auth.models import User
 from django.db import transaction
 from django.db.models import Q
 
+from clusters.audit.changes import record_change
 from clusters.backends.access_checks import ConnectionTests, Finding, HostKey, Secrets, Verdict
 from clusters.backends.base import Refused
 from clusters.connecting import credentials
@@ -100,6 +101,7 @@ def rename(cluster: Cluster, name: str, by: User) -> None:
         if connections.is_simulated(cluster.backend):
             services.request(cluster, RenameCluster(name), by)
         Cluster.objects.filter(pk=cluster.pk).update(name=name)
+        record_change(cluster, "changed", {"before": [f"name: {cluster.name}"], "after": [f"name: {name}"]})
         _log_change(by, cluster, CHANGE, {"name"})
         # The connection to a real cluster contains the name.
         if not connections.is_simulated(cluster.backend):

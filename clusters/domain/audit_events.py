@@ -3,6 +3,16 @@
 from enum import StrEnum
 
 
+class Way(StrEnum):
+    """How the person, or the console itself, caused the event."""
+
+    PAGE = "page"
+    TOKEN = "token"  # noqa: S105 (no secret)
+    SCHEDULE = "schedule"  # the console by itself, such as the steps of a patching run
+    COMMAND = "command"
+    DIRECTORY = "directory"  # also an OpenID provider or a proxy
+
+
 class AuditEvent(StrEnum):
     """What happened."""
 
@@ -19,10 +29,35 @@ class AuditEvent(StrEnum):
     VIEWED_AS = "viewed-as"
     SETTING_CHANGED = "setting-changed"
     PROTECTION_CHANGED = "protection-changed"
+    TOKEN_CHANGED = "token-changed"  # noqa: S105 (no secret)
+    CLUSTER_CHANGED = "cluster-changed"
+    ADMINISTRATION_CHANGED = "administration-changed"
     ACCESS_REFUSED = "access-refused"
+    REFUSALS_COUNTED = "refusals-counted"
+    SCREEN_SHOWN = "screen-shown"
+    RUN_STARTED = "run-started"
+    RUN_DECIDED = "run-decided"
+    RUN_ENDED = "run-ended"
+    AUDIT_EXPORTED = "audit-exported"
+    ENTRIES_DELETED = "entries-deleted"
+    BACKUP_RESTORED = "backup-restored"
+    CHAIN_BROKEN = "chain-broken"
+    LAST_SEAL = "last-seal"
+    OPERATION_ENDED = "operation-ended"
+    CANCEL_REQUESTED = "cancel-requested"
     OPERATION_REQUESTED = "operation-requested"
     APPROVAL_REQUESTED = "approval-requested"
     APPROVAL_GIVEN = "approval-given"
     APPROVAL_REJECTED = "approval-rejected"
     APPROVAL_WITHDRAWN = "approval-withdrawn"
     APPROVAL_SKIPPED = "approval-skipped"
+
+
+REFUSALS = frozenset({AuditEvent.SIGN_IN_REFUSED, AuditEvent.ACCESS_REFUSED})
+ALARMING = REFUSALS | {
+    AuditEvent.REFUSALS_COUNTED,
+    AuditEvent.EMERGENCY_SIGN_IN,
+    AuditEvent.APPROVAL_SKIPPED,
+    AuditEvent.CHAIN_BROKEN,
+}
+"""Events that are sent with a higher severity."""

@@ -8,6 +8,7 @@ controller that has lost its lease. Without a change there is no commit, no numb
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from functools import partial
 from uuid import uuid4
 
 from django.db import transaction
@@ -24,6 +25,7 @@ from clusters.domain.operations import OPEN, Status
 from clusters.domain.protections import Protection, shares_objects, with_protections
 from clusters.domain.state import State
 from clusters.ledger import cluster_names, history, mapping, masked_numbers, protections, snapshots, sources, totals
+from clusters.ledger.endings import end_operations
 from clusters.ledger.lease import LeaseLost, revoke
 from clusters.ledger.pace import Pace, is_volatile
 from clusters.ledger.snapshots import Snapshot
@@ -154,7 +156,7 @@ def reset(cluster_id: int) -> int:
         # Unknown, not failed: a real cluster may have carried out what was sent to it.
         ended = Operation.objects.filter(cluster_id=cluster_id, status__in=list(OPEN))
         message = codec.encode(say("cluster-was-reset"))
-        ended.update(status=Status.UNKNOWN, message=message, ended_at=now, seq=number)
+        end_operations(ended, status=Status.UNKNOWN, message=message, ended_at=now, seq=number)
         Ledger.objects.filter(cluster_id=cluster_id).update(cursor="", at=None, read_at=None)
     return number
 
@@ -176,7 +178,7 @@ def _end_unreadable(row: Operation) -> None:
         message = codec.encode(say("unknown-command", action=row.action))
         number = next_seq(row.cluster_id)
         rows = Operation.objects.filter(pk=row.pk)
-        rows.update(status=Status.FAILED, message=message, ended_at=timezone.now(), seq=number)
+        end_operations(rows, status=Status.FAILED, message=message, ended_at=timezone.now(), seq=number)
         Claim.objects.filter(operation=row).delete()
 
 
@@ -306,7 +308,9 @@ def _write_operation(number: int, operation: operations.Operation, now: datetime
     """Write the columns that belong to the controller, unless a request has ended the operation meanwhile. Requests
     write `cancel_requested`."""
     ended = operation.status not in OPEN
-    Operation.objects.filter(key=operation.key, status__in=list(OPEN)).update(
+    rows = Operation.objects.filter(key=operation.key, status__in=list(OPEN))
+    write = partial(end_operations, rows) if ended else rows.update
+    write(
         status=operation.status,
         progress=operation.progress,
         message=codec.encode(operation.message),

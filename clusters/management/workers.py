@@ -4,8 +4,10 @@ import asyncio
 
 from clusters.alerts.token_reminders import TokenWorker
 from clusters.alerts.worker import AlertWorker
+from clusters.audit.worker import AuditWorker
 from clusters.connecting.self_test_worker import SelfTestWorker
 from clusters.incidents.worker import IncidentWorker
+from clusters.operations.retention import are_ages_right
 from clusters.operations.supervisor import Supervisor
 from clusters.people.directory.worker import DirectoryWorker
 from clusters.runs.worker import patching_worker, validation_worker
@@ -17,3 +19,4 @@ async def run_workers() -> None:
         runs = (patching_worker(), validation_worker(), SelfTestWorker(), DirectoryWorker())
         for worker in (Supervisor(), IncidentWorker(), AlertWorker(), TokenWorker(), *runs):
             group.create_task(worker.run())
+        group.create_task(AuditWorker(are_ages_right).run())

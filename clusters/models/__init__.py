@@ -4,7 +4,7 @@ from clusters.models.access import Grant, GroupGrant
 from clusters.models.alerting import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
 from clusters.models.api_token import ApiToken
 from clusters.models.approval import Approval, ApprovalRule
-from clusters.models.audit import AuditEntry
+from clusters.models.audit import AuditChain, AuditEntry, AuditReceiver, RefusalCount
 from clusters.models.choice import HiddenColumns, SavedQuery
 from clusters.models.cluster import Cluster
 from clusters.models.company_account import CompanyAccount, DirectoryGroup
@@ -43,7 +43,9 @@ __all__ = (
     "ApiToken",
     "Approval",
     "ApprovalRule",
+    "AuditChain",
     "AuditEntry",
+    "AuditReceiver",
     "Blob",
     "Change",
     "Claim",
@@ -81,6 +83,7 @@ __all__ = (
     "Program",
     "Protection",
     "QuietHours",
+    "RefusalCount",
     "RefusedSignIn",
     "Resource",
     "Role",

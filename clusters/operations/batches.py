@@ -20,6 +20,7 @@ from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Status
 from clusters.ledger import ledger, notify, snapshots
+from clusters.ledger.endings import operation_ended
 from clusters.models import Cluster, Operation
 from clusters.operations import approvals, repeating, services, undoing
 
@@ -222,6 +223,9 @@ def _store(cluster: Cluster, refusals: Sequence[Operation], batch: str) -> list[
         for refusal in refusals:
             refusal.seq = number
         Operation.objects.bulk_create(refusals, ignore_conflicts=True)
+        keys = set(Operation.objects.filter(cluster=cluster, seq=number).values_list("key", flat=True))
+        for new in (refusal for refusal in refusals if refusal.key in keys):
+            operation_ended.send(Operation, operation=new)
         transaction.on_commit(partial(notify.position_changed_from_thread, cluster.pk, number))
     tokens = {refusal.token for refusal in refusals}
     stored = Operation.objects.filter(cluster=cluster, batch=batch, status=Status.REFUSED).order_by("pk")

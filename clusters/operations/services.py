@@ -14,10 +14,12 @@ from django.utils import timezone
 
 from clusters.access import permissions
 from clusters.access.permissions import User
+from clusters.audit import recording
 from clusters.backends.base import MAIN_SOURCE
 from clusters.domain import codec, protections, undo
 from clusters.domain.actions import admission
 from clusters.domain.actions.definition import ActionContext, Risk
+from clusters.domain.audit_events import AuditEvent
 from clusters.domain.claims import SETTINGS, SUPERSEDED, claims
 from clusters.domain.commands import CLUSTER, Command, PatchNode, PauseNode, ResumeNode, StartUpdating
 from clusters.domain.keys import Key
@@ -25,6 +27,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.state import State
 from clusters.ledger import clocks, lease, ledger, notify, snapshots
+from clusters.ledger.endings import end_operations
 from clusters.ledger.protections import with_stored
 from clusters.models import Claim, Cluster, Ledger, Operation, PatchingRun, Source
 from clusters.operations import approvals, repeating, undoing
@@ -144,6 +147,8 @@ def cancel(operation: Operation, user: User) -> None:
         open_ = Operation.objects.filter(pk=operation.pk, status__in=list(OPEN))
         if not open_.filter(cancellable=True).update(cancel_requested=True, seq=number):
             raise Refused(say("cannot-be-cancelled" if open_.exists() else "already-ended"))
+        named = {"action": operation.action, "operation": operation.key}
+        recording.record(AuditEvent.CANCEL_REQUESTED, user, operation.subject_name, operation.cluster, **named)
         if not open_.filter(cluster__enabled=True).exists():
             _end_queued(open_)
         _notify_after_commit(operation.cluster_id, number)
@@ -295,7 +300,7 @@ def _end_superseded(superseded: Operation, by: Command, number: int) -> None:
     """End the operation in the database only: in the cluster, the new command ends it."""
     message = say("cancelled-by-resume") if isinstance(by, ResumeNode) else say("replaced-by", command=by.name)
     rows = Operation.objects.filter(pk=superseded.pk)
-    rows.update(status=Status.CANCELLED, message=codec.encode(message), ended_at=timezone.now(), seq=number)
+    end_operations(rows, status=Status.CANCELLED, message=codec.encode(message), ended_at=timezone.now(), seq=number)
     Claim.objects.filter(operation=superseded).delete()
 
 
@@ -308,7 +313,7 @@ def _end_queued(open_: QuerySet[Operation]) -> None:
         # A controller that is just stopping must not start the operation any more.
         lease.revoke(row.cluster_id)
         message = codec.encode(say("cancelled-before-start"))
-        open_.update(status=Status.CANCELLED, message=message, ended_at=timezone.now())
+        end_operations(open_, status=Status.CANCELLED, message=message, ended_at=timezone.now())
         Claim.objects.filter(operation=row).delete()
 
 

@@ -13,9 +13,11 @@ from django.utils import timezone
 
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
+from clusters.audit.recording import record
 from clusters.domain import codec
 from clusters.domain.actions.definition import Risk
 from clusters.domain.approvals import Topic
+from clusters.domain.audit_events import AuditEvent
 from clusters.domain.commands import StartUpdating
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -135,7 +137,10 @@ def decide(row: PatchingRun, decision: str, node: str, user: User, at: datetime)
 
     def decided(run: Run) -> Run:
         changed = change(run, node, at)
-        return changed if changed == run else changed.with_decision(Decided(decision, node, by, at))
+        if changed == run:
+            return run
+        record(AuditEvent.RUN_DECIDED, user, f"patching {row.pk}", row.cluster, decision=decision, node=node)
+        return changed.with_decision(Decided(decision, node, by, at))
 
     RUNS.change(row, decided)
     if not _may_continue(row):

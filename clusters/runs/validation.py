@@ -7,9 +7,11 @@ from django.db import transaction
 
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
+from clusters.audit.recording import record
 from clusters.domain import codec
 from clusters.domain.actions.definition import Risk
 from clusters.domain.approvals import Topic
+from clusters.domain.audit_events import AuditEvent
 from clusters.domain.commands import CLUSTER
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
@@ -54,7 +56,14 @@ def start(
 def cancel(row: ValidationRun, user: User) -> None:
     """Keep the results so far, and leave out the other tests. A disk that was moved still returns. Raises Denied."""
     permissions.require_operator(user, row.cluster)
-    RUNS.change(row, lambda run: run if run.cancelled else validation.cancel(run))
+
+    def cancelled(run: Validation) -> Validation:
+        if run.cancelled:
+            return run
+        record(AuditEvent.RUN_DECIDED, user, f"validation {row.pk}", row.cluster, decision="cancel")
+        return validation.cancel(run)
+
+    RUNS.change(row, cancelled)
 
 
 def step(row: ValidationRun) -> bool:

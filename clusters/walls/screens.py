@@ -13,6 +13,7 @@ from django.db.models import QuerySet
 from django.http import HttpResponseBase
 from django.utils import timezone
 
+from clusters.audit.changes import record_change
 from clusters.domain import pauses
 from clusters.ledger import notify
 from clusters.ledger.notify import Account
@@ -66,7 +67,9 @@ def _with_access(now: datetime) -> QuerySet[Screen]:
 
 def revoke(screen: Screen, now: datetime) -> None:
     """End the access of a screen, also on its open page."""
-    Screen.objects.filter(pk=screen.pk, revoked_at=None).update(revoked_at=now)
+    with transaction.atomic():
+        if Screen.objects.filter(pk=screen.pk, revoked_at=None).update(revoked_at=now):
+            record_change(screen, "revoked", {"wall": screen.wall.name})
     transaction.on_commit(lambda: notify.account_changed(account(screen)))
 
 

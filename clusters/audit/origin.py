@@ -1,0 +1,52 @@
+"""Knows by which way the present work was started, so that functions that record need no request."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, TypeAlias
+
+from clusters.domain.audit.entry import Entry
+from clusters.domain.audit_events import Way
+
+if TYPE_CHECKING:  # the command line imports this before Django has its settings
+    from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
+
+Person: TypeAlias = "AbstractBaseUser | AnonymousUser | None"
+
+
+@dataclass(frozen=True, slots=True)
+class Origin:
+    """A request, a command or a worker. `user` is a function, because a request learns its user later."""
+
+    way: Way = Way.SCHEDULE
+    address: str = ""
+    user: Callable[[], Person] = lambda: None
+    command: str = ""
+    refusals: list[Entry] | None = None  # of a request: stored at its end, outside its transactions
+
+
+_BY_ITSELF = Origin()
+_current = ContextVar("audit origin", default=_BY_ITSELF)
+
+
+def current() -> Origin:
+    """Return the origin of the present work."""
+    return _current.get()
+
+
+@contextmanager
+def coming_from(origin: Origin) -> Iterator[None]:
+    """Give this origin to all entries of the block."""
+    before = _current.set(origin)
+    try:
+        yield
+    finally:
+        _current.reset(before)
+
+
+@contextmanager
+def working_as(way: Way) -> Iterator[None]:
+    """Record the changes of the block as those of a directory or another part, not of the person of the request."""
+    with coming_from(replace(current(), way=way, user=lambda: None)):
+        yield

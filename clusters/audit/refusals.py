@@ -1,0 +1,109 @@
+"""Records refused sign-ins and refused access, but only so many that strangers cannot fill the disk.
+
+Each account has limits of its own, so that many attempts with other names do not hide an attack on it. What exceeds
+a limit is counted, and the count becomes one entry after the hour.
+"""
+
+import logging
+from collections.abc import Sequence
+from datetime import datetime
+from ipaddress import ip_address, ip_network
+
+from django.contrib.auth.models import User
+from django.db import Error, transaction
+from django.db.models import F
+
+from clusters.audit import entries, origin
+from clusters.domain.audit.entry import Entry
+from clusters.domain.audit_events import AuditEvent
+from clusters.models import RefusalCount
+
+STRANGERS = "strangers"
+PER_HOUR = {"sign-in": 30, "account": 60, "address": 20, STRANGERS: 100}
+"""The most entries: for the sign-ins with one name, the requests of one account, one address, and all strangers."""
+NOT_ACCEPTED = "name or password not accepted"
+IPV6_SITE_BITS = 64
+
+log = logging.getLogger(__name__)
+
+
+def record_refused_sign_in(name: str, reason: str = NOT_ACCEPTED) -> None:
+    """Record the attempt. A name that no account has is left out, because people type passwords into that field."""
+    add(entries.compose(AuditEvent.SIGN_IN_REFUSED, _existing_name(name), "", "", "", {"reason": reason}))
+
+
+def add(entry: Entry) -> None:
+    """Store the refusal: in a request at its end, otherwise now."""
+    pending = origin.current().refusals
+    if pending is None:
+        store([entry])
+    else:
+        pending.append(entry)
+
+
+def store(refusals: Sequence[Entry]) -> None:
+    """Store the refusals of one request: of each kind, the first that says more than `NOT_ACCEPTED`."""
+    chosen: dict[str, Entry] = {}
+    for entry in sorted(refusals, key=lambda entry: entry.details.get("reason") == NOT_ACCEPTED):
+        chosen.setdefault(entry.event, entry)
+    try:
+        for entry in chosen.values():
+            with transaction.atomic():
+                if _is_within_limits(entry):
+                    entries.store(entry)
+    except Error as error:  # the request is refused anyway
+        log.error("A refusal could not be stored in the audit log: %s", error)
+
+
+def record_counts(now: datetime) -> None:
+    """Record how many refusals of past hours have no entry, and delete their counters."""
+    for row in RefusalCount.objects.exclude(hour=_hour(now)).order_by("pk"):
+        with transaction.atomic():
+            is_mine = RefusalCount.objects.filter(pk=row.pk).delete()[0]
+            if is_mine and (count := row.count - _limit(row.source)) > 0:
+                details = {"count": count, "hour": f"{row.hour:%Y-%m-%d %H:%M} UTC"}
+                entries.store(entries.compose(AuditEvent.REFUSALS_COUNTED, "", "", row.source, "", details))
+
+
+def _is_within_limits(entry: Entry) -> bool:
+    hour = _hour(entry.at)
+    if entry.person:
+        return _count(hour, f"{'sign-in' if entry.event == AuditEvent.SIGN_IN_REFUSED else 'account'} {entry.person}")
+    address = f"address {_network(entry.address)}"
+    is_full = RefusalCount.objects.filter(hour=hour, source=STRANGERS, count__gte=PER_HOUR[STRANGERS]).exists()
+    # Then further addresses get no counters, which would fill the disk, too.
+    return (is_full or _count(hour, address)) and _count(hour, STRANGERS)
+
+
+def _count(hour: datetime, source: str) -> bool:
+    """Count a refusal, and return whether it is within the limit. The row stays locked until the commit."""
+    key = {"hour": hour, "source": source[:200]}
+    RefusalCount.objects.bulk_create([RefusalCount(**key)], ignore_conflicts=True)
+    RefusalCount.objects.filter(**key).update(count=F("count") + 1)
+    return not RefusalCount.objects.filter(**key, count__gt=_limit(source)).exists()
+
+
+def _limit(source: str) -> int:
+    return PER_HOUR[source.partition(" ")[0]]
+
+
+def _hour(at: datetime) -> datetime:
+    return at.replace(minute=0, second=0, microsecond=0)
+
+
+def _network(address: str) -> str:
+    try:
+        parsed = ip_address(address)
+    except ValueError:
+        return "unknown"
+    if plain := parsed if parsed.version == 4 else parsed.ipv4_mapped:
+        return str(plain)
+    return str(ip_network((parsed.packed, IPV6_SITE_BITS), strict=False))
+
+
+def _existing_name(typed: str) -> str:
+    name = typed.strip()
+    if not name or not name.isprintable():
+        return ""
+    alike = list(User.objects.filter(username__iexact=name).values_list("username", flat=True))
+    return name if name in alike else next(iter(alike), "")

@@ -1,0 +1,91 @@
+"""Seals new entries each second, and looks after the audit log: counted refusals, old entries, the daily check."""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable
+from datetime import datetime, timedelta
+
+from clusters.audit import refusals, sealing
+from clusters.audit.checking import Check
+from clusters.domain import pauses
+from clusters.ledger import lease
+from clusters.ledger.database_threads import in_database_thread
+from clusters.models import AuditChain
+
+SEAL_SECONDS = 1.0
+LOOK_SECONDS = 5.0  # whether a check is due
+CHECK_PAUSE_SECONDS = 0.05  # between the parts of a check, for the pages of this process
+CLEAN_UP_SECONDS = 600.0
+CHECK_INTERVAL = timedelta(days=1)
+CHECK_TIME_LIMIT = timedelta(minutes=15)  # then its process has probably ended
+
+log = logging.getLogger(__name__)
+
+
+class AuditWorker:
+    """The work of one process. `are_ages_right` says whether the clock can be trusted."""
+
+    def __init__(self, are_ages_right: Callable[[datetime], bool]) -> None:
+        self._are_ages_right = are_ages_right
+
+    async def run(self) -> None:
+        """Work until cancelled."""
+        async with asyncio.TaskGroup() as group:
+            group.create_task(_repeat(_seal, SEAL_SECONDS))
+            group.create_task(_repeat(check_if_due, LOOK_SECONDS))
+            group.create_task(_repeat(self._clean_up, CLEAN_UP_SECONDS))
+
+    async def _clean_up(self) -> None:
+        now = await in_database_thread(lease.clock)
+        await in_database_thread(refusals.record_counts, now)
+        if await in_database_thread(self._may_delete, now):
+            while await in_database_thread(sealing.delete_old, now):
+                await asyncio.sleep(SEAL_SECONDS)
+
+    def _may_delete(self, now: datetime) -> bool:
+        """Return whether old entries are deleted now: in the first hour of a day, so that this makes few entries."""
+        return now.hour == 0 and self._are_ages_right(now)
+
+
+async def _repeat(work: Callable[[], Awaitable[None]], seconds: float) -> None:
+    while True:
+        await asyncio.sleep(seconds)
+        try:
+            await work()
+        except Exception:
+            log.exception("the audit log could not be sealed or checked")  # the database may be unavailable
+
+
+async def _seal() -> None:
+    while await in_database_thread(lambda: sealing.seal(lease.clock())) == sealing.BATCH:
+        await asyncio.sleep(CHECK_PAUSE_SECONDS)
+
+
+async def check_if_due() -> None:
+    """Check the whole log if that is due and no other process does it."""
+    if not await in_database_thread(_claim_check):
+        return
+    check = await in_database_thread(Check)
+    while await in_database_thread(check.advance):
+        await asyncio.sleep(CHECK_PAUSE_SECONDS)
+    await in_database_thread(lambda: check.store(lease.clock()))
+    if check.inspection.findings:
+        log.error("The audit log was changed, or its key is missing. `manage.py checkaudit` shows the entries.")
+
+
+def is_checking(ends: AuditChain) -> bool:
+    """Return whether a check is requested or in progress."""
+    return ends.check_begun_at is None or ends.checked_at is None or ends.checked_at < ends.check_begun_at
+
+
+def request_check() -> None:
+    """Let a worker check the log within seconds."""
+    AuditChain.objects.update(check_begun_at=None)
+
+
+def _claim_check() -> bool:
+    ends, now = sealing.chain(), lease.clock()
+    pause = CHECK_TIME_LIMIT if is_checking(ends) else CHECK_INTERVAL
+    if ends._state.adding or (ends.check_begun_at and not pauses.is_over(pause, ends.check_begun_at, now)):
+        return False
+    return bool(AuditChain.objects.filter(check_begun_at=ends.check_begun_at).update(check_begun_at=now))
