@@ -45,10 +45,15 @@ WATCHED = {
     "clusters.DirectoryGroup": Watch(AuditEvent.RIGHTS_CHANGED, "mapped group"),
     "clusters.ApiToken": Watch(AuditEvent.TOKEN_CHANGED, "token", "owner scopes clusters networks expires_at"),
     "clusters.Program": Watch(AuditEvent.ACCOUNT_CHANGED, "program", "description"),
-    "clusters.Cluster": Watch(AuditEvent.CLUSTER_CHANGED, "cluster", "name backend time_zone description enabled", "options"),
+    "clusters.Cluster": Watch(
+        AuditEvent.CLUSTER_CHANGED, "cluster", "name backend time_zone description enabled", "options"
+    ),
     "clusters.Credential": Watch(AuditEvent.CLUSTER_CHANGED, "credential", "name fingerprint", "ciphertext"),
     "clusters.AlertAddress": Watch(
-        AuditEvent.SETTING_CHANGED, "alert address", "name service shown least_level all_clusters language", "ciphertext"
+        AuditEvent.SETTING_CHANGED,
+        "alert address",
+        "name service shown least_level all_clusters language",
+        "ciphertext",
     ),
     "clusters.AlertRule": Watch(AuditEvent.SETTING_CHANGED, "alert rule"),
     "clusters.QuietHours": Watch(AuditEvent.SETTING_CHANGED, "quiet hours"),
@@ -58,7 +63,7 @@ WATCHED = {
     "clusters.AuditReceiver": Watch(
         AuditEvent.SETTING_CHANGED, "audit receiver", "name format host port", "path authority"
     ),
-}  # fmt: skip
+}
 NAMES = {"ciphertext": "secret", "tier": "permission", "user_permissions": "permissions"}
 
 

@@ -5,6 +5,8 @@ import logging
 from collections.abc import Awaitable, Callable
 from datetime import datetime, timedelta
 
+from django.utils import timezone
+
 from clusters.audit import refusals, sealing
 from clusters.audit.checking import Check
 from clusters.domain import pauses
@@ -14,7 +16,7 @@ from clusters.models import AuditChain
 
 SEAL_SECONDS = 1.0
 LOOK_SECONDS = 5.0  # whether a check is due
-CHECK_PAUSE_SECONDS = 0.05  # between the parts of a check, for the pages of this process
+PAUSE_SECONDS = 0.05  # between the parts of long work, for the pages of this process
 CLEAN_UP_SECONDS = 600.0
 CHECK_INTERVAL = timedelta(days=1)
 CHECK_TIME_LIMIT = timedelta(minutes=15)  # then its process has probably ended
@@ -27,6 +29,7 @@ class AuditWorker:
 
     def __init__(self, are_ages_right: Callable[[datetime], bool]) -> None:
         self._are_ages_right = are_ages_right
+        self._deleted_at: datetime | None = None
 
     async def run(self) -> None:
         """Work until cancelled."""
@@ -38,13 +41,11 @@ class AuditWorker:
     async def _clean_up(self) -> None:
         now = await in_database_thread(lease.clock)
         await in_database_thread(refusals.record_counts, now)
-        if await in_database_thread(self._may_delete, now):
-            while await in_database_thread(sealing.delete_old, now):
-                await asyncio.sleep(SEAL_SECONDS)
-
-    def _may_delete(self, now: datetime) -> bool:
-        """Return whether old entries are deleted now: in the first hour of a day, so that this makes few entries."""
-        return now.hour == 0 and self._are_ages_right(now)
+        # Once a day, because each deletion makes an entry.
+        is_due = self._deleted_at is None or pauses.is_over(CHECK_INTERVAL, self._deleted_at, now)
+        if is_due and await in_database_thread(self._are_ages_right, now):
+            self._deleted_at = now
+            await _in_parts(lambda: sealing.delete_old(now))
 
 
 async def _repeat(work: Callable[[], Awaitable[None]], seconds: float) -> None:
@@ -57,8 +58,15 @@ async def _repeat(work: Callable[[], Awaitable[None]], seconds: float) -> None:
 
 
 async def _seal() -> None:
-    while await in_database_thread(lambda: sealing.seal(lease.clock())) == sealing.BATCH:
-        await asyncio.sleep(CHECK_PAUSE_SECONDS)
+    await _in_parts(lambda: sealing.seal(timezone.now()) == sealing.BATCH)
+
+
+async def _in_parts(part: Callable[[], object]) -> None:
+    """Call the function until it returns that nothing is left."""
+    while True:
+        if not await in_database_thread(part):
+            return
+        await asyncio.sleep(PAUSE_SECONDS)
 
 
 async def check_if_due() -> None:
@@ -66,8 +74,7 @@ async def check_if_due() -> None:
     if not await in_database_thread(_claim_check):
         return
     check = await in_database_thread(Check)
-    while await in_database_thread(check.advance):
-        await asyncio.sleep(CHECK_PAUSE_SECONDS)
+    await _in_parts(check.advance)
     await in_database_thread(lambda: check.store(lease.clock()))
     if check.inspection.findings:
         log.error("The audit log was changed, or its key is missing. `manage.py checkaudit` shows the entries.")

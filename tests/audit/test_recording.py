@@ -1,6 +1,7 @@
 """What is recorded, and with which person, way and address."""
 
 import json
+from dataclasses import replace
 from io import StringIO
 
 import pytest
@@ -20,6 +21,7 @@ from clusters.domain.audit.entry import MAX_DETAILS
 from clusters.domain.audit_events import AuditEvent, Way
 from clusters.domain.commands import StopRole
 from clusters.domain.keys import Key
+from clusters.domain.validation.registry import TESTS
 from clusters.ledger import ledger
 from clusters.models import AuditEntry, Grant, GroupGrant, Operation
 from clusters.operations import services
@@ -54,7 +56,7 @@ def test_the_address_is_the_one_that_the_own_proxy_reports(root, settings):
 def test_an_operation_of_a_token_is_recorded_with_its_name_and_its_end(cluster, alice):
     api = ApiClient(User.objects.get(username="alice"))
     with new_entries() as found:
-        assert api.post("clusters/ams/roles/dc-02/actions/live-migrate").status_code == 202
+        assert api.post("clusters/ams/actions/live-migrate", {"kind": "vm", "objects": ["dc-02"]}).status_code == 202
         ledger.reset(cluster.pk)
     requested, ended = found
     assert (requested.event, requested.cluster, requested.subject) == ("operation-requested", "ams", "DC-02")
@@ -82,7 +84,7 @@ def test_the_password_of_a_command_is_left_out(cluster, alice):
 def test_a_shown_screen_and_a_validation_are_recorded_once(cluster, alice):
     with new_entries() as found:
         services.record(cluster, Key("vm", "dc-02"), "open-screen", User.objects.get(username="alice"))
-        alice.post(reverse("validation", args=["ams"]), {"category": "nodes"})
+        alice.post(reverse("validation", args=["ams"]), {"test": next(iter(TESTS))})
         alice.post(reverse("validation-cancel", args=["ams", cluster.validation_runs.get().pk]))
     assert [entry.event for entry in found][:3] == ["screen-shown", "run-started", "run-decided"]
 
@@ -135,7 +137,7 @@ def test_flags_are_rights_and_a_password_is_only_named():
 
 def test_a_change_in_the_administration_is_recorded_once(root):
     with new_entries() as found:
-        root.post(reverse("admin:auth_group_add"), {"name": "ops"})
+        root.post(reverse("admin:auth_group_add"), {"name": "ops", "grants-TOTAL_FORMS": 0, "grants-INITIAL_FORMS": 0})
     assert [(entry.event, *who(entry)) for entry in found] == [("rights-changed", "root", "page", "", "192.0.2.7")]
 
 
@@ -172,8 +174,6 @@ def test_changed_connections_name_their_options_and_entries_outlive_the_cluster(
 
 
 def test_silences_are_recorded_and_unchanged_alert_rules_are_not(cluster):
-    from dataclasses import replace
-
     setting = next(iter(rules.Settings().of(None).values()))
     with new_entries("setting-changed") as found:
         for _ in range(2):

@@ -37,7 +37,7 @@ def test_a_refused_sign_in_has_one_entry_without_password_or_unknown_name(typed,
 
 def test_refused_pages_are_recorded_and_missing_ones_are_not(bob, charlie):
     with new_entries() as found:
-        bob.post(reverse("do", args=["ams", "live-migrate"]), {"key": "dc-02"})
+        bob.post("/clusters/ams/do/live-migrate?kind=role", {"key": "dc-02"})
         bob.get(reverse("alerts"), {"secret": "x"})
         charlie.get(reverse("cluster", args=["ams"]))
         charlie.get(reverse("cluster", args=["absent"]))
@@ -54,7 +54,7 @@ def test_refused_pages_are_recorded_and_missing_ones_are_not(bob, charlie):
 def test_refused_tokens_are_named_if_they_are_known(alice, charlie):
     reading, stranger = (ApiClient(User.objects.get(username=name), Scope.READ) for name in ("alice", "charlie"))
     with new_entries("access-refused") as found:
-        reading.post("clusters/ams/roles/dc-02/actions/live-migrate")
+        reading.post("clusters/ams/actions/live-migrate", {"kind": "vm", "objects": ["dc-02"]})
         stranger.get("clusters/ams/roles")
         tokens.end(reading.token, timezone.now())
         reading.get("me")

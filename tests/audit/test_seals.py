@@ -6,6 +6,7 @@ from io import StringIO
 
 import pytest
 from asgiref.sync import async_to_sync
+from django.contrib.auth.models import Group, User
 from django.core.management import CommandError, call_command
 from django.db.models import F
 from django.utils import timezone
@@ -229,8 +230,6 @@ def test_all_computers_get_the_same_key_and_keep_it_when_the_secret_key_changes(
 
 
 def test_the_log_is_intact_after_a_move_with_dumpdata(root, tmp_path):
-    from django.contrib.auth.models import Group, User
-
     User.objects.get().groups.add(Group.objects.create(name="admins"))
     write(3)
     count, dump = AuditEntry.objects.count(), tmp_path / "console.json"
