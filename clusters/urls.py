@@ -69,6 +69,7 @@ register_converter(KeyConverter, "key")
 urlpatterns: list[URLPattern | URLResolver] = [
     path("", pages.start, name="start"),
     path("access/requests/", include("clusters.views.access.approval_urls")),
+    path("access/audit/", include("clusters.views.access.audit")),
     path("access/", include("clusters.views.access.rights_urls")),
     path("access/sign-in/directory/", include("clusters.views.access.directory")),
     path("find/", find.find, name="find"),

@@ -22,7 +22,7 @@ LAYERS: tuple[frozenset[str], ...] = tuple(
         "incidents runs",
         "presenters",
         "connecting",
-        "alerts logs",
+        "alerts logs forwarding",
         "people approvals",
         "walls forms",
         "live",

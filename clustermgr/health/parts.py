@@ -1,4 +1,4 @@
-"""Checks the parts of the console: database, channel layer, control of the clusters, and delivery of alerts."""
+"""Checks the parts of the console: database, channel layer, control of the clusters, alerts, and the audit log."""
 
 import asyncio
 import logging
@@ -17,6 +17,7 @@ from django.utils.translation import ngettext
 
 from clustermgr.error_pages import database_fault
 from clusters.alerts import outbox
+from clusters.forwarding.states import receiver_states, seal_state
 from clusters.ledger import lease
 from clusters.ledger.sources import MAIN, has_current_data
 from clusters.models import AlertAddress, Cluster, Ledger, Source
@@ -49,7 +50,7 @@ class Part:
 def check_parts() -> list[Part]:
     """Return all parts, in a fixed order."""
     clusters = load_states_once(Cluster.objects.filter(enabled=True).order_by("name", "pk"))
-    return [_database(), _channel_layer(), *_clusters(clusters), *_alerts()]
+    return [_database(), _channel_layer(), *_clusters(clusters), *_alerts(), *_audit_log()]
 
 
 def _works() -> StateMark:
@@ -131,3 +132,13 @@ def _alerts() -> Iterator[Part]:
         yield Part("bell", message.address.name, _fault(), text, message.failing_since)
     if not failing and AlertAddress.objects.exists():
         yield Part("bell", _("Alerts"), _works(), _("All alerts were delivered."))
+
+
+def _audit_log() -> Iterator[Part]:
+    """Return the seal of the audit log, and each of its receivers."""
+    now, href = timezone.now(), reverse("audit-log")
+    seal = seal_state(now)
+    yield Part("shield-lock", _("Audit log"), seal.mark, seal.text, href=href)
+    for state in receiver_states(now):
+        name = _("Audit log to %(name)s") % {"name": state.receiver.name}
+        yield Part("transfer", name, state.mark, state.text, state.receiver.failing_since, href)

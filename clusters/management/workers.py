@@ -6,6 +6,7 @@ from clusters.alerts.token_reminders import TokenWorker
 from clusters.alerts.worker import AlertWorker
 from clusters.audit.worker import AuditWorker
 from clusters.connecting.self_test_worker import SelfTestWorker
+from clusters.forwarding.worker import ForwardingWorker
 from clusters.incidents.worker import IncidentWorker
 from clusters.operations.retention import are_ages_right
 from clusters.operations.supervisor import Supervisor
@@ -20,3 +21,4 @@ async def run_workers() -> None:
         for worker in (Supervisor(), IncidentWorker(), AlertWorker(), TokenWorker(), *runs):
             group.create_task(worker.run())
         group.create_task(AuditWorker(are_ages_right).run())
+        group.create_task(ForwardingWorker().run())

@@ -62,7 +62,7 @@ def patching(request: UserRequest, visit: Visit, number: int) -> StreamingHttpRe
 
 def _sheet(request: UserRequest, name: str, lines: Iterable[Line]) -> StreamingHttpResponse:
     separator = ";" if request.GET.get("separator") == "semicolon" else ","
-    written = _streamed(sheets.csv_text(lines, separator), translation.get_language() or "en")
+    written = streamed(sheets.csv_text(lines, separator), translation.get_language() or "en")
     response = StreamingHttpResponse(written, content_type="text/csv; charset=utf-8")
     # Keys come from clusters and may contain line breaks, which are not allowed in a header.
     filename = f"{''.join(letter for letter in name if letter.isprintable())}-{timezone.now():%Y-%m-%d}.csv"
@@ -70,7 +70,7 @@ def _sheet(request: UserRequest, name: str, lines: Iterable[Line]) -> StreamingH
     return response
 
 
-async def _streamed(text: Iterator[str], language: str) -> AsyncIterator[str]:
+async def streamed(text: Iterator[str], language: str) -> AsyncIterator[str]:
     """Return the text in chunks. Each is created in the thread of the request, to use its database connection."""
     while (chunk := await sync_to_async(_next_chunk)(text, language)) is not None:
         yield chunk

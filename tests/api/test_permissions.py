@@ -20,6 +20,7 @@ EXCEPTIONS = {
     "GET clusters/{cluster}/logs": Scope.ACT,
     "GET clusters/{cluster}/logs/latest": Scope.ACT,
     "GET clusters/{cluster}/windows-reports/{report}": Scope.ACT,
+    "GET audit": Scope.ADMIN,
     **dict.fromkeys(("GET silences", "POST silences", "DELETE silences/{silence}"), Scope.ADMIN),
 }
 """Otherwise, GET needs `read`, an action that destroys something `destroy`, and all else `act`."""

@@ -56,10 +56,15 @@ def test_the_address_is_the_one_that_the_own_proxy_reports(root, settings):
 def test_an_operation_of_a_token_is_recorded_with_its_name_and_its_end(cluster, alice):
     api = ApiClient(User.objects.get(username="alice"))
     with new_entries() as found:
-        assert api.post("clusters/ams/actions/live-migrate", {"kind": "vm", "objects": ["dc-02"]}).status_code == 202
+        assert (
+            api.post(
+                "clusters/ams/actions/live-migrate", {"kind": "vm", "objects": ["dc-01"], "target": "ams-hv04"}
+            ).status_code
+            == 202
+        )
         ledger.reset(cluster.pk)
     requested, ended = found
-    assert (requested.event, requested.cluster, requested.subject) == ("operation-requested", "ams", "DC-02")
+    assert (requested.event, requested.cluster, requested.subject) == ("operation-requested", "ams", "DC-01")
     assert who(requested) == ("alice", "token", "script", "127.0.0.1")
     assert (ended.event, ended.details["result"], ended.way) == ("operation-ended", "unknown", "schedule")
     assert ended.details["operation"] == requested.details["operation"] == Operation.objects.latest("pk").key

@@ -26,11 +26,13 @@ from pytest_django.fixtures import Settings
 
 from clustermgr.backups import occupancy, postgresql, sqlite
 from clusters.access import tokens
+from clusters.audit import sealing
 from clusters.ledger import database_threads
 from clusters.live import frames
-from clusters.models import Cluster, Ledger, Screen, Wall
+from clusters.models import AuditChain, AuditEntry, Cluster, Ledger, Screen, Wall
 from clusters.operations import services
 from clusters.walls import screens
+from tests.audit.stored import write
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -74,6 +76,31 @@ def test_a_restore_returns_the_data_of_the_backup(tmp_path: Path) -> None:
     assert not User.objects.exists()
     # Open pages compare the epoch, and reload when it is another one.
     assert Ledger.objects.get().epoch != before.epoch
+
+
+def test_a_restore_keeps_the_newer_entries_of_the_audit_log(tmp_path: Path) -> None:
+    write(2)
+    User.objects.create_user("unsealed-in-the-backup")
+    assert "audit-keys, which proves the seals" in manage("backup", tmp_path / "copy")
+    write(2)
+    User.objects.create_user("later")
+    seal, keys = str(sealing.chain()), set(AuditEntry.objects.values_list("key", flat=True))
+    assert "keeps its newer entries" in manage("restore", tmp_path / "copy")
+    assert AuditEntry.objects.exclude(key__in=keys).get().event == "backup-restored"
+    sealing.seal_all(timezone.now())
+    assert "Sealed entries: 7." in manage("checkaudit", "--seal", seal)
+
+
+def test_a_restore_over_another_audit_log_names_its_last_seal(tmp_path: Path) -> None:
+    write(2)
+    manage("backup", tmp_path / "copy")
+    AuditEntry.objects.all().delete()
+    AuditChain.objects.all().delete()
+    write(3)
+    seal = str(sealing.chain())
+    assert "The audit log is that of the backup." in manage("restore", tmp_path / "copy")
+    assert AuditEntry.objects.latest("pk").details["previous_seal"] == seal
+    assert "Sealed entries: 2." in manage("checkaudit")
 
 
 def test_a_backup_is_private_and_holds_no_sessions(tmp_path: Path) -> None:
@@ -164,7 +191,7 @@ def test_a_backup_by_newer_client_programs_can_be_restored(tmp_path: Path, monke
 
 def test_the_backup_says_that_the_credential_keys_are_a_separate_file(tmp_path: Path, settings: Settings) -> None:
     settings.CREDENTIAL_KEYS_FILE = tmp_path / "credential-keys"
-    assert "Not included" not in manage("backup", tmp_path / "one")
+    assert "decrypts" not in manage("backup", tmp_path / "one")
     settings.CREDENTIAL_KEYS_FILE.touch()
     assert f"Not included: {settings.CREDENTIAL_KEYS_FILE}, which decrypts stored SSH keys" in manage(
         "backup", tmp_path / "two"

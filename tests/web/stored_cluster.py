@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from clusters.ledger import snapshots
 from clusters.ledger.snapshots import Snapshot
-from clusters.models import Cluster, Ledger, Source
+from clusters.models import AuditEntry, Cluster, Ledger, Source
 from clusters.operations import services
 from tests.web import sample_cluster
 
@@ -44,7 +44,7 @@ def _rows() -> Any:
         model._meta.db_table for label in ("clusters", "vms") for model in apps.get_app_config(label).get_models()
     }
     with connection.cursor() as cursor:
-        for table in sorted(tables):
+        for table in sorted(tables - {AuditEntry._meta.db_table}):  # a test may have entries already
             columns = [column.name for column in connection.introspection.get_table_description(cursor, table)]
             # As an expression, a value stays as it is stored: SQLite converts only plain columns.
             values = ", ".join(f'coalesce("{name}", NULL)' for name in columns)

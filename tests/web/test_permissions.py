@@ -67,6 +67,8 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "add-step": ("name",),
     "approval-level": ("ams",),
     "access-sign-in": (),
+    **dict.fromkeys(("audit-log", "audit-csv", "audit-json", "audit-check", "audit-receiver-add"), ()),
+    **dict.fromkeys(("audit-receiver", "audit-send"), (1,)),
     **dict.fromkeys(("directory", "directory-remove"), ()),
     "factor-rule": (),
     "all-sessions": (),

@@ -13,6 +13,7 @@ from django.core.management.base import BaseCommand
 from django.db import connection
 
 from clustermgr.backups import postgresql, sqlite
+from clustermgr.environment import text
 
 
 class Command(BaseCommand):
@@ -31,6 +32,8 @@ class Command(BaseCommand):
         self.stdout.write(
             f"The backup is in {backup} ({backup.stat().st_size / 1e6:.1f} MB). Its integrity was checked."
         )
+        place = "CLUSTERMGR_AUDIT_KEYS" if text("CLUSTERMGR_AUDIT_KEYS") else settings.VAR_DIR / "audit-keys"
+        self.stdout.write(f"Not included: {place}, which proves the seals of the audit log. Copy it to another place.")
         if settings.CREDENTIAL_KEYS:
             self.stdout.write("Not included: the keys in CLUSTERMGR_CREDENTIAL_KEYS. Store them in another place.")
         elif Path(settings.CREDENTIAL_KEYS_FILE).exists():

@@ -2,7 +2,7 @@
 
 The new history makes open pages reload, because the sequence numbers of the backup will be used again. Users who are
 signed in stay signed in, unless their account or password differs in the backup. Revoked screens stay revoked,
-and ended tokens stay ended.
+and ended tokens stay ended. The audit log keeps its newer entries.
 """
 
 from argparse import ArgumentParser
@@ -20,6 +20,7 @@ from django.utils import timezone
 from clustermgr.backups import postgresql, sqlite
 from clustermgr.backups.occupancy import exclusive_use
 from clusters.access import token_lists
+from clusters.audit.restoring import KeptLog, kept_log
 from clusters.ledger import ledger
 from clusters.models import ApiToken, Ledger, Screen
 
@@ -32,9 +33,14 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Check and restore the backup, and print what to do next."""
-        with exclusive_use():
-            self._restore(options["file"])
+        with exclusive_use(), kept_log() as audit_log:
+            self._restore(options["file"], audit_log)
+            is_continued = audit_log.continue_restored(options["file"].name)
         self.stdout.write("The backup is restored. Users, passwords and permissions are those of the backup.")
+        self.stdout.write(
+            "The audit log keeps its newer entries." if is_continued else "The audit log is that of the backup."
+        )
+        self.stdout.write("On another computer, also restore the file audit-keys, then run `manage.py checkaudit`.")
         if screens := Screen.objects.filter(revoked_at=None, access_until__gt=timezone.now()).count():
             self.stdout.write(f"Screens with access to status walls: {screens}. Check their list on the page Walls.")
         if tokens := token_lists.valid(timezone.now()).count():
@@ -43,12 +49,14 @@ class Command(BaseCommand):
             "To use stored SSH keys and passwords, also restore the credential keys (docs/operations.md, Credentials)."
         )
 
-    def _restore(self, backup: Path) -> None:
+    def _restore(self, backup: Path, audit_log: KeptLog) -> None:
         is_sqlite = connection.vendor == "sqlite"
         _require_known((sqlite if is_sqlite else postgresql).migrations(backup))
         # Only from a database that exists: a connection would create an empty one.
         exists = not is_sqlite or Path(connection.settings_dict["NAME"]).exists()
         sessions, revoked, ended = (_sessions(), _revoked_screens(), _ended_tokens()) if exists else ([], {}, {})
+        if exists:
+            audit_log.read()
         connection.close()
         if is_sqlite:
             former = sqlite.restore(backup, Path(connection.settings_dict["NAME"]))

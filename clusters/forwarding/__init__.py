@@ -1,0 +1,1 @@
+"""Sends the audit log to other servers: by syslog, and as JSON lines."""
