@@ -161,6 +161,7 @@ def test_every_admin_table_with_clusters_is_restricted() -> None:
     unrestricted = {model.__name__ for model in MODELS if not isinstance(admin.site._registry[model], ReadOnly)}
     of_superusers = {"ApiToken", "PairingCode", "Program", "Screen", "Wall"}
     of_superusers |= {"LimitedPermission"}
+    of_superusers |= {"AuditChain", "AuditEntry", "AuditReceiver", "RefusalCount"}
     of_superusers |= {"AlertAddress", "AlertMessage", "AlertRule", "QuietHours", "Silence"}
     assert (
         unrestricted

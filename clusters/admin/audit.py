@@ -1,0 +1,40 @@
+"""The tables of the audit log, for superusers. Nothing can be changed here; the page Audit log is made for reading."""
+
+from typing import Any
+
+from django.contrib import admin
+from django.http import HttpRequest
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.admin.names import call
+from clusters.admin.readonly import SeenBySuperusers
+from clusters.models import AuditChain, AuditEntry, AuditReceiver, RefusalCount
+
+call(AuditEntry, lazy("audit entry"), lazy("audit entries"))
+call(AuditChain, lazy("last seal"), lazy("last seals"))
+call(AuditReceiver, lazy("receiver of the audit log"), lazy("receivers of the audit log"))
+call(RefusalCount, lazy("counter of refusals"), lazy("counters of refusals"))
+
+
+@admin.register(AuditEntry, AuditChain, RefusalCount)
+class AuditTableAdmin(SeenBySuperusers):
+    """Rows that only the console writes."""
+
+    is_internal = True
+    show_full_result_count = False
+
+    def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+        return False
+
+    def has_change_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+        return False
+
+    def has_delete_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+        return False
+
+
+@admin.register(AuditReceiver)
+class AuditReceiverAdmin(AuditTableAdmin):
+    """Receivers, without their paths, which may contain a key."""
+
+    fields = ("name", "host", "port", "position")
