@@ -75,7 +75,7 @@ def admit(source: str, identifier: str, name: str, email: str, groups: Iterable[
     with transaction.atomic():
         account = _locked(account)
         _restore(account)
-        _update_user(account.user, email if len(email) <= MAX_EMAIL_LENGTH else "")
+        _update_user(account.user, email if len(email) <= MAX_EMAIL_LENGTH and email.isprintable() else "")
         _give(account, rights)
         account.checked_at, account.source_groups = now, names
         account.save()

@@ -24,7 +24,6 @@ from tests.directories import people, relay
 from tests.directories.openldap import OpenLdap
 from tests.directories.people import LOCAL_PASSWORD, WRONG, attempt, check_everybody, map_group, sign_in, steps, user_of
 from tests.directories.server import BASE, PASSWORD
-from tests.free_ports import free_port
 from tests.web import stored_cluster
 from tests.winlab.server import certificates
 
@@ -40,6 +39,14 @@ def server(tmp_path):
         people.connect(running)
         map_group("CN=Staff, DC=example, DC=org")
         yield running
+
+
+@pytest.fixture
+def closed_port():
+    """The address of a socket that refuses connections."""
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield f"127.0.0.1:{reserved.getsockname()[1]}"
 
 
 def token_of(name):
@@ -60,7 +67,8 @@ def confirm(browser, password):
     session = browser.session
     session[signin.PROVED_AT] -= 3600
     session.save()
-    return browser.post(reverse("token-new"), {"name": "script", "days": "30", "scopes": "read", "password": password})
+    fields = {"name": "script", "days": "30", "scope": "read", "all_clusters": "yes", "password": password}
+    return browser.post(reverse("token-new"), fields)
 
 
 def test_all_forms_of_a_name_give_one_account(server):
@@ -206,7 +214,9 @@ def test_a_server_that_hangs_after_accepting_starttls_is_given_up(monkeypatch):
     pytest.importorskip("ldap")
     monkeypatch.setattr(connection, "LIMIT_SECONDS", 1)
     with socket.create_server(("127.0.0.1", 0)) as listener, ThreadPoolExecutor() as threads:
-        opening = threads.submit(connection.Connection, parse_server(f"ldap://127.0.0.1:{listener.getsockname()[1]}"), "")
+        opening = threads.submit(
+            connection.Connection, parse_server(f"ldap://127.0.0.1:{listener.getsockname()[1]}"), ""
+        )
         with listener.accept()[0] as client:
             client.recv(100)
             client.sendall(bytes.fromhex("300c02010178070a010004000400"))
@@ -232,8 +242,8 @@ def test_a_connection_that_takes_time_works(server, scheme, monkeypatch):
             assert not opened.refusal(ANNA, PASSWORD)
 
 
-def test_the_next_server_is_used_if_one_is_down(server):
-    people.connect(server, servers=f"127.0.0.1:{free_port()}\n{server.ldaps}")
+def test_the_next_server_is_used_if_one_is_down(server, closed_port):
+    people.connect(server, servers=f"{closed_port}\n{server.ldaps}")
     assert sign_in("anna")
 
 
@@ -308,6 +318,16 @@ def test_wrong_settings_remove_no_person(server, wrong):
     assert steps(server, **wrong)[0] == [True, True, False, None, None, None]
 
 
+def test_an_error_about_one_person_does_not_keep_others_from_being_removed(server):
+    CompanyAccount.objects.create(
+        user=User.objects.create_user("bert"), source="directory-1", identifier="damaged", checked_at=timezone.now()
+    )
+    browser = attempt("anna")[0]
+    server.delete(ANNA)
+    check_everybody()
+    assert (is_signed_in(browser), Directory.objects.get().problem) == (False, "failed")
+
+
 def test_one_process_checks_at_a_time_and_an_interrupted_check_stays_due(server):
     sign_in("anna")
     stop = Event()
@@ -318,16 +338,16 @@ def test_one_process_checks_at_a_time_and_an_interrupted_check_stays_due(server)
 
 
 def test_the_test_shows_each_step_and_stores_nothing(server):
-    GroupGrant.objects.create(group=Group.objects.get(name="readers"), tier=1)
+    GroupGrant.objects.create(group=Group.objects.get(name="readers"), tier=2)
     results, page = steps(server, person="ANNA", name="Other", search_password="")
     assert results == [True] * 6
-    assert all(text in page for text in (ANNA, STAFF, "readers", "All clusters", "valid until"))
+    assert all(text in page for text in (ANNA, STAFF, "readers", "Operator", "valid until"))
     assert (Directory.objects.get().name, CompanyAccount.objects.count()) == ("Example", 0)
 
 
-def test_the_test_names_the_step_that_fails(server):
+def test_the_test_names_the_step_that_fails(server, closed_port):
     server.add_group("other", server.add_person("bert"))
-    assert steps(server, servers=f"127.0.0.1:{free_port()}")[0] == [False, None, None, None, None, None]
+    assert steps(server, servers=closed_port)[0] == [False, None, None, None, None, None]
     assert "Use ldaps:// for port 636" in steps(server, servers=server.starttls.replace("ldap:", "ldaps:"))[1]
     assert steps(server, person="carl")[0] == [True, True, True, False, None, None]
     assert steps(server, person="bert")[0] == [True, True, True, True, True, False]

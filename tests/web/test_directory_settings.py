@@ -11,7 +11,7 @@ from django.urls import reverse
 from clusters.access import signin
 from clusters.domain import directories
 from clusters.models import CompanyAccount, Directory
-from clusters.people.directory import configuration, status
+from clusters.people.directory import configuration, connection_test, status
 from tests.directories.people import LOCAL_PASSWORD, administrator, attempt, check_everybody, sign_in
 from tests.winlab.server import certificates
 
@@ -24,6 +24,7 @@ FIELDS |= {"search_account": "console@example.org", "search_password": " secret 
 @pytest.fixture(autouse=True)
 def without_library(monkeypatch):
     """The page is offered, but no connection can be opened."""
+    monkeypatch.setattr(connection_test, "run", lambda *arguments: {})
     monkeypatch.setitem(sys.modules, "ldap", None)
     monkeypatch.setattr(configuration, "is_installed", lambda: True)
 

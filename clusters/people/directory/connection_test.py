@@ -6,18 +6,19 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from django.contrib.auth.models import Group, User
+from django.contrib.auth.models import User
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.debug import sensitive_variables
 
-from clusters.access import company_accounts
+from clusters.access import company_accounts, given_rights
 from clusters.domain.directories import Server, parse_server
 from clusters.models import CompanyAccount, Directory
 from clusters.people.directory import accounts, certificates, searches
 from clusters.people.directory.connection import LIMIT_SECONDS, Connection
 from clusters.people.directory.problems import DirectoryError, Problem, explanation
 from clusters.people.directory.searches import Person
+from clusters.presenters.access.right_words import right_text
 from clusters.presenters.words.states import StateMark
 
 
@@ -34,13 +35,13 @@ class StepName(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """The result of a step. `passed` is None if it was not tested. `groups` are those that the person would get."""
+    """The result of a step. `passed` is None if it was not tested. `groups` are names with their rights."""
 
     name: StepName
     passed: bool | None
     text: str = ""
     lines: tuple[str, ...] = ()
-    groups: tuple[Group, ...] = ()
+    groups: tuple[tuple[str, list[str]], ...] = ()
 
     @property
     def title(self) -> str:
@@ -119,7 +120,7 @@ def _person_steps(connection: Connection, directory: Directory, name: str, now: 
     groups = searches.groups_of(connection, directory, people[0])
     text = ngettext("Member of %(count)s group.", "Member of %(count)s groups.", len(groups)) % {"count": len(groups)}
     yield Step(StepName.GROUPS, bool(groups), text, tuple(sorted(groups)))
-    yield _rights_step(directory, people[0], accounts.mappable(groups))
+    yield _rights_step(directory, people[0], accounts.mappable(groups), now)
 
 
 def _person_refusal(people: list[Person]) -> str:
@@ -130,7 +131,7 @@ def _person_refusal(people: list[Person]) -> str:
     return _("This account is disabled or has expired.") if people[0].is_disabled else ""
 
 
-def _rights_step(directory: Directory, person: Person, groups: list[str]) -> Step:
+def _rights_step(directory: Directory, person: Person, groups: list[str], now: datetime) -> Step:
     rights = company_accounts.resulting_rights(directory.source, groups)
     if not rights.groups:
         text = _("None of these groups is mapped to a group of the console, so this person cannot sign in yet.")
@@ -142,4 +143,8 @@ def _rights_step(directory: Directory, person: Person, groups: list[str]) -> Ste
         text = _("This person can sign in as an administrator of the console, with all rights.")
     else:
         text = _("This person can sign in, and gets these groups of the console:")
-    return Step(StepName.RIGHTS, True, text, groups=rights.groups)
+    given = tuple(
+        (group.name, [right_text(right) for right in given_rights.rights_of(group) if right.is_valid(now)])
+        for group in rights.groups
+    )
+    return Step(StepName.RIGHTS, True, text, groups=given)

@@ -16,7 +16,7 @@ from clusters.ledger.database_threads import in_database_thread
 from clusters.models import CompanyAccount, Directory
 from clusters.people.directory import accounts, configuration, searches
 from clusters.people.directory.connection import Connection, connect
-from clusters.people.directory.problems import DirectoryError
+from clusters.people.directory.problems import DirectoryError, Problem
 
 INTERVAL = timedelta(minutes=2)  # leaves time for a second check within five minutes if a process dies
 POLL_SECONDS = 5.0
@@ -98,6 +98,9 @@ def _check_all(directory: Directory, stop: Event) -> DirectoryError | None:
                 failure, broken = error, connection
                 connection = connect(directory, password)
                 broken.close()
+            except Exception as error:  # one person must not keep all others from being checked
+                log.exception("the account %s could not be checked", account)
+                failure = DirectoryError(Problem.FAILED, type(error).__name__)
     finally:
         connection.close()
     return failure

@@ -11,14 +11,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters, sensitive_variables
 from django.views.decorators.http import require_http_methods
 
-from clusters.access import company_accounts, signin
+from clusters.access import signin
 from clusters.models import CompanyAccount, Directory, DirectoryGroup
 from clusters.people.directory import configuration, connection_test, status
 from clusters.people.directory.form import DirectoryForm
 from clusters.people.directory.problems import DirectoryError, explanation
-from clusters.views.access.frame import manages_access, render_access_page
+from clusters.views.access.frame import identity_error, manages_access, render_access_page
 from clusters.views.frame import UserRequest
-from clusters.views.signin import password_error
 
 
 @manages_access
@@ -37,7 +36,7 @@ def page(request: UserRequest) -> HttpResponse:
         return _render(request, stored, form, result)
     if not form.is_valid():
         return _render(request, stored, form, status_code=422)
-    if error := _confirmation_error(request):
+    if error := identity_error(request):
         return _render(request, stored, form, {"confirmation_errors": [error]}, 422)
     configuration.save(form.directory(), form.cleaned_data["search_password"], request.user)
     return redirect("directory")
@@ -49,22 +48,18 @@ def page(request: UserRequest) -> HttpResponse:
 def remove(request: UserRequest) -> HttpResponse:
     """Say who loses access, and on a POST remove the directory."""
     directory, error = get_object_or_404(Directory), ""
-    if request.method == "POST" and not (error := _confirmation_error(request)):
+    if request.method == "POST" and not (error := identity_error(request)):
         configuration.remove(directory, request.user, timezone.now())
         return redirect("access-sign-in")
     content = {
         "directory": directory,
         "people": CompanyAccount.objects.filter(source=directory.source, user__is_active=True).count(),
-        "is_own": not company_accounts.is_local(request.user) and signin.way_of(request) is signin.SignInWay.DIRECTORY,
+        "is_own": signin.way_of(request) is signin.SignInWay.DIRECTORY,
         "needs_password": signin.is_password_entry_old(request),
         "confirmation_errors": [error] if error else [],
     }
     title = _("Remove the directory")
     return render_access_page(request, "access/directory/remove.html", "sign-in", title, content, 422 if error else 200)
-
-
-def _confirmation_error(request: UserRequest) -> str:
-    return password_error(request) if signin.is_password_entry_old(request) else ""
 
 
 @sensitive_variables()
