@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 
 from clustermgr import databases, folders, keyfile
 from clustermgr.environment import SettingError, choice, hosts, is_on, number, origins, secret, text
+from clustermgr.proxy_settings import read_proxy_settings
 from clustermgr.web_address import browser_names, console_url
 
 FILES_DIR = folders.files()
@@ -31,6 +32,8 @@ ALLOWED_HOSTS = ["127.0.0.1", "localhost", "[::1]", *hosts("CLUSTERMGR_ALLOWED_H
 CSRF_TRUSTED_ORIGINS = origins("CLUSTERMGR_TRUSTED_ORIGINS")
 BEHIND_HTTPS = is_on("CLUSTERMGR_HTTPS")
 PROXIES = number("CLUSTERMGR_PROXIES", int(BEHIND_HTTPS), least=0)  # how many add an address to X-Forwarded-For
+SIGN_IN_PROXY = read_proxy_settings()
+PEER_ADDRESS_IS_REAL = False  # `serve` sets it, because its server never takes the address from a header
 
 # The address of the console in alerts
 _ORIGINS = [*origins("CLUSTERMGR_URL"), *CSRF_TRUSTED_ORIGINS]
@@ -74,6 +77,7 @@ MIDDLEWARE = [
     "allauth.account.middleware.AccountMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
+    "clusters.people.proxy.middleware.follow_proxy",
     "clustermgr.middleware.nul_characters.refuse_nul",
     "clustermgr.middleware.view_as.ViewAs",
     "clustermgr.middleware.waiting_requests.WaitingRequests",

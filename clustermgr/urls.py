@@ -24,6 +24,7 @@ urlpatterns = [
     path("accounts/password_change/", ChangePassword.as_view(), name="password_change"),
     path("accounts/password_change/done/", PasswordChanged.as_view(), name="password_change_done"),
     path("accounts/", include("clusters.views.factors.urls")),
+    path("accounts/proxy/", include("clusters.views.proxy")),
     path("health/details/", health, name="health"),
     path("metrics", metrics),  # the address that Prometheus uses by default
     path("i18n/", include("django.conf.urls.i18n")),

@@ -74,11 +74,9 @@ class ClusterForm(FormOfCluster):
             except ValueError as error:
                 text = _("These options are not valid for the backend %(backend)s: %(trouble)s.")
                 raise ValidationError(text % {"backend": values["backend"], "trouble": error}) from error
-        if (
-            "backend" in self.changed_data
-            and self.instance.pk
-            and (refusal := cluster_refusal(state_of(self.instance)))
-        ):
+        # Another backend replaces all objects.
+        is_replaced = self.instance.pk and "backend" in self.changed_data
+        if is_replaced and (refusal := cluster_refusal(state_of(self.instance))):
             raise ValidationError({"backend": sentence(refusal)})
         return cleaned
 

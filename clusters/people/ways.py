@@ -12,6 +12,7 @@ COMPANY_WAYS: Mapping[SignInWay, str] = {
     SignInWay.DIRECTORY: "clusters.people.directory.configuration.WAY",
     # OpenID providers
     # A proxy
+    SignInWay.PROXY: "clusters.people.proxy.way.WAY",
 }
 """Where the `CompanyWay` of each way is. Paths, because these modules import the common sign-in."""
 

@@ -23,6 +23,9 @@ from clusters.connecting.forms import PACEMAKER, WINDOWS
 from clusters.connecting.time_zones import zones_with
 from clusters.domain.patching.command import MAX_LENGTH, InvalidCommand, arguments
 from clusters.domain.profiles import PROFILES
+from clusters.domain import protections
+from clusters.operations import services
+from clusters.presenters.words.sentences import sentence
 from clusters.models import Cluster
 from clusters.operations import connections, services
 from clusters.presenters.current_state import state_of
@@ -154,23 +157,27 @@ def remove(request: UserRequest, slug: str) -> HttpResponse:
     if request.htmx:  # from a menu
         return HttpResponseClientRedirect(request.get_full_path())
     cluster = get_object_or_404(Cluster, slug=slug)
-    error = ""
-    if request.method == "POST":
+    error = protected = sentence(protections.cluster_refusal(state_of(cluster)))
+    if request.method == "POST" and not protected:
         count = registration.count_unfinished(cluster, timezone.now())
         error = _missing_confirmation(request, cluster) or connection.removal_refusal(count, cluster.enabled)
     if request.method == "POST" and not error:
-        registration.remove(cluster, request.user)
-        return redirect("start")
+        try:
+            registration.remove(cluster, request.user)
+            return redirect("start")
+        except services.Refused as refused:
+            error = sentence(refused.message)
     is_simulated = connections.is_simulated(cluster.backend)
     context = {
         **_page_context(cluster, _("Destroy cluster") if is_simulated else _("Remove")),
         "error": error,
         "stopping": connection.running_roles(state_of(cluster)) if is_simulated else "",
+        "is_protected": bool(protected),
         "typed": request.POST.get("typed", ""),
         "needs_password": signin.is_password_entry_old(request),
         "keys": [credential.public for credential in cluster.credentials.all() if credential.public],
     }
-    return render(request, "reach/remove.html", context, status=422 if error else 200)
+    return render(request, "reach/remove.html", context, status=422 if error and request.method == "POST" else 200)
 
 
 def _missing_confirmation(request: UserRequest, cluster: Cluster) -> str:

@@ -76,9 +76,8 @@ def switch_off_protection(request: ApiRequest, cluster: str, body: ProtectionCha
     found = request.caller.cluster(cluster)
     state = state_of(found)
     by_id = protections.find(state, Key(body.kind, body.object))
-    protecting.request_switch_off(
-        found, by_id.subject if by_id else _key(state, body), request.caller.user, body.reason
-    )
+    key = by_id.subject if by_id else _key(state, body)
+    protecting.request_switch_off(found, key, request.caller.user, body.reason)
     return HttpResponse(status=204)
 
 

@@ -55,6 +55,7 @@ class Command(BaseCommand):
         if not 0 <= port <= MAX_PORT:
             raise CommandError(f"{port} is not a valid port. Use a port from 0 to {MAX_PORT}.")
         settings.ALLOWED_HOSTS += browser_names(host)
+        settings.PEER_ADDRESS_IS_REAL = True
         mark_in_use()
         keep_collections_short()
         share_memory_arenas()
