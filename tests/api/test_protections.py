@@ -6,7 +6,7 @@ from tests.api.api_client import ApiClient
 
 LIST = "clusters/ams/protections"
 MACHINE = {"kind": "vm", "object": " dev-03 "}
-DELETION = ("clusters/ams/actions/delete-machine", {"objects": ["dev-03"]})
+DELETION = ("clusters/ams/actions/delete-machine", {"objects": ["dev-03"], "confirm": "DEV-03"})
 
 
 def test_a_protected_machine_is_deleted_only_after_its_protection_is_off(api):
@@ -37,5 +37,5 @@ def test_switching_off_needs_the_scope_destroy_and_approval(api, cluster):
     assert acting.post(f"{LIST}/on", MACHINE).status_code == 200
     assert acting.post(f"{LIST}/off", MACHINE).status_code == 403
     ApprovalRule.objects.create(cluster=cluster, level="destroys")
-    assert b"approval" in api.post(f"{LIST}/off", MACHINE).content
+    assert api.post(f"{LIST}/off", MACHINE).json()["code"] == "approval-required"
     assert len(api.get(LIST).json()["items"]) == 1
