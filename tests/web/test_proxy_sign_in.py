@@ -110,7 +110,8 @@ def test_changed_groups_apply_to_the_next_request(browser):
     visit(browser)
     key, address = browser.session.session_key, "/clusters/ams/protections/on/?kind=cluster&key=self"
     assert browser.post(address, **named(groups="readers")).status_code == 403
-    assert (signed_in_as(browser), browser.session.exists(key)) == ("anna", False)
+    assert visit(browser, groups="readers").status_code == 200
+    assert (signed_in_as(browser), browser.session.session_key != key) == ("anna", True)
     assert visit(browser, groups="staff").status_code == 403
     assert not User.objects.get(username="anna").is_active
 

@@ -38,7 +38,6 @@ def follow_changes(request: HttpRequest, person: Person) -> bool:
     if user is None or user.pk != request.user.pk:
         return False
     request.user = user
-    request.session.cycle_key()
     request.session[DETAILS] = _digest(person)
     return True
 
