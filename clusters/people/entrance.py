@@ -11,6 +11,7 @@ from django.utils.http import url_has_allowed_host_and_scheme
 from clusters.access import signin
 from clusters.access.passwords import SESSION_BACKEND
 from clusters.access.signin import SignInWay
+from clusters.audit.refusals import record_refused_sign_in
 
 
 def sign_in(
@@ -23,6 +24,7 @@ def sign_in(
     if request.user.is_authenticated:
         logout(request)
     if not signin.may_sign_in(user, way):
+        record_refused_sign_in(user.username, f"the account is closed to the way {way}")
         return redirect(f"{reverse('login')}?closed=1")
     request.session.cycle_key()
     request.session[signin.WAY] = way.value

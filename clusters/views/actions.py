@@ -33,8 +33,8 @@ from clusters.presenters.words.names import subject_name
 from clusters.presenters.words.sentences import sentence
 from clusters.views import outcomes
 from clusters.views.action_menus import actions_of, selected_ids, total_if_too_many
+from clusters.views.confirmation import password_error
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, refusal, render_page, undo_refusal
-from clusters.views.signin import password_error
 from clusters.views.visit import Visit
 
 

@@ -9,6 +9,7 @@ from django.views.decorators.debug import sensitive_variables
 from clusters.access import passwords, signin
 from clusters.access.company_accounts import SourceUnavailable
 from clusters.access.throttle import MustWait
+from clusters.audit.refusals import record_refused_sign_in
 from clusters.connecting.keyring import Unreadable
 from clusters.people import ways
 from clusters.people.factors import checks
@@ -49,8 +50,10 @@ def check_code(request: HttpRequest, user: User, code: str) -> tuple[str, str]:
     try:
         return checks.check_code(request, user, code), ""
     except checks.WrongCode:
+        record_refused_sign_in(user.username, "wrong code")
         return "", _("The code is wrong, or it was used before.")
     except MustWait as wait:
+        record_refused_sign_in(user.username, "too many wrong codes")
         text = ngettext(
             "Too many wrong codes. Try again in %(count)s second, or use a recovery code.",
             "Too many wrong codes. Try again in %(count)s seconds, or use a recovery code.",

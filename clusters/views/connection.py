@@ -21,11 +21,9 @@ from clusters.backends.base import BackendError
 from clusters.connecting import credentials, drafts, registration
 from clusters.connecting.forms import PACEMAKER, WINDOWS
 from clusters.connecting.time_zones import zones_with
+from clusters.domain import protections
 from clusters.domain.patching.command import MAX_LENGTH, InvalidCommand, arguments
 from clusters.domain.profiles import PROFILES
-from clusters.domain import protections
-from clusters.operations import services
-from clusters.presenters.words.sentences import sentence
 from clusters.models import Cluster
 from clusters.operations import connections, services
 from clusters.presenters.current_state import state_of
@@ -33,8 +31,8 @@ from clusters.presenters.pages import connection
 from clusters.presenters.words.sentences import sentence
 from clusters.views import windows_connection
 from clusters.views.adding import superuser_view
+from clusters.views.confirmation import password_error
 from clusters.views.frame import Crumb, UserRequest, themes
-from clusters.views.signin import password_error
 
 
 @require_safe

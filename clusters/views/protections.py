@@ -17,8 +17,8 @@ from clusters.domain.messages import say
 from clusters.operations import approvals, protecting, services
 from clusters.presenters.protections import protection_line, protection_lines
 from clusters.presenters.words.names import name_of
+from clusters.views.confirmation import password_error
 from clusters.views.frame import UserRequest, cluster_view, refusal
-from clusters.views.signin import password_error
 from clusters.views.visit import Visit
 
 

@@ -26,6 +26,7 @@ from clusters.access import company_accounts, passwords, signin, token_lists, to
 from clusters.access.company_accounts import SourceUnavailable
 from clusters.access.signin import SignInWay
 from clusters.access.throttle import Attempt, MustWait
+from clusters.audit.refusals import record_refused_sign_in
 from clusters.models import ApiToken
 from clusters.people import entrance, ways
 from clusters.people.factors import passkeys
@@ -71,6 +72,7 @@ class SignInForm(AuthenticationForm):
         except SourceUnavailable as unavailable:
             raise ValidationError(str(unavailable), code=UNAVAILABLE) from unavailable
         except MustWait as wait:
+            record_refused_sign_in(name, "too many wrong passwords")
             log.warning(
                 "too many wrong passwords from %s: the next attempt is possible in %s s", attempt.address, wait.seconds
             )

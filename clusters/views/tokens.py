@@ -21,10 +21,10 @@ from clusters.access.token_form import MAX_DAYS, TokenForm
 from clusters.models import ApiToken, Program
 from clusters.people.factors import requirement
 from clusters.presenters.pages.tokens import SCOPES, present_created, program_lines, token_lines
+from clusters.views.confirmation import password_error
 from clusters.views.factors.required import demand_factor
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.login_required import signed_in
-from clusters.views.signin import password_error
 
 FIRST_CALL = "/api/v1/me"  # works with every scope, also without clusters
 OFFERED_DAYS = frozenset({1, 7, 30, 90, 180, MAX_DAYS})

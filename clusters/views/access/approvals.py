@@ -29,9 +29,9 @@ from clusters.presenters.words.approvals import LEVELS
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.access.frame import manages_access, render_access_page
+from clusters.views.confirmation import password_error
 from clusters.views.frame import UserRequest, refusal
 from clusters.views.login_required import signed_in
-from clusters.views.signin import password_error
 
 
 @dataclass(frozen=True, slots=True)

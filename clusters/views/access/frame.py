@@ -10,8 +10,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from clusters.access import signin
+from clusters.views.confirmation import password_error
 from clusters.views.frame import Crumb, UserRequest, themes
-from clusters.views.signin import password_error
 from clusters.views.superusers import superusers_only
 
 manages_access = superusers_only(

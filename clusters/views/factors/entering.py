@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.access import signin
 from clusters.access.signin import SignInWay
+from clusters.audit.refusals import record_refused_sign_in
 from clusters.people import entrance
 from clusters.people.factors import checks, passkeys, stage, stored
 from clusters.views.confirmation import check_code
@@ -58,6 +59,7 @@ def sign_in_by_passkey(request: HttpRequest) -> HttpResponse:
     if not isinstance(checked, User):
         return checked
     if not signin.may_sign_in(checked, SignInWay.PASSKEY):
+        record_refused_sign_in(checked.username, "the account cannot sign in with a passkey alone")
         return refuse(_("This account is disabled, or it has to use the company sign-in first."))
     return _follow(entrance.sign_in(request, checked, SignInWay.PASSKEY, True, request.POST.get("next", "")))
 
@@ -85,6 +87,7 @@ def _check_passkey(request: HttpRequest, user: User | None) -> User | HttpRespon
     try:
         return passkeys.check(request, user, request.POST["answer"], timezone.now())
     except passkeys.NotAccepted:
+        record_refused_sign_in(user.username if user else "", "the passkey was not accepted")
         return refuse(_("The passkey was not accepted. It may have been removed from your account."))
 
 
