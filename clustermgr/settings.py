@@ -54,8 +54,6 @@ INSTALLED_APPS = [
     "allauth",
     "allauth.account",
     "allauth.mfa",
-    "allauth.socialaccount",
-    "allauth.socialaccount.providers.openid_connect",
 ]
 # The order matters: static files need no session, and `refuse_nul` needs session and language for its error page.
 MIDDLEWARE = [
@@ -187,6 +185,7 @@ LOGIN_URL = "login"
 CSRF_FAILURE_VIEW = "clusters.views.login_required.csrf_failure"
 LOGIN_REDIRECT_URL = "/"
 LOGOUT_REDIRECT_URL = "login"
+SOCIALACCOUNT_ADAPTER = "clusters.people.openid.adapter.ProviderAdapter"  # its OAuth client needs no app or table
 ACCOUNT_ADAPTER = "clusters.people.account_adapter.AccountAdapter"
 ACCOUNT_EMAIL_VERIFICATION = "none"
 ACCOUNT_LOGIN_TIMEOUT = 600  # seconds between the password and the second factor

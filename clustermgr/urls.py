@@ -28,6 +28,7 @@ urlpatterns = [
     path("health/details/", health, name="health"),
     path("metrics", metrics),  # the address that Prometheus uses by default
     path("i18n/", include("django.conf.urls.i18n")),
+    path("", include("clusters.views.openid.urls")),
     path("", include("vms.urls")),
     path("", include("clusters.urls")),
 ]

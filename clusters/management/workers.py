@@ -11,13 +11,14 @@ from clusters.incidents.worker import IncidentWorker
 from clusters.operations.retention import are_ages_right
 from clusters.operations.supervisor import Supervisor
 from clusters.people.directory.worker import DirectoryWorker
+from clusters.people.openid.renewal import RenewalWorker
 from clusters.runs.worker import patching_worker, validation_worker
 
 
 async def run_workers() -> None:
     """Run until cancelled, then wait until all workers have ended. If one of them fails, the others end, too."""
     async with asyncio.TaskGroup() as group:
-        runs = (patching_worker(), validation_worker(), SelfTestWorker(), DirectoryWorker())
+        runs = (patching_worker(), validation_worker(), SelfTestWorker(), DirectoryWorker(), RenewalWorker())
         for worker in (Supervisor(), IncidentWorker(), AlertWorker(), TokenWorker(), *runs):
             group.create_task(worker.run())
         group.create_task(AuditWorker(are_ages_right).run())

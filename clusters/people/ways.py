@@ -10,7 +10,7 @@ from clusters.access.signin import SignInWay
 
 COMPANY_WAYS: Mapping[SignInWay, str] = {
     SignInWay.DIRECTORY: "clusters.people.directory.configuration.WAY",
-    # OpenID providers
+    SignInWay.OPENID: "clusters.people.openid.way.WAY",
     # A proxy
     SignInWay.PROXY: "clusters.people.proxy.way.WAY",
 }

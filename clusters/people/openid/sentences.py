@@ -29,7 +29,7 @@ SENTENCES = {
         "The clocks of the provider and the console differ by more than a minute. An administrator must correct them."
     ),
     Problem.NO_GROUPS_CLAIM: _(
-        "The provider did not send your groups. An administrator must give you a group there, or check the groups claim."
+        "The provider did not send your groups. An administrator must assign one, or check the groups claim."
     ),
     Problem.TOO_MANY_GROUPS: _(
         "You are in too many groups, so the provider did not send them. An administrator must use application roles, "

@@ -2,9 +2,26 @@
 
 from typing import Any
 
+from django.utils import timezone
+
+from clusters.domain.openid_claims import Problem
+from clusters.models import CompanyAccount, DirectoryGroup, OpenIdProvider
+from clusters.people.openid import linking
+from clusters.people.openid.sentences import SENTENCES
 from clusters.views.frame import UserRequest
 
 
 def context(request: UserRequest) -> dict[str, Any]:
     """Return the values for access/ways/openid.html."""
-    return {}
+    return {"openid_providers": [_line(provider) for provider in OpenIdProvider.objects.order_by("name", "pk")]}
+
+
+def _line(provider: OpenIdProvider) -> dict[str, Any]:
+    problems = set(provider.renewals.exclude(problem="").values_list("problem", flat=True))
+    return {
+        "provider": provider,
+        "people": CompanyAccount.objects.filter(source=provider.source, removed_at=None).count(),
+        "is_mapped": DirectoryGroup.objects.filter(source=provider.source).exists(),
+        "problems": [SENTENCES[problem] for problem in Problem if problem in problems],
+        "link_requests": linking.waiting(provider, timezone.now()),
+    }
