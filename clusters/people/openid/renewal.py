@@ -26,7 +26,7 @@ from clusters.ledger.database_threads import in_database_thread
 from clusters.models import OpenIdRenewal
 from clusters.people.openid import admission, client, discovery, provider_secrets
 
-INTERVAL_SECONDS = 20.0
+INTERVAL_SECONDS = 10.0
 PROVIDER_IS_DOWN = frozenset({Problem.UNREACHABLE, Problem.CERTIFICATE, Problem.CLIENT_REFUSED})
 
 log = logging.getLogger(__name__)
