@@ -9,6 +9,7 @@ from django.contrib.auth import SESSION_KEY
 from django.contrib.auth.models import Group, User
 from django.test import Client
 from django.urls import get_resolver, reverse
+from django.utils.html import escape
 
 from clusters.domain.openid_claims import Problem, groups_of, has_second_factor
 from clusters.models import AuditEntry, DirectoryGroup, OpenIdProvider
@@ -18,7 +19,7 @@ from tests.openid.signer import CLIENT_ID, ISSUER, SECRET
 
 
 def assert_refused(response, problem):
-    assert str(SENTENCES[problem]) in response.text
+    assert escape(SENTENCES[problem]) in response.text
     assert response.status_code in (403, 503)
     assert SESSION_KEY not in response.client.session
 
