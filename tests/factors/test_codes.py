@@ -107,6 +107,12 @@ def test_after_five_wrong_codes_the_right_one_must_wait(recovery_codes: list[str
     assert is_signed_in(with_code(code()))
 
 
+def test_a_wrong_code_is_in_the_audit_log(recovery_codes: list[str]) -> None:
+    with_code("wrong")
+    assert AuditEntry.objects.get(event="sign-in-refused").details == {"reason": "wrong code"}
+    assert not AuditEntry.objects.filter(event="signed-in").exists()
+
+
 def test_a_recovery_code_works_once_also_while_codes_must_wait(recovery_codes: list[str]) -> None:
     for _ in range(5):
         with_code("wrong")

@@ -70,6 +70,13 @@ def test_after_seven_days_only_the_setup_opens_also_in_open_sessions(required: N
     assert signed_in_user({"user": root, "session": client.session}) == root
 
 
+def test_a_user_with_a_deadline_and_a_factor_can_be_deleted(root: User, erin: User) -> None:
+    FactorNotice.objects.create(user=erin, since=timezone.now())
+    set_up_app(enter_password())
+    enter_password("root").post(f"/admin/auth/user/{erin.pk}/delete/", {"post": "yes"})
+    assert not User.objects.filter(pk=erin.pk).exists()
+
+
 def test_a_new_sign_in_gives_no_further_time(required: None) -> None:
     enter_password("root")
     days_pass(8)

@@ -162,6 +162,7 @@ def test_every_admin_table_with_clusters_is_restricted() -> None:
     of_superusers = {"ApiToken", "PairingCode", "Program", "Screen", "Wall"}
     of_superusers |= {"LimitedPermission"}
     of_superusers |= {"AuditChain", "AuditEntry", "AuditReceiver", "RefusalCount"}
+    of_superusers |= {"FactorNotice", "FactorRule"}
     of_superusers |= {"AlertAddress", "AlertMessage", "AlertRule", "QuietHours", "Silence"}
     assert (
         unrestricted

@@ -1,11 +1,13 @@
 """Destructive actions need the password again if it was last entered some time ago. No entered value is lost."""
 
 from datetime import timedelta
+from pathlib import Path
 
 import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
+from pytest_django.fixtures import Settings
 
 from clusters.access import signin
 from clusters.admin.observed import ROLE_ACTIONS
@@ -13,6 +15,7 @@ from clusters.domain import codec
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import SetRole
 from clusters.models import Cluster, Operation, WrongTries
+from tests.factors.steps import code, enter_password, give_app, make_old
 from vms.admin import MACHINE_ACTIONS
 
 TURN_OFF = "/clusters/ams/do/turn-off?kind=role&key=dc-02"
@@ -131,3 +134,16 @@ def test_selected_options_are_kept_after_an_error(alice: Client) -> None:
     page = alice.post(address, answers).content.decode()
     assert 'value="ams-hv03" checked' in page
     assert page.count(" checked") == 1
+
+
+def test_a_code_allows_the_action_after_a_sign_in_with_a_code(
+    old_session: Client, settings: Settings, tmp_path: Path
+) -> None:
+    settings.CREDENTIAL_KEYS, settings.CREDENTIAL_KEYS_FILE = "", tmp_path / "keys"
+    give_app(User.objects.get(username="alice"))
+    client = enter_password("alice")
+    client.post("/accounts/factor/", {"code": code()})
+    make_old(client)
+    assert 'name="confirmation_code"' in client.get(TURN_OFF).text
+    assert client.post(TURN_OFF, {**ANSWER, "confirmation_code": "12345"}).status_code == 422
+    assert client.post(TURN_OFF, {**ANSWER, "confirmation_code": code(1)}).status_code == 204
