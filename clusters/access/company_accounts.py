@@ -177,15 +177,6 @@ def _give(account: CompanyAccount, rights: MappedRights) -> None:
     account.given_groups = sorted(wanted)
     if _set_flags(account, rights.is_superuser) or added or removed:
         transaction.on_commit(partial(notify.account_changed, user.pk))
-        record(
-            AuditEvent.RIGHTS_CHANGED,
-            None,
-            user.username,
-            source=account.source,
-            added=[group.name for group in added],
-            removed=[group.name for group in removed],
-            superuser=user.is_superuser,
-        )
 
 
 def _set_flags(account: CompanyAccount, is_superuser: bool) -> bool:

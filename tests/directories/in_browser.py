@@ -84,7 +84,7 @@ def _map(page: "Page", group: str) -> None:
     page.fill("[name=identifier]", group)
     page.select_option("[name=group]", label="Night operators")
     page.get_by_role("button", name="Save mapping").click()
-    page.get_by_role("link", name="Night operators").wait_for()
+    page.get_by_role("link", name="Night operators", exact=True).wait_for()
 
 
 def _test_again(page: "Page", name: str) -> None:
@@ -111,4 +111,5 @@ def _open_stream(page: "Page", console: Console, cluster: str) -> HTTPResponse:
     fields["csrfmiddlewaretoken"] = next(own["value"] for own in page.context.cookies() if own["name"] == "csrftoken")
     token = tokens.FORMAT.search(page.request.post("/tokens/new/", form=fields).text())[0]
     headers = {"Authorization": f"Bearer {token}", "Accept": "text/event-stream"}
-    return urlopen(Request(f"{console.address}/api/v1/clusters/{cluster}/changes", headers=headers), timeout=120)
+    address = f"{console.address}/api/v1/clusters/{cluster}/changes"
+    return urlopen(Request(address, headers=headers), timeout=120)  # noqa: S310

@@ -136,6 +136,7 @@ def test_a_person_without_a_mapped_group_learns_why_only_with_the_right_password
     assert WRONG in attempt("bert", "wrong")[1]
     assert "None of your groups has access" in attempt("bert")[1]
     assert not User.objects.filter(username="bert").exists()
+    assert AuditEntry.objects.latest("pk").details["reason"] == f"no mapped group: cn=bert,{BASE}"
 
 
 def test_referrals_are_not_followed(server, tmp_path_factory):
@@ -275,6 +276,7 @@ def test_a_removed_person_loses_sessions_and_tokens(server, removal):
     REMOVALS[removal](server)
     check_everybody()
     assert (is_signed_in(browser), works(token)) == (False, False)
+    assert AuditEntry.objects.get(details__access="ended").way == "directory"
     assert str(sign_in("anna")) != "anna"
 
 
@@ -318,12 +320,12 @@ def test_wrong_settings_remove_no_person(server, wrong):
     assert steps(server, **wrong)[0] == [True, True, False, None, None, None]
 
 
-def test_an_error_about_one_person_does_not_keep_others_from_being_removed(server):
-    CompanyAccount.objects.create(
-        user=User.objects.create_user("bert"), source="directory-1", identifier="damaged", checked_at=timezone.now()
-    )
+def test_an_error_about_one_person_does_not_keep_others_from_being_removed(server, monkeypatch):
+    server.change(STAFF, member=[ANNA, server.add_person("bert")])
+    assert sign_in("bert")
     browser = attempt("anna")[0]
     server.delete(ANNA)
+    monkeypatch.setattr(worker.accounts, "admit", lambda *arguments: 1 / 0)
     check_everybody()
     assert (is_signed_in(browser), Directory.objects.get().problem) == (False, "failed")
 

@@ -14,6 +14,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_variables
 
 from clusters.access.company_accounts import NoMappedGroup, SourceUnavailable
+from clusters.audit.origin import working_as
+from clusters.audit.refusals import record_refused_sign_in
+from clusters.domain.audit_events import Way
 from clusters.models import CompanyAccount, Directory
 from clusters.people.directory import accounts, configuration, searches
 from clusters.people.directory.connection import connect
@@ -46,6 +49,7 @@ class DirectoryBackend(BaseBackend):
             return _check(directory, username, password, confirming)
         except DirectoryError as error:
             log.warning("the directory cannot check a password: %s", error)
+            record_refused_sign_in(username, "the directory does not respond")
             text = _("The directory does not respond, so your password could not be checked. Try again later.")
             raise SourceUnavailable(text) from error
         except ValidationError:
@@ -79,12 +83,22 @@ def _check(directory: Directory, name: str, password: str, confirming: CompanyAc
         groups = searches.groups_of(connection, directory, people[0])
         refusal = connection.refusal(people[0].distinguished_name, password)  # last: it ends the search account's use
     if PASSWORD_EXPIRED.search(refusal):
+        _record_refusal(directory, people[0], "the password has expired in the directory")
         raise ValidationError(_("Your company password has expired. Change it, then sign in again."))
     if refusal:
         return None
     try:
-        user = accounts.admit(directory, people[0], groups, now)
+        with working_as(Way.DIRECTORY):
+            user = accounts.admit(directory, people[0], groups, now)
     except NoMappedGroup as error:
+        _record_refusal(directory, people[0], "no mapped group")
         text = _("None of your groups has access to this console. Ask an administrator of the console for access.")
         raise ValidationError(text) from error
     return user if user.is_active else None
+
+
+def _record_refusal(directory: Directory, person: searches.Person, reason: str) -> None:
+    """Record it for the person's own account, because a local account can have the same name."""
+    accounts_here = CompanyAccount.objects.filter(source=directory.source, identifier=person.identifier)
+    name = accounts_here.values_list("user__username", flat=True).first() or ""
+    record_refused_sign_in(name, f"{reason}: {person.distinguished_name}")

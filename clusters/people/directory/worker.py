@@ -2,7 +2,6 @@
 
 import asyncio
 import logging
-from contextlib import nullcontext
 from datetime import datetime, timedelta
 from threading import Event
 
@@ -11,7 +10,9 @@ from django.utils import timezone
 
 from clusters.access import company_accounts
 from clusters.access.company_accounts import NoMappedGroup
+from clusters.audit.origin import working_as
 from clusters.domain import pauses
+from clusters.domain.audit_events import Way
 from clusters.ledger.database_threads import in_database_thread
 from clusters.models import CompanyAccount, Directory
 from clusters.people.directory import accounts, configuration, searches
@@ -50,7 +51,7 @@ def check_if_due(stop: Event | None = None) -> bool:
         return False
     if not _claim(directory):
         return False
-    with nullcontext():
+    with working_as(Way.DIRECTORY):
         try:
             error = _check_all(directory, stop or Event())
         except DirectoryError as failure:
