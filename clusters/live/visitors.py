@@ -53,6 +53,12 @@ def signed_in_user(scope: Scope) -> AbstractBaseUser | None:
     return fresh if fresh and _is_signed_in(scope, fresh) else None
 
 
+def acting_user(scope: Scope) -> AbstractBaseUser | None:
+    """Return the signed-in user; None also during "View as", in which nothing can be changed."""
+    user = signed_in_user(scope)
+    return user if user and (not permissions.may_configure(user) or _shown_user(scope) == user) else None
+
+
 def _shown_user(scope: Scope) -> AbstractBaseUser | None:
     """Return the user whose permissions the page shows: during "View as", the other person."""
     user, session = signed_in_user(scope), scope.get("session")

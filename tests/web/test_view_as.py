@@ -64,6 +64,15 @@ def test_screens_and_personal_pages_stay_closed(as_alice):
         assert BAND in text(response)
 
 
+def test_open_screens_of_the_superuser_close(root, alice):
+    def acting():
+        return visitors.acting_user({"user": User.objects.get(username="root"), "session": root.session})
+
+    assert acting()
+    root.post(START, {"person": "alice"})
+    assert acting() is None
+
+
 def test_start_and_end_are_recorded_for_the_superuser(as_alice):
     as_alice.post(STOP)
     entries = AuditEntry.objects.filter(event="viewed-as").order_by("pk")

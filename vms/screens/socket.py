@@ -26,7 +26,7 @@ from clusters.domain.messages import Message
 from clusters.domain.state import State
 from clusters.live import page_limit
 from clusters.live.consumers import FAILED, FORBIDDEN, TOO_MANY_PAGES
-from clusters.live.visitors import Scope, signed_in_user
+from clusters.live.visitors import Scope, acting_user
 from clusters.models import Cluster
 from clusters.operations import connections, services
 from clusters.presenters.current_state import state_of
@@ -90,7 +90,7 @@ async def _serve(scope: Scope, receive: Receive, send: Send) -> int | None:
 
 def _enter(scope: Scope, query: Mapping[str, str]) -> tuple[Cluster, ScreenTicket, State] | None:
     """Check ticket and permission. Return the cluster, the used ticket and the last state of the cluster."""
-    user = signed_in_user(scope)
+    user = acting_user(scope)
     if user is None:
         return None
     audience = permissions.audience(user)
@@ -155,7 +155,7 @@ async def _check(scope: Scope, send: Send, used: ScreenTicket) -> int:
 
 def _viewers(scope: Scope, used: ScreenTicket) -> list[str] | None:
     """Return the names of the other viewers, or None if the user may no longer see the screen."""
-    user = signed_in_user(scope)
+    user = acting_user(scope)
     if user is None or not _may_see(permissions.audience(user), used):
         return None
     if not Cluster.objects.filter(pk=used.cluster_id, enabled=True).exists():

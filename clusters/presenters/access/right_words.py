@@ -9,7 +9,7 @@ from django.utils.translation import ngettext
 from clusters.access.given_rights import AccessRole, Right
 from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, LimitKind
 from clusters.domain.items import Node, Role
-from clusters.domain.rights.action_sets import BEST
+from clusters.domain.rights.action_sets import BEST, OF_NODES, OF_OTHER_ROLES, OF_RESOURCES
 from clusters.models.limited_permission import ACTION_SETS
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.actions import action_label
@@ -29,6 +29,17 @@ MAX_NAMES = 6
 def permitted_label(action: str) -> str:
     """Return the name of something that can be permitted."""
     return str(WITHOUT_COMMAND.get(action) or action_label(action)).rstrip("…")
+
+
+def label_with_object(action: str) -> str:
+    """Return the name with its kind of object, for actions that have the same name."""
+    texts = (
+        (OF_RESOURCES, _("%(action)s (resource)")),
+        (OF_NODES, _("%(action)s (node)")),
+        (OF_OTHER_ROLES, _("%(action)s (other roles)")),
+    )
+    text = next((text for names, text in texts if action in names), _("%(action)s (machine)"))
+    return text % {"action": permitted_label(action)}
 
 
 def permitted_labels(actions: Iterable[str]) -> list[str]:

@@ -20,7 +20,7 @@ from clusters.domain.rights.action_sets import BEST, possible_actions
 from clusters.domain.states import RoleType
 from clusters.models import Cluster
 from clusters.presenters.access.right_effect import find_named
-from clusters.presenters.access.right_words import ROLES, limit_name, permitted_label
+from clusters.presenters.access.right_words import ROLES, label_with_object, limit_name, permitted_label
 from clusters.presenters.current_state import state_of
 
 ALL = "*"
@@ -92,7 +92,7 @@ class RightForm(forms.Form):
         return [
             (
                 name,
-                label if labels.count(label) == 1 else f"{label} ({name})",
+                label if labels.count(label) == 1 else label_with_object(name),
                 " ".join(kind for kind in LimitKind if name in possible[kind]),
                 name in chosen,
             )
