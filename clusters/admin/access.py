@@ -18,13 +18,13 @@ from clusters.admin.readonly import BySuperusers, Scoped
 from clusters.connecting.addresses import parse_name
 from clusters.connecting.registration import RESERVED, count_unfinished, name_in_use
 from clusters.connecting.windows import passwords
+from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.permits import LimitKind
 from clusters.domain.messages import say
 from clusters.domain.protections import cluster_refusal
 from clusters.domain.rights.action_sets import possible_actions
 from clusters.ledger import lease, ledger, notify
 from clusters.models import Cluster, Grant, GroupGrant, LimitedPermission
-from clusters.domain.actions.definition import Risk
 from clusters.operations import approvals, connections, services
 from clusters.presenters.current_state import state_of
 from clusters.presenters.pages.connection import removal_refusal

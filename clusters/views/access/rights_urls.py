@@ -2,8 +2,7 @@
 
 from django.urls import path
 
-from clusters.views.access import all_sessions, factor_rule, mapped_groups, rights, sign_in_page
-from clusters.views.access import giving, mapped_groups, rights, sign_in_page, view_as
+from clusters.views.access import all_sessions, factor_rule, giving, mapped_groups, rights, sign_in_page, view_as
 
 urlpatterns = [
     path("", rights.page, name="access"),
