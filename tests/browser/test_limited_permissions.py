@@ -28,7 +28,7 @@ def test_the_open_page_follows_the_tags_of_its_machine(console, sign_in):
     page = sign_in()
     cookies = Visitor(console, "shop", PASSWORD).cookies
     page.context.add_cookies([{"name": name, "value": cookies[name], "url": console.address} for name in cookies])
-    page.goto("/clusters/amsterdam/roles/WEB-PROD-01/")
+    page.goto("/clusters/amsterdam/roles/WEB-PROD-01")
     migrate = page.locator("#actions #act-live-migrate")
     expect(migrate).to_have_attribute("aria-disabled", "true")
     expect(page.locator("#actions")).to_contain_text(ONLY_SHOP)

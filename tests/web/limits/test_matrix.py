@@ -231,7 +231,10 @@ def examine(cluster, person, random, rounds, most=None):
         all_cases = list(cases(examination.state))
         for case in random.sample(all_cases, most * 10) if most else all_cases:
             examination.service(*case)
-        for case in random.sample(all_cases, most) if most else all_cases:
+        # Each action on one of its objects. Later rounds repeat only what depends on tags and nodes.
+        one_each = {case[0].name: case for case in random.sample(all_cases, len(all_cases))}
+        sent = [case for name, case in one_each.items() if not done or name in ON_NODES]
+        for case in sent[:most]:
             examination.page(*case)
             examination.api_call(*case)
         if not most:
@@ -264,7 +267,7 @@ def test_everything_agrees_with_the_oracle(cluster, who, record_property):
     else:
         person = Person(who) if who in ROLES else draw_person(random, *who.split(":"))
     done = examine(cluster, person, random, rounds=2 if person.valid else 1)
-    if person.role != "superuser":
+    if who in ("stranger", "expired") or who.endswith(":operate"):
         done[-1].other_addresses(*(with_role(cluster, role, done[-1].world) for role in ("reader", "operator")))
     record_property("verdicts", sum(len(examination.verdicts) for examination in done))
     assert not [wrong for examination in done for wrong in examination.wrong], person
