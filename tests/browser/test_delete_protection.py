@@ -11,8 +11,8 @@ ROLE = "/clusters/amsterdam/roles/MON-02"
 
 def test_the_protection_is_shown_live(sign_in):
     page, other = sign_in(), sign_in()
-    for each in (page, other):
-        each.goto(ROLE)
+    for browser in (page, other):
+        browser.goto(ROLE)
     page.locator("#act-remove").click()
     page.locator("#menu-item-protect").click()
     page.locator("#dialog [name=reason]").fill("monitoring")
