@@ -11,6 +11,7 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Field, Model
 from django.db.models.signals import m2m_changed, post_save, pre_delete, pre_save
+from django.utils import translation
 
 from clusters.audit import entries, origin
 from clusters.domain.audit.entry import time_text
@@ -84,7 +85,9 @@ def record_change(row: Model, change: str, details: Mapping[str, object], event:
     cluster = row if isinstance(row, Cluster) else getattr(row, "cluster", None)
     details = {"object": watch.kind, "change": change, **details}
     slug = cluster.slug if cluster else ""
-    entries.store(entries.compose(event or watch.event, entries.name_of(user), "", str(row), slug, details))
+    with translation.override("en"):  # the same subject, whatever language the person uses
+        subject = str(row)
+    entries.store(entries.compose(event or watch.event, entries.name_of(user), "", subject, slug, details))
 
 
 def _fields(row: Model) -> list["Field[Any, Any]"]:
@@ -173,6 +176,8 @@ def _text(row: Model, field: "Field[Any, Any]") -> str:
     value = getattr(row, field.name)
     if field.name == "tier":
         return "operator" if int(value) > 1 else "reader"
+    if field.name == "clusters" and value:  # a token has their ids
+        value = list(Cluster.objects.filter(pk__in=value).values_list("slug", flat=True))
     match value:
         case None:
             return "all" if field.name in ("cluster", "clusters") else "-"

@@ -19,6 +19,7 @@ from clusters.domain.audit_events import AuditEvent
 from clusters.models import AuditChain, AuditEntry
 
 BATCH = 1000
+MAX_DELETED = 10_000  # in one transaction
 
 
 def chain() -> AuditChain:
@@ -63,29 +64,38 @@ def seal_all(now: datetime) -> None:
 
 
 def delete_old(now: datetime) -> int:
-    """Delete the oldest entries that have exceeded their time, keep their last seal, and return their number.
-
-    Only a valid seal proves an age. Otherwise somebody could change a date to have the console delete entries.
-    """
-    limit, keys = now - timedelta(days=settings.AUDIT_DAYS), entries.keys()
-    oldest = AuditEntry.objects.filter(number__isnull=False).order_by("number")
-    if (first := oldest.values_list("sealed_at", flat=True).first()) and first >= limit:
+    """Delete the oldest entries that have exceeded their time, keep their last seal, and return their number."""
+    start = deleted_link(chain())
+    proven = _old_link(start, now - timedelta(days=settings.AUDIT_DAYS))
+    if proven == start:
         return 0
     with transaction.atomic():
         ends = _locked_chain()
-        link = proven = deleted_link(ends)
-        rows = entries.read(oldest.filter(number__gt=link.number)[: BATCH * 10])
-        for entry in takewhile(lambda entry: entry.sealed_at is None or entry.sealed_at < limit, rows):
-            is_valid, link = has_valid_seal(keys, link, entry), Link(entry.number or 0, entry.seal)
-            proven = link if is_valid else proven
-        if proven == deleted_link(ends):
+        if deleted_link(ends) != start:  # another process was faster
             return 0
-        count = oldest.filter(number__lte=proven.number).delete()[0]
+        count = AuditEntry.objects.filter(number__lte=proven.number).delete()[0]
         ends.deleted_number, ends.deleted_seal = proven.number, proven.seal
-        ends.deleted_proof = keys.sign(end_parts(End.DELETED, proven))
+        ends.deleted_proof = entries.keys().sign(end_parts(End.DELETED, proven))
         ends.save(update_fields=["deleted_number", "deleted_seal", "deleted_proof"])
         record(AuditEvent.ENTRIES_DELETED, None, count=count, last_number=proven.number, last_seal=proven.seal)
     return count
+
+
+def _old_link(start: Link, limit: datetime) -> Link:
+    """Return up to which entry to delete next.
+
+    Only a valid seal proves an age. Otherwise somebody could change a date to have the console delete entries.
+    """
+    keys, link, proven = entries.keys(), start, start
+    while proven.number - start.number < MAX_DELETED:
+        rows = entries.read(AuditEntry.objects.filter(number__gt=link.number).order_by("number")[:BATCH])
+        old = list(takewhile(lambda entry: entry.sealed_at is None or entry.sealed_at < limit, rows))
+        for entry in old:
+            is_valid, link = has_valid_seal(keys, link, entry), Link(entry.number or 0, entry.seal)
+            proven = link if is_valid else proven
+        if len(old) < BATCH:
+            break
+    return proven
 
 
 def _locked_chain() -> AuditChain:

@@ -23,10 +23,11 @@ class AuditEntry(models.Model):
     seal = models.CharField(max_length=80, blank=True)
 
     class Meta:
+        # The page lists by id, because it also shows entries without a seal. The API lists by number.
         indexes = [
-            models.Index(fields=["event", "id"], name="audit_by_event"),
-            models.Index(fields=["person", "id"], name="audit_by_person"),
-            models.Index(fields=["cluster", "id"], name="audit_by_cluster"),
+            models.Index(fields=[name, order], name=f"audit_by_{name}_{order}")
+            for name in ("event", "person", "cluster")
+            for order in ("id", "number")
         ]
 
     def __str__(self) -> str:

@@ -193,6 +193,15 @@ def test_old_entries_are_deleted_and_their_last_seal_is_kept():
     assert findings() == [Finding(Kind.MISSING, 6, 6)]
 
 
+def test_entries_of_a_lost_key_are_deleted_with_the_first_later_ones(settings):
+    write(9, LONG_AGO)
+    settings.AUDIT_KEYS = ["n" * 32]
+    assert sealing.delete_old(timezone.now()) == 0
+    write(1, LONG_AGO)
+    assert sealing.delete_old(timezone.now()) == 11
+    assert not findings()
+
+
 def test_a_forged_age_does_not_make_the_console_delete_entries():
     write(5)
     AuditEntry.objects.update(at=LONG_AGO, sealed_at=LONG_AGO)

@@ -46,6 +46,7 @@ def parts(client: Client) -> dict[str, str]:
 def test_without_faults_every_part_is_ok(root: Client, controlled: Cluster, settings: Settings) -> None:
     settings.REDIS_URL = ""
     assert parts(root) == {
+        "Audit log": "The seals have not been checked recently. Not checked",
         "Database": f"The console can read and write its database ({product()}). OK",
         "Messages between processes (Redis)": (
             "REDIS_URL is not set. Only a console with several processes needs Redis. Not used"

@@ -47,7 +47,7 @@ def present_entry(entry: Entry) -> Row:
     summary = " · ".join(_text(details[name]) for name in SUMMARY if name in details)
     facts = tuple((str(label), _text(details[name])) for name, label in LABELS.items() if name in details)
     others = sorted(details.keys() - {*SUMMARY, *LABELS})
-    more = tuple((name.replace("_", " "), _text(details[name])) for name in others)
+    more = (("at", time_text(entry.at)), *((name.replace("_", " "), _text(details[name])) for name in others))
     return Row(entry, event_label(entry.event), way_label(entry.way), entry.event in ALARMING, summary, facts, more)
 
 
