@@ -87,7 +87,9 @@ def _against_patching(case: Case) -> Message:
 
 def _start_patching(case: Case) -> Result:
     reason = case.approval.reason
-    return {"run": patching.start(case.cluster, _patching_run(case), case.requester, reason, case.now, is_approved=True).pk}
+    return {
+        "run": patching.start(case.cluster, _patching_run(case), case.requester, reason, case.now, is_approved=True).pk
+    }
 
 
 def _validation_run(case: Case) -> Validation:

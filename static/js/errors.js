@@ -26,7 +26,8 @@
   };
   document.addEventListener('htmx:beforeSwap', (event) => {
     const { target, xhr, serverResponse, requestConfig } = event.detail;
-    if (xhr.status < 400) clear();
+    /* The count of requests is read every few seconds, which must not hide an error before it was read. */
+    if (xhr.status < 400 && target.id !== 'approval-count') clear();
     if (xhr.status < 400 || isOwn(target, serverResponse)) return;
     event.detail.shouldSwap = false;
     event.stopImmediatePropagation();

@@ -73,7 +73,9 @@ def test_the_creator_of_a_programs_token_is_no_second_person(cluster):
 
 def test_the_page_stores_who_created_a_token(root, cluster):
     owner = programs.save(None, "deploy", "", {cluster.pk: Grant.Tier.OPERATOR}).user
-    root.post(reverse("program-token", args=[owner.pk]), {"name": "ci", "scope": "act", "days": 9, "all_clusters": "yes"})
+    root.post(
+        reverse("program-token", args=[owner.pk]), {"name": "ci", "scope": "act", "days": 9, "all_clusters": "yes"}
+    )
     assert ApiToken.objects.get().created_by.username == "root"
 
 

@@ -5,13 +5,22 @@ from datetime import time, timedelta
 
 import pytest
 from django.contrib.auth.models import User
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.access import signin
 from clusters.alerts import outbox
 from clusters.approvals import deciding
 from clusters.models import (
-    AlertMessage, Approval, ApprovalRule, AuditEntry, Grant, Inquiry, LimitedPermission, Operation, QuietHours,
+    AlertMessage,
+    Approval,
+    ApprovalRule,
+    AuditEntry,
+    Grant,
+    Inquiry,
+    LimitedPermission,
+    Operation,
+    QuietHours,
 )
 from clusters.operations.services import Refused
 from tests.approvals.conftest import HTMX, PAGE, browser_of, decide, outcome_of, receiver, turn_off
@@ -26,7 +35,9 @@ def recorded():
 
 def limited(name, cluster, machine):
     user = User.objects.create_user(name)
-    LimitedPermission.objects.create(user=user, cluster=cluster, limit_kind="machine", limit_value=machine, action_set="operate")
+    LimitedPermission.objects.create(
+        user=user, cluster=cluster, limit_kind="machine", limit_value=machine, action_set="operate"
+    )
     return browser_of(user)
 
 
@@ -35,7 +46,11 @@ def test_the_approval_starts_the_operation_in_the_name_of_the_requester(alice, o
     assert "it &lt;b&gt;hangs&lt;/b&gt;" in olga.get(PAGE).text
     assert decide(olga, approval).status_code == 302
     operation = Operation.objects.get()
-    assert (operation.action, operation.requested_by_name, operation.reason) == ("turn-off-vm", "alice", "it <b>hangs</b>")
+    assert (operation.action, operation.requested_by_name, operation.reason) == (
+        "turn-off-vm",
+        "alice",
+        "it <b>hangs</b>",
+    )
     assert recorded() == [("approval-requested", "alice"), ("approval-given", "olga")]
 
 
@@ -133,7 +148,8 @@ def test_a_rejection_needs_a_reason_which_the_requester_sees(alice, olga):
     decide(olga, approval, "reject", reason="Use Shut down.")
     assert "1 of your requests has ended" in alice.get("/clusters/ams/").text
     page = alice.get(PAGE).text
-    assert "Rejected by olga" in page and "Use Shut down." in page
+    assert "Rejected by olga" in page
+    assert "Use Shut down." in page
     assert "of your requests" not in alice.get("/clusters/ams/").text
     assert decide(olga, approval).status_code == 409
     assert turn_off(alice) != approval
@@ -158,7 +174,8 @@ def test_a_request_is_sent_once_to_the_receivers_of_its_cluster(alice):
     turn_off(alice), turn_off(alice)
     message = AlertMessage.objects.get()
     assert message.address.name == "all"
-    assert "DC-02" in message.subject and Approval.objects.get().key in message.text
+    assert "DC-02" in message.subject
+    assert Approval.objects.get().key in message.text
 
 
 def test_an_emergency_alerts_everybody_also_in_quiet_hours(root):
@@ -192,3 +209,10 @@ def test_a_lower_level_needs_approval(root, olga, level, stored):
     assert ApprovalRule.objects.get().level == "interrupts"
     decide(browser_of(User.objects.create_superuser("second")), Approval.objects.get())
     assert list(ApprovalRule.objects.values_list("level", flat=True)) == stored
+
+
+def test_viewing_the_page_as_the_requester_does_not_count_as_seen(alice, olga, root):
+    decide(olga, turn_off(alice))
+    root.post(reverse("view-as"), {"person": "alice"})
+    assert "new-outcome" in root.get(PAGE).text
+    assert not Approval.objects.get().is_seen

@@ -58,7 +58,8 @@ def page(request: UserRequest) -> HttpResponse:
     now = timezone.now()
     shown = present_requests(request.user, now)
     if "shown" not in request.GET or not request.htmx:
-        mark_seen(request.user, now)
+        if not hasattr(request, "viewer"):  # a superuser who views the page as this person
+            mark_seen(request.user, now)
         return render_access_page(request, "approvals/page.html", "requests", _("Requests"), {"requests": shown})
     if request.GET["shown"] == shown.version:
         return HttpResponse(status=204)
