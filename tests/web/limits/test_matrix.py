@@ -212,7 +212,7 @@ class Examination:
 OPEN_PAGES = {
     ("post", name)
     for name in "do forecast command properties properties-command machine-settings machine-changes "
-    "machine-screen-ticket acknowledge-all inquiry-again".split()
+    "machine-screen-ticket placement acknowledge-all inquiry-again".split()
 } | {("get", name) for name in "machine-screen-rdp inquiry inquiry-age inquiry-next-loss inquiry-why".split()}
 OPEN_CALLS = re.compile(r"^POST .*/(acknowledge|operations/.*/(cancel|undo|repeat))$|^PATCH .*/machines/.*/settings$")
 """These check each object. They are examined above, or in `test_requests.py`."""
