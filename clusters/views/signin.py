@@ -30,11 +30,9 @@ from clusters.audit.refusals import record_refused_sign_in
 from clusters.models import ApiToken
 from clusters.people import entrance, ways
 from clusters.people.factors import passkeys
-from clusters.views.confirmation import password_error, wait_message
+from clusters.views.confirmation import wait_message
 from clusters.views.content_policy import allow_also
 from clusters.views.frame import Crumb, render_denial, themes
-
-__all__ = ("ChangePassword", "PasswordChanged", "SignIn", "admin_login", "password_error")
 
 log = logging.getLogger(__name__)
 

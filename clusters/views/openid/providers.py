@@ -20,8 +20,8 @@ from clusters.people.openid.diagnosis import Step
 from clusters.people.openid.provider_form import NameForm, ProviderForm
 from clusters.people.openid.sentences import SENTENCES
 from clusters.views.access.frame import manages_access, render_access_page
+from clusters.views.confirmation import password_error
 from clusters.views.frame import UserRequest
-from clusters.views.signin import password_error
 
 shows_form = require_http_methods(["GET", "HEAD", "POST"])
 
