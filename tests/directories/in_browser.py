@@ -43,15 +43,13 @@ def connect_sign_in_and_remove(
             _map(administrator, group)
             _test_again(administrator, name)
             _sign_in(person, name, PASSWORD)
-            with person.expect_websocket() as opened:
-                person.goto("/")
             cluster = person.locator('main a[href^="/clusters/"]').first.get_attribute("href").split("/")[2]
             stream = _open_stream(person, console, cluster)
-            assert not opened.value.is_closed()
+            expect(person.locator("[data-live-word]")).to_have_text("Live")
             remove()
             with closing(sqlite3.connect(console.folder / "console.sqlite3", timeout=60)) as database, database:
                 database.execute("UPDATE clusters_directory SET claimed_at = NULL")  # instead of waiting two minutes
-            expect(person.get_by_role("link", name="Sign in").or_(person.locator("[name=password]"))).to_be_visible()
+            expect(person.get_by_text("You no longer have access to this page")).to_be_visible()
             with stream:
                 assert b"token-owner-disabled" in stream.read()
             person.goto("/")

@@ -26,4 +26,4 @@ if __name__ == "__main__":
     for pair in sys.argv[1].split(","):
         descriptor, number = map(int, pair.split(":"))
         Thread(target=accept, args=(socket.socket(fileno=descriptor), number), daemon=True).start()
-    sys.exit(subprocess.call(sys.argv[2:]))
+    sys.exit(subprocess.call(sys.argv[2:], timeout=3600))

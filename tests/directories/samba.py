@@ -24,9 +24,21 @@ class Samba(DirectoryServer):
         samba, tool = program("samba"), program("samba-tool")
         if os.geteuid():
             pytest.skip("needs root")
-        isolated = ["unshare", "--net", "--pid", "--fork", "--kill-child", "sh", "-c", 'ip link set lo up; exec "$@"', "-"]
+        isolated = [
+            "unshare",
+            "--net",
+            "--pid",
+            "--fork",
+            "--kill-child",
+            "sh",
+            "-c",
+            'ip link set lo up; exec "$@"',
+            "-",
+        ]
         environment = os.environ | {"PATH": PATH}
-        subprocess.run([*isolated, tool, *self._provision()], check=True, capture_output=True, env=environment)
+        subprocess.run(
+            [*isolated, tool, *self._provision()], check=True, capture_output=True, timeout=600, env=environment
+        )
         with self._listen(self.ldaps) as ldaps, self._listen(self.starttls) as starttls:
             files = (ldaps.fileno(), starttls.fileno())
             relay = [sys.executable, ROOT / "tests/directories/relay.py", f"{files[0]}:636,{files[1]}:389"]
