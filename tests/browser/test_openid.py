@@ -92,7 +92,7 @@ class Company:
 
 
 @pytest.fixture(scope="module")
-def company(chromium, tmp_path_factory):
+def prepared(chromium, tmp_path_factory):
     """The administrator has set up the provider on its page."""
     with ExitStack() as stack:
         console = Console(tmp_path_factory.mktemp("openid"), DJANGO_SETTINGS_MODULE="tests.browser.settings").prepare()
@@ -113,6 +113,13 @@ def company(chromium, tmp_path_factory):
         yield company
         assert not company.errors
         assert "Traceback" not in console.errors
+
+
+@pytest.fixture
+def company(prepared):
+    """Close the browsers of each test, whose pages would continue to load updates."""
+    with ExitStack() as prepared.stack:
+        yield prepared
 
 
 def test_a_person_signs_in_confirms_an_action_and_is_removed(company):
@@ -177,7 +184,7 @@ def test_a_superuser_tests_a_sign_in_and_links_accounts(company):
     assert not Axe().run(admin).response["violations"]
     admin.get_by_role("button", name="Save the decision").click()
     admin.wait_for_url("**/access/sign-in/")
-    expect(company.sign_in("", page=page).locator("#person")).to_contain_text("local")
+    expect(company.sign_in("", page=page).locator("[popovertarget=person]")).to_contain_text("local")
 
 
 @pytest.mark.thorough

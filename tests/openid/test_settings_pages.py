@@ -106,7 +106,8 @@ def test_turning_off_or_deleting_a_provider_ends_the_access_of_its_people(signer
 
 
 @pytest.mark.parametrize(
-    ("failure", "step"), [(requests.ConnectionError(), "Issuer address"), ((401, {"error": "invalid_client"}), "Client secret")]
+    ("failure", "step"),
+    [(requests.ConnectionError(), "Issuer address"), ((401, {"error": "invalid_client"}), "Client secret")],
 )
 def test_the_test_stops_at_the_step_that_fails(signer, root, failure, step):
     signer.failure = failure

@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from clusters.access import sessions
+from clusters.access import administrators, sessions
 from clusters.audit.recording import record
 from clusters.domain.audit_events import AuditEvent
 from clusters.domain.openid_claims import Person
@@ -46,7 +46,8 @@ def link(wanted: OpenIdLinkRequest, user: User, by: User, now: datetime) -> None
     """From now on, the user signs in only at the provider. Rights stay, sessions end. Raises NotLinked."""
     source = wanted.provider.source
     with transaction.atomic():
-        _keep_local_superuser(user)
+        if administrators.are_the_last([user.pk]):
+            raise NotLinked(_("This is the last local superuser. The console needs one for when the provider is down."))
         if CompanyAccount.objects.filter(source=source, identifier=wanted.subject).exists():
             raise NotLinked(_("This person already has an account."))
         identity = {"source": source, "identifier": wanted.subject, "checked_at": now, "source_groups": []}
@@ -69,11 +70,3 @@ def keep_separate(wanted: OpenIdLinkRequest, by: User) -> None:
     wanted.save(update_fields=["is_separate"])
     source = wanted.provider.source
     record(AuditEvent.ACCOUNT_CHANGED, by, wanted.name, source=source, access="separate", identifier=wanted.subject)
-
-
-def _keep_local_superuser(user: User) -> None:
-    # Locked, so that two requests cannot each take one of the last two.
-    superusers = list(User.objects.select_for_update().filter(is_superuser=True, is_active=True).order_by("pk"))
-    local = User.objects.filter(pk__in=[other.pk for other in superusers], company_account=None, program=None)
-    if [other for other in local if other == user or other.has_usable_password()] == [user]:
-        raise NotLinked(_("This is the last local superuser. The console needs one for when the provider is down."))
