@@ -19,7 +19,7 @@ from tests.openid.signer import CLIENT_ID, ISSUER, SECRET
 
 
 def assert_refused(response, problem):
-    assert escape(SENTENCES[problem]) in response.text
+    assert escape(str(SENTENCES[problem])) in response.text
     assert response.status_code in (403, 503)
     assert SESSION_KEY not in response.client.session
 
