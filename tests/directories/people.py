@@ -17,7 +17,9 @@ WRONG = "Wrong user name or password"
 
 def administrator() -> Client:
     client = Client()
-    client.force_login(User.objects.filter(username="admin").first() or User.objects.create_superuser("admin", "", LOCAL_PASSWORD))
+    client.force_login(
+        User.objects.filter(username="admin").first() or User.objects.create_superuser("admin", "", LOCAL_PASSWORD)
+    )
     return client
 
 
@@ -28,7 +30,9 @@ def connect(server: DirectoryServer, **changes: str) -> None:
 
 def map_group(identifier: str, name: str = "readers", makes_superuser: bool = False) -> Group:
     group = Group.objects.get_or_create(name=name)[0]
-    DirectoryGroup.objects.create(source="directory-1", identifier=identifier, group=group, makes_superuser=makes_superuser)
+    DirectoryGroup.objects.create(
+        source="directory-1", identifier=identifier, group=group, makes_superuser=makes_superuser
+    )
     return group
 
 

@@ -109,10 +109,13 @@ class DirectoryServer:
                 with self.connection():
                     return
             except ldap.LDAPError:
-                assert self.process and self.process.poll() is None, (self.folder / "log").read_text()
+                assert self.process
+                assert self.process.poll() is None, (self.folder / "log").read_text()
                 assert time.monotonic() < until, (self.folder / "log").read_text()
                 time.sleep(0.05)
 
 
 def _values(value: str | bytes | list[str]) -> list[bytes]:
-    return [text.encode() if isinstance(text, str) else text for text in (value if isinstance(value, list) else [value])]
+    return [
+        text.encode() if isinstance(text, str) else text for text in (value if isinstance(value, list) else [value])
+    ]
