@@ -116,7 +116,7 @@ def audience(user: User) -> Audience:
 def _limits_in(limits: Limits, allowed: frozenset[int] | None) -> Limits:
     if allowed is None:
         return limits
-    return frozenset((each, permit) for cluster, permit in limits for each in allowed if cluster in (None, each))
+    return frozenset((number, permit) for cluster, permit in limits for number in allowed if cluster in (None, number))
 
 
 def _in_both(one: frozenset[int] | None, other: frozenset[int] | None) -> frozenset[int] | None:

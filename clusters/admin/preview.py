@@ -93,7 +93,9 @@ def _of_one(
     denied = {key: permissions.action_refusal(audience, cluster, action.name, state, key) for key in chosen}
     if answers is not None and not audience.may_operate(cluster.pk):
         commands = {key: registry.command(action, key, answers) for key in chosen if not denied[key]}
-        denied |= {key: permissions.command_refusal(audience, cluster, each, state) for key, each in commands.items()}
+        denied |= {
+            key: permissions.command_refusal(audience, cluster, command, state) for key, command in commands.items()
+        }
     # Check as an operator, because a missing permission is no refusal that could be tried again.
     entry = registry.check_action(action, state, list(chosen), Tier.OPERATOR)
     reasons = {key: say("not-for-this-role") for key in chosen if not action.applies(state, key)} | dict(entry.refuses)

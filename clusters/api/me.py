@@ -66,7 +66,9 @@ def get_me(request: ApiRequest) -> HttpResponse:
 
 
 def _limited(rights: Rights) -> list[dict[str, object]]:
-    permits = [] if isinstance(rights, Tier) else sorted(rights, key=lambda each: (each.limit, sorted(each.actions)))
+    permits = (
+        [] if isinstance(rights, Tier) else sorted(rights, key=lambda permit: (permit.limit, sorted(permit.actions)))
+    )
     return [
         {
             "limit": permit.limit.kind,

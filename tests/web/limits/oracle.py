@@ -52,7 +52,7 @@ class Person:
 
     @property
     def valid(self):
-        return [each for each in self.given if each.cluster != "utr" and not each.is_expired]
+        return [given for given in self.given if given.cluster != "utr" and not given.is_expired]
 
     @property
     def reads(self):
@@ -60,11 +60,11 @@ class Person:
 
     @property
     def operates(self):
-        everything = any((each.limit, each.action_set) == ("cluster", "operate") for each in self.valid)
+        everything = any((given.limit, given.action_set) == ("cluster", "operate") for given in self.valid)
         return self.role in ("operator", "superuser") or everything
 
     def may(self, world, action, kind, identity):
-        return self.operates or any(_permits(each, world, action, kind, identity) for each in self.valid)
+        return self.operates or any(_permits(given, world, action, kind, identity) for given in self.valid)
 
 
 def _permits(given, world, action, kind, identity):

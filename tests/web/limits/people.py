@@ -36,8 +36,8 @@ def give(user, given):
 
 def user_with(*given):
     user = User.objects.create_user(uuid4().hex[:12])
-    for each in given:
-        give(user, each)
+    for permission in given:
+        give(user, permission)
     return user
 
 

@@ -193,11 +193,11 @@ class Examination:
         model = operator if self.person.operates else reader
         for name, method in product(page_table.CLUSTER_ADDRESSES, ("get", "post")):
             if (method, name) not in OPEN_PAGES:
-                self.same(name, [getattr(each.browser, method) for each in (self, model)], page_table.address(name))
+                self.same(name, [getattr(asking.browser, method) for asking in (self, model)], page_table.address(name))
         for method, path, _ in api_table.addresses():
             if "{cluster}" in path and "/actions/" not in path and not OPEN_CALLS.search(f"{method} {path}"):
                 body = None if method == "GET" else {"no such field": 1}
-                self.same(path, [each.api.send for each in (self, model)], method, api_table.filled(path), body)
+                self.same(path, [asking.api.send for asking in (self, model)], method, api_table.filled(path), body)
 
     def same(self, name, senders, *arguments):
         statuses = []

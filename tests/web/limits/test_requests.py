@@ -188,7 +188,7 @@ def test_only_incidents_of_own_machines_are_acknowledged(cluster, user, browser)
 def test_the_api_says_what_is_permitted(user):
     api, both = ApiClient(user), {"objects": [OWN, FOREIGN]}
     (shown,) = api.get("me").json()["clusters"]
-    assert (shown["permission"], [(each["limit"], each["value"]) for each in shown["limited"]]) == (
+    assert (shown["permission"], [(permit["limit"], permit["value"]) for permit in shown["limited"]]) == (
         "reader",
         [("tag", "web")],
     )
