@@ -35,14 +35,14 @@ check: .venv/.development ## lint, format, types, layers, style, documents, Powe
 bench: .venv/.development ## measure: every benchmark prints its figures as JSON
 	@for bench in benchmarks/bench_*.py; do $(BIN)/python $$bench --json || exit 1; done
 
-full: .venv/.development ## everything that takes long: storms, kills, browsers, real servers, PowerShell, the lab (root)
+full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, real servers, PowerShell, the lab (root)
 	$(BIN)/pytest -q -n auto -m "simulation or storm"
 	KILLS=50 $(BIN)/pytest -q -m kill
 	$(BIN)/pytest -q -rs -m servers tests/powershell
 	EXAMPLES=30 .ci/powershell $(BIN)/pytest -q -rs -m clients tests/clients
 	.ci/servers $(BIN)/pytest -q -m servers --ignore tests/powershell
 	$(BIN)/pytest -q -n auto --dist worksteal -m browser tests/browser tests/live
-	$(BIN)/pytest -q -m lab tests/lab tests/contract
+	$(BIN)/pytest -q -m lab tests/lab tests/contract tests/servers
 	$(BIN)/pytest -q -s -m soak
 
 lab: ## start the real three-node cluster of tests/lab, as root; VERB=status or VERB=stop (docs/lab.md)
@@ -62,6 +62,12 @@ winlab: .venv/.development ## start a simulated cluster that answers like Window
 	@echo "Installing what running, testing and checking need into .venv ..."
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check -r requirements.txt -r requirements-dev.txt
 	@touch .venv/.runtime $@
+
+# The extra `ldap`, which is compiled (.ci/packages installs what it needs), and an OpenID provider for the tests.
+.venv/.sign-in: .venv/.development tests/openid/provider/package-lock.json
+	@$(BIN)/python -m pip install --quiet --disable-pip-version-check django-auth-ldap==5.4.0 python-ldap==3.4.8
+	@.ci/openid
+	@touch $@
 
 # Without a network, the console works without the screens of virtual machines, and the next call tries again.
 $(NOVNC): clustermgr/novnc.py

@@ -25,7 +25,7 @@ GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
     ),
     (lazy("Programs"), ("api", "command-line", "powershell", "ansible")),
     (lazy("Training"), ("simulator", "scenarios")),
-    (lazy("Console"), ("operations", "monitoring", "benchmarks")),
+    (lazy("Console"), ("operations", "access", "monitoring", "benchmarks")),
     (lazy("For developers"), ("architecture", "live", "states", "usability")),
 )
 """All documents, by subject."""
@@ -40,6 +40,13 @@ OF_PAGES: Mapping[str, str] = {
     "new-machine": "machines", "machine-settings": "machines",
     "health": "monitoring",
     **dict.fromkeys("tokens token-new token-renew program program-new program-token".split(), "api#tokens"),
+    **dict.fromkeys("access access-give access-change access-person access-group".split(), "access#the-page-access"),
+    "access-sign-in": "access", "mapped-groups": "access#mapped-groups", "mapped-group": "access#mapped-groups",
+    "openid-add": "access#openid-connect", "openid-provider": "access#openid-connect",
+    "directory": "access#active-directory-and-ldap",
+    "factors": "access#set-up-a-second-factor", "factor-rule": "access#require-it", "all-sessions": "access#sessions",
+    "approvals": "access#approval-by-a-second-person",
+    **dict.fromkeys("audit-log audit-receiver audit-receiver-add".split(), "access#audit-log"),
 }  # fmt: skip
 """By URL name of a page: the document that explains it, and the section. Other pages are explained by the terms."""
 
