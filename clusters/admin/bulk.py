@@ -24,6 +24,7 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import Action
 from clusters.domain.amounts import is_between
+from clusters.domain.form_tokens import form_token
 from clusters.domain.keys import Key
 from clusters.ledger import snapshots
 from clusters.models import Observed, Operation
@@ -143,7 +144,7 @@ def _request(
 
     A repeated request with the same token has no effect.
     """
-    token, refused = request.POST["token"][:32], dict[str, Operation]()
+    token, refused = form_token(request.POST["token"])[:32], dict[str, Operation]()
     changing, waiting = {line.row.pk for line in shown.changing}, 0
     tokens = {f"{token}-{line.row.pk}": line for line in shown.lines if line.refusal or line.row.pk in changing}
     for cluster in {line.row.cluster_id: line.row.cluster for line in tokens.values()}.values():

@@ -10,15 +10,15 @@ from django.utils.translation import gettext as _
 
 from clusters.approvals.contents import commands_of
 from clusters.domain import codec
-from clusters.domain.actions.origins import action_of
 from clusters.domain.actions.command_risks import effects_of
+from clusters.domain.actions.origins import action_of
 from clusters.domain.approvals import Topic
 from clusters.domain.commands import Command, setting_text
 from clusters.domain.keys import Key
 from clusters.domain.patching.run import Run
 from clusters.domain.state import State
 from clusters.models import Approval, Cluster
-from clusters.operations import connections, services
+from clusters.operations import connections, services, undoing
 from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS
 from clusters.presenters.words.fields import field_word
 from clusters.presenters.words.names import Names, name_of, names_of
@@ -62,7 +62,10 @@ def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
     settings = dict.fromkeys(line for command in commands for line in _settings(command, state, names))
     is_few = len(commands) <= MAX_FORECAST_OBJECTS
     checked = commands if is_few and len(commands) > 1 else []  # each needs several queries
-    reasons = ((command.subject, services.expected_refusal(cluster, command, state)) for command in checked)
+    reasons = (
+        (command.subject, undoing.late_refusal(cluster, token) or services.expected_refusal(cluster, command, state))
+        for command, token in zip(checked, approval.content["tokens"], strict=False)
+    )
     refused = tuple((name_of(state, key), sentence(reason, names)) for key, reason in reasons if reason)
     has_forecast = is_few and any((action := action_of(one, state)) and action.has_forecast for one in commands)
     return Details(tuple(settings), tuple(effects), refused, has_forecast)

@@ -1,6 +1,6 @@
 """For each topic of a request: what is against it now, and how it is carried out."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -17,7 +17,7 @@ from clusters.domain.patching.run import Run
 from clusters.domain.validation.run import Validation, begin
 from clusters.ledger import clocks, snapshots
 from clusters.models import Approval, Cluster
-from clusters.operations import approvals, batches, protecting, services
+from clusters.operations import approvals, batches, protecting, services, undoing
 from clusters.operations.services import Refused
 from clusters.runs import patching, validation
 
@@ -54,14 +54,18 @@ def _against_commands(case: Case) -> Message:
     if together := refusals_together(commands, state):
         return together[0]
     # One possible command is enough: as without approval, the others are then refused one by one.
-    reasons = (services.expected_refusal(case.cluster, command, state) for command in commands)
+    reasons = (one.refusal or services.expected_refusal(case.cluster, one.command, state) for one in _requests(case))
     first = next(reasons)
     return first if first and all(reasons) else NOTHING
 
 
+def _requests(case: Case) -> Iterator[batches.Request]:
+    for token, command in zip(case.approval.content["tokens"], commands_of(case.approval), strict=True):
+        yield batches.Request(token, command, undoing.late_refusal(case.cluster, token))
+
+
 def _request_commands(case: Case) -> Result:
-    content = case.approval.content
-    requests = [batches.Request(*pair) for pair in zip(content["tokens"], commands_of(case.approval), strict=True)]
+    content, requests = case.approval.content, list(_requests(case))
     refused = batches.request_cleared(case.cluster, requests, case.requester, case.approval.reason, content["batch"])
     if len(refused) == len(requests):
         raise Refused(codec.decode(next(iter(refused.values())).message))

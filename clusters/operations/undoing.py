@@ -9,7 +9,7 @@ from clusters.domain import codec, pauses, undo
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Status
-from clusters.models import Operation
+from clusters.models import Cluster, Operation
 
 
 def find_undoable(operations: Iterable[Operation]) -> frozenset[str]:
@@ -74,6 +74,21 @@ def refusal(operation: Operation, now: datetime) -> Message:
         return say("cannot-be-undone")
     if pauses.is_over(undo.UNDO_PERIOD, operation.ended_at, now):
         return say("too-late-to-undo", minutes=int(undo.UNDO_PERIOD.total_seconds() // 60))
+    return _against_newer(operation)
+
+
+def late_refusal(cluster: Cluster, token: str) -> Message:
+    """Return why an undo that has waited for approval is no longer possible, or NOTHING, as for any other token.
+
+    The time limit applied to its request only.
+    """
+    if not token.startswith("undo-"):
+        return NOTHING
+    undone = cluster.operations.filter(key=token.removeprefix("undo-")).first()
+    return _against_newer(undone) if undone else say("cannot-be-undone")
+
+
+def _against_newer(operation: Operation) -> Message:
     is_possible = find_undoable([operation]) or _is_undone_together(operation)
     return NOTHING if is_possible else say("newer-operation-exists")
 

@@ -17,6 +17,7 @@ from clusters.access import signin
 from clusters.domain import codec
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import LISTS, Action, Answer, Risk
+from clusters.domain.form_tokens import form_token
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
 from clusters.models import Cluster, Operation
@@ -229,7 +230,7 @@ def _request_operations(
 ) -> dict[Key, Operation]:
     """Request the action for each object. Return the refused ones. Raises ValueError."""
     # The column also holds the number that is added below. Pages create tokens of 32 characters.
-    token = request.POST.get("token", "")[:40] or uuid4().hex
+    token = form_token(request.POST.get("token", ""))[:40] or uuid4().hex
     # The permission is checked for each command. This checks whether the cluster allows the action for each object.
     reasons = dict(registry.check_action(action, visit.state, keys, action.tier).refuses)
     requests = {

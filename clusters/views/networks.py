@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.domain.amounts import amount
+from clusters.domain.form_tokens import form_token
 from clusters.domain.items import Network
 from clusters.domain.state import State
 from clusters.domain.states import NetworkUse
@@ -102,7 +103,7 @@ def _request_changes(
     """Request all changes. Return why the cluster refuses them, or ""."""
     if error := summarize(state, network, seen, entered).refusal:
         return error
-    wanted, token = commands(network, seen, entered), request.POST.get("token", "")[:36] or uuid4().hex
+    wanted, token = commands(network, seen, entered), form_token(request.POST.get("token", ""))[:36] or uuid4().hex
     requests = [batches.Request(f"{token}-{number}", command) for number, command in enumerate(wanted)]
     batch = token if len(wanted) > 1 else ""
     refused = list(batches.request_each(cluster, requests, request.user, batch=batch).values())

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from clusters.domain.commands import CLUSTER, AddDisk
+from clusters.domain.form_tokens import form_token
 from clusters.models import Cluster
 from clusters.operations import batches
 from clusters.presenters.actions.links import refusal_text
@@ -38,7 +39,7 @@ def _request(request: UserRequest, cluster: Cluster, selected: list[str]) -> tup
     """Request each disk. Return why some were refused, or "", and which."""
     if not selected:
         return _("Select at least one disk."), frozenset()
-    token = request.POST.get("token", "")[:30] or uuid4().hex[:30]
+    token = form_token(request.POST.get("token", ""))[:30] or uuid4().hex[:30]
     requests = {disk: batches.Request(f"{token}-{number}", AddDisk(disk)) for number, disk in enumerate(selected)}
     batch = token if len(selected) > 1 else ""
     refused = batches.request_each(cluster, list(requests.values()), request.user, batch=batch)

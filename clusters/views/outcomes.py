@@ -8,6 +8,7 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 
 from clusters.domain.commands import Command
+from clusters.domain.form_tokens import form_token
 from clusters.models import Cluster, Operation
 from clusters.operations import services
 from clusters.presenters.current_state import state_of
@@ -21,7 +22,7 @@ from clusters.views.visit import Visit
 def request_command(request: UserRequest, visit: Visit, command: Command, reason: str = "") -> str:
     """Request the command of a page, once for each token. Return why it is refused, or ""."""
     try:
-        services.request(visit.cluster, command, visit.user, reason, request.POST.get("token", "")[:40])
+        services.request(visit.cluster, command, visit.user, reason, form_token(request.POST.get("token", ""))[:40])
     except services.Refused as refused:
         return sentence(refused.message, visit.names)
     return ""

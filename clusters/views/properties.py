@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods
 from clusters.domain.actions import registry
 from clusters.domain.actions.changes import change, merge
 from clusters.domain.commands import Command
+from clusters.domain.form_tokens import form_token
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.operations import batches
@@ -54,7 +55,7 @@ def _show(
     request: UserRequest, visit: Visit, keys: Sequence[Key], posted: QueryDict, error: str = "", wrong: str = ""
 ) -> HttpResponse:
     """Show the form. `wrong` is the question that the error is about, if it is about one."""
-    token = posted.get("token", "")[:40] or uuid4().hex
+    token = form_token(posted.get("token", ""))[:40] or uuid4().hex
     shown = present_properties(visit.cluster, keys, visit.rights, token, posted, error, wrong)
     context = {"properties": shown, "cluster": visit.cluster}
     return render(request, "properties/form.html", context, status=422 if error else 200)
@@ -69,7 +70,7 @@ def _apply(request: UserRequest, visit: Visit, keys: Sequence[Key]) -> HttpRespo
     if any(has_conflict(visit.state, part, posted) for part in found):
         error = _("Somebody else has changed this setting since you opened the dialog. Choose which value to keep.")
         return _show(request, visit, keys, posted, error)
-    token = posted.get("token", "")[:40] or uuid4().hex
+    token = form_token(posted.get("token", ""))[:40] or uuid4().hex
     try:
         requests = _requests(visit, found, posted, token)
     except Invalid as invalid:

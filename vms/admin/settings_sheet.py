@@ -18,6 +18,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.access import permissions, selectors
 from clusters.access.permissions import Denied
 from clusters.admin.result import RefusedObject, show_result, show_waiting
+from clusters.domain.form_tokens import form_token
 from clusters.models import Cluster
 from clusters.operations import batches
 from clusters.operations.approvals import AwaitsApproval
@@ -77,7 +78,7 @@ def _request(
 
     A repeated request with the same token has no effect.
     """
-    token, refused, waiting = request.POST.get("token", "")[:32], dict[str, str](), 0
+    token, refused, waiting = form_token(request.POST.get("token", ""))[:32], dict[str, str](), 0
     tokens = {f"{token}-{line.number}": line for line in lines if line.command}
     for cluster in {line.cluster.pk: line.cluster for line in tokens.values() if line.cluster}.values():
         requests = [

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from clusters.domain.actions import command_risks
 from clusters.domain.commands import CLUSTER, Command
 from clusters.domain.messages import say
 from clusters.domain.rights import action_sets, reach
@@ -22,11 +23,12 @@ CHANGE_FILES = (commands.DeleteMachine, commands.MoveStorage, commands.ApplyChec
 
 
 def add_rights() -> None:
-    """Add the actions and commands of virtual machines to the tables of limited permissions."""
+    """Add the actions and commands of virtual machines to the tables of limited permissions and approval."""
     action_sets.OF_MACHINES.update(OF_MACHINES)
     reach.MOVES.extend((commands.LiveMigrate, commands.QuickMigrate))
     reach.FINDERS.extend((_turned_off_later, _foreign_files, _shared_disks))
     reach.TAG_CHANGES.append(_changed_tags)
+    command_risks.DESTROYS_LATER.update(dict.fromkeys((commands.SetMachine, commands.SetOfflineAction), _sets_turn_off))
 
 
 def _changed_values(command: Command, state: State, field: str) -> Iterator[tuple[VirtualMachine | None, str]]:
@@ -51,6 +53,10 @@ def _turned_off_later(command: Command, state: State) -> Iterator[Need]:
         machine = state.find(VirtualMachine, command.subject.id)
         if machine is None or machine.offline_action is not OfflineAction.TURN_OFF:
             yield Need(command.subject, say("offline-action-needs-turn-off"), "turn-off")
+
+
+def _sets_turn_off(command: Command, state: State) -> bool:
+    return any(_turned_off_later(command, state))
 
 
 def _foreign_files(command: Command, state: State) -> Iterator[Need]:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.domain.actions.definition import Tier
+from clusters.domain.form_tokens import form_token
 from clusters.domain.items import Node
 from clusters.ledger import notify
 from clusters.live import page_views
@@ -38,7 +39,9 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     if not form.is_valid():
         return _show(request, visit, form, status=422)
     try:
-        services.request(visit.cluster, form.command(), visit.user, token=request.POST.get("token", "")[:40])
+        services.request(
+            visit.cluster, form.command(), visit.user, token=form_token(request.POST.get("token", ""))[:40]
+        )
     except services.Refused as refused:
         form.add_error(None, sentence(refused.message, visit.names))
         return _show(request, visit, form, status=409)

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.access.permissions import Denied
+from clusters.domain.form_tokens import form_token
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
@@ -51,7 +52,9 @@ def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
         return _show(request, visit, form, status=422)
     if present_changes(form).count:
         try:
-            services.request(visit.cluster, command(form), visit.user, token=request.POST.get("token", "")[:40])
+            services.request(
+                visit.cluster, command(form), visit.user, token=form_token(request.POST.get("token", ""))[:40]
+            )
         except (services.Refused, Denied) as refused:
             form.add_error(None, sentence(refused.message, visit.names))
             return _show(request, visit, form, status=403 if isinstance(refused, Denied) else 409)

@@ -72,5 +72,8 @@ def _forecast(answer: Mapping[str, Any]) -> Iterator[str]:
         yield "The forecast is an estimate."
     if answer.get("may_request") is False:
         yield "This token may not request the action."
-    shown = ("effects", "forecast", "refused", "operations", "changed", "may_request", "is_estimate", "role_counts")
+    if answer.get("needs_approval"):
+        yield "A second person must approve the request."
+    shown = {"effects", "forecast", "refused", "operations", "changed", "may_request", "is_estimate", "role_counts"}
+    shown.add("needs_approval")
     yield from details({name: value for name, value in answer.items() if name not in shown and value not in ([], None)})

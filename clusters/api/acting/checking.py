@@ -18,7 +18,7 @@ from clusters.api.reading.moments import Moment
 from clusters.api.schemas import MessageOut, message_json
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action
-from clusters.operations import services
+from clusters.operations import approvals, services
 from clusters.presenters.words.names import names_of
 
 
@@ -27,6 +27,7 @@ class ActionCheck(ForecastFields):
 
     changed: bool = Field(description="The request would create at least one operation.")
     may_request: bool = Field(description="This token has the scope and the permission for the request itself.")
+    needs_approval: bool = Field(description="The request would wait for the approval of a second person.")
     confirm: str | None = Field(description="The text that the request needs as `confirm`.")
     effects: list[MessageOut]
     unchanged: list[UnchangedObject]
@@ -45,16 +46,17 @@ def check_action(request: ApiRequest, moment: Moment, action: Action, body: Acti
         require_confirmation(moment, action, body, steps)
     needed = [step for step in steps if step.is_needed]
     keys = [step.key for step in needed if step.key]
+    commands = [step.command for step in needed if step.command]
     fields = {
         "changed": bool(needed),
         "may_request": may_request and not plans.are_all_denied(steps, denied),
+        "needs_approval": approvals.is_needed_for(moment.cluster, commands),
         "confirm": confirmation(moment, action, steps) or None,
         "effects": [message_json(effect, names) for effect in registry.consequences(action, state, keys)],
         "unchanged": unchanged_json(steps, state),
         "refused": refused_json(steps, state),
     }
-    commands = [step.command for step in needed if step.command] if action.has_forecast else []
-    return forecasts.answer_with_forecast(request, moment, commands, fields)
+    return forecasts.answer_with_forecast(request, moment, commands if action.has_forecast else [], fields)
 
 
 def _as_if_requested(moment: Moment, steps: Sequence[Step]) -> list[Step]:
