@@ -19,12 +19,12 @@ class ClustersConfig(AppConfig):
     def ready(self) -> None:
         """Register how each kind of item is stored, and load the modules that add texts and tabs."""
         from clusters import models
-        from clusters.access import session_keys, sessions, signin
+        from clusters.access import company_accounts, session_keys, sessions, signin
         from clusters.audit import signals as audit_signals
         from clusters.domain import affinity, items, protections, storage_pools, unclustered_disks
         from clusters.ledger import mapping
-        from clusters.people.factors import stored as stored_factors
         from clusters.operations import approvals
+        from clusters.people.factors import stored as stored_factors
         from clusters.presenters.details import places, roles  # noqa: F401 (words, tabs)
         from clusters.presenters.operations import details  # noqa: F401 (words, tabs)
         from clusters.presenters.words import catalogue, role_actions  # noqa: F401 (words, tabs)
@@ -35,6 +35,7 @@ class ClustersConfig(AppConfig):
         user_logged_in.connect(sessions.remember_sign_in)
         user_logged_in.connect(session_keys.remember_rights)
         post_delete.connect(stored_factors.delete_secret, sender="mfa.Authenticator")
+        post_delete.connect(company_accounts.apply_remaining_mappings, sender=models.DirectoryGroup)
         user_logged_out.connect(sessions.close_pages_on_sign_out)
         for changed in (post_save, post_delete):
             changed.connect(sessions.close_pages_on_account_change, sender=settings.AUTH_USER_MODEL)

@@ -11,6 +11,7 @@ from functools import partial
 
 from django.contrib.auth.models import AbstractBaseUser, AnonymousUser, Group, User
 from django.db import IntegrityError, transaction
+from django.utils import timezone
 
 from clusters.access import sessions
 from clusters.audit.recording import record
@@ -103,7 +104,7 @@ def remove(account: CompanyAccount, now: datetime, reason: str = "removed") -> N
 
 
 def apply_mappings(source: str, now: datetime) -> None:
-    """Give all people of the source the rights of its current mappings. Call this after changing or deleting them."""
+    """Give all people of the source the rights of its current mappings. Call this after changing them."""
     for known in CompanyAccount.objects.filter(source=source, removed_at=None):
         with transaction.atomic():
             account = _locked(known)
@@ -112,6 +113,22 @@ def apply_mappings(source: str, now: datetime) -> None:
             account.save()
         if not rights.groups:
             remove(account, now, "no-mapped-group")
+
+
+def apply_remaining_mappings(sender: object, instance: DirectoryGroup, **also: object) -> None:
+    """Receiver of `post_delete` for mappings, which is also sent when their group is deleted."""
+    apply_mappings(instance.source, timezone.now())
+
+
+@transaction.atomic
+def decide_return(user: User, may_return: bool) -> bool:
+    """If the source has ended the user's access, store whether it can restore it. Return whether this is the case."""
+    account = CompanyAccount.objects.select_for_update().filter(user_id=user.pk, removed_at__isnull=False).first()
+    if account and account.disabled_by_removal != may_return:
+        account.disabled_by_removal = may_return
+        account.save(update_fields=["disabled_by_removal"])
+        record(AuditEvent.ACCOUNT_CHANGED, None, user.username, source=account.source, may_return=may_return)
+    return account is not None
 
 
 def remove_source(source: str, now: datetime) -> None:

@@ -13,10 +13,11 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
+from django.utils.translation import gettext as _
 
-from clusters.access import administrators
+from clusters.access import administrators, company_accounts
 from clusters.admin.readonly import BySuperusers, InPlainWords
-from clusters.models import GroupGrant, HiddenColumns, RefusedSignIn, SavedQuery, WrongTries
+from clusters.models import CompanyAccount, GroupGrant, HiddenColumns, RefusedSignIn, SavedQuery, WrongTries
 from clusters.presenters.access.right_words import last_administrator
 
 if TYPE_CHECKING:
@@ -35,6 +36,16 @@ admin.site.unregister(Group)
 
 
 class PersonForm(ChangeForm):
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        removed = CompanyAccount.objects.filter(user_id=self.instance.pk, removed_at__isnull=False).first()
+        if removed and "is_active" in self.fields:
+            self.initial["is_active"] = removed.disabled_by_removal
+            self.fields["is_active"].help_text = _(
+                "The company sign-in has ended the access of this person. If this is selected, the person has access "
+                "again when the company sign-in allows it."
+            )
+
     def clean(self) -> dict[str, Any]:
         """Keep the last local administrator. Raises ValidationError."""
         cleaned: dict[str, Any] = super().clean() or {}
@@ -59,6 +70,12 @@ class PersonAdmin(BySuperusers, People):
 
     form = PersonForm
     change_password_form = PersonPasswordForm
+
+    def save_model(self, request: HttpRequest, obj: User, form: Any, change: bool) -> None:
+        """Keep a person disabled whom the company sign-in has removed. Otherwise their tokens would work again."""
+        if change and company_accounts.decide_return(obj, obj.is_active):
+            obj.is_active = False
+        super().save_model(request, obj, form, change)
 
     def user_change_password(self, request: HttpRequest, *args: Any, **options: Any) -> HttpResponse:
         """Check and save in one transaction."""

@@ -1,7 +1,7 @@
 """Finishes every sign-in, in whichever way the person was identified. allauth then asks for the second factor."""
 
 from allauth.account.utils import perform_login
-from django.contrib.auth import logout
+from django.contrib.auth import SESSION_KEY, logout
 from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
@@ -23,6 +23,8 @@ def sign_in(
     """
     if request.user.is_authenticated:
         logout(request)
+    elif SESSION_KEY in request.session:  # of a disabled or deleted user: Django would empty it during the sign-in
+        request.session.flush()
     if not signin.may_sign_in(user, way):
         record_refused_sign_in(user.username, f"the account is closed to the way {way}")
         return redirect(f"{reverse('login')}?closed=1")

@@ -185,3 +185,14 @@ def test_superusers_see_and_end_the_sessions_of_others(root: User, erin: User) -
     client.post(end, {"others": "1"})
     assert [is_signed_in(one) for one in (client, *hers)] == [True, False, False, False]
     assert AuditEntry.objects.filter(event="session-ended", person="root", subject="erin").count() == 2
+
+
+@pytest.mark.parametrize("fate", ["disabled", "deleted"])
+def test_the_session_of_a_closed_account_does_not_affect_the_next_sign_in(
+    erin: User, root: User, anna: User, provider: None, fate: str
+) -> None:
+    browsers = {"root": enter_password(), "anna": enter_password()}
+    User.objects.filter(pk=erin.pk).update(is_active=False) if fate == "disabled" else erin.delete()
+    for name, browser in browsers.items():
+        browser.post(LOGIN, {"username": name, "password": PASSWORD})
+    assert [browser.session.get("way") for browser in browsers.values()] == ["password", "directory"]

@@ -11,7 +11,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.access import tokens
-from clusters.models import DirectoryGroup, OpenIdRenewal, Secret
+from clusters.models import DirectoryGroup, OpenIdRenewal, PatchingRun, Secret
+from clusters.operations import services
 from clusters.people.openid import renewal
 
 
@@ -160,3 +161,23 @@ def test_wrong_sign_out_messages_end_nothing(signer):
     assert signer.sign_out().status_code == 400
     assert browser.post(reverse("openid-sign-out", args=[signer.provider.pk])).status_code == 400
     assert is_signed_in(browser)
+
+
+def test_a_token_that_is_created_on_the_server_needs_a_confirmed_owner(signer):
+    signer.signed_in().post(reverse("logout"))
+    renew_after(minutes=15)
+    anna = User.objects.get(username="anna")
+    tokens.create(anna, "script", ["read"], timezone.now())
+    renew_after(hours=13)
+    anna.refresh_from_db()
+    assert not anna.is_active
+
+
+def test_a_person_is_checked_after_signing_out_while_their_patching_run_is_open(signer):
+    signer.signed_in().post(reverse("logout"))
+    anna, cluster = User.objects.get(username="anna"), services.add_cluster("ams", "hv-ams", "simulator")
+    PatchingRun.objects.create(cluster=cluster, run={}, requested_by=anna, requested_at=timezone.now(), seq=1)
+    signer.refresh_token = "withdrawn"
+    renew_after(minutes=15)
+    anna.refresh_from_db()
+    assert not anna.is_active

@@ -23,7 +23,8 @@ from clusters.domain.openid_claims import (
     Problem,
 )
 from clusters.ledger.database_threads import in_database_thread
-from clusters.models import OpenIdRenewal
+from clusters.models import CompanyAccount, OpenIdProvider, OpenIdRenewal, PatchingRun, ValidationRun
+from clusters.operations import approvals
 from clusters.people.openid import admission, client, discovery, provider_secrets
 
 INTERVAL_SECONDS = 10.0
@@ -51,7 +52,8 @@ class RenewalWorker:
 
 
 def due(now: datetime) -> list[OpenIdRenewal]:
-    """Return the renewals that are due. People without a session and without a token need none any more."""
+    """Return the renewals that are due. People without a session, a token or unfinished work need none any more."""
+    _resume_for_tokens(now)
     recent = Q(tried_at__range=pauses.begun(RETRY_EVERY, now))
     recent |= Q(tried_at__range=pauses.begun(RENEW_EVERY, now), problem__in=("", Problem.NO_RENEWAL))
     renewals = list(OpenIdRenewal.objects.exclude(recent).select_related("account", "provider").order_by("tried_at"))
@@ -124,6 +126,20 @@ def _after_problem(renewal: OpenIdRenewal, problem: Problem, now: datetime) -> N
         company_accounts.remove(account, now, problem.value)
 
 
+def _resume_for_tokens(now: datetime) -> None:
+    """Cover the owners of tokens that were created on the server, after their renewals had ended."""
+    owners = token_lists.valid(now).values("owner_id")
+    for provider in OpenIdProvider.objects.filter(is_enabled=True):
+        accounts = CompanyAccount.objects.filter(source=provider.source, removed_at=None, openid_renewal=None)
+        for account in accounts.filter(user__in=owners):
+            OpenIdRenewal.objects.get_or_create(account=account, defaults={"provider": provider})
+
+
 def _users_with_access(now: datetime) -> set[str]:
-    signed_in = {session.get_decoded().get(SESSION_KEY) for session in Session.objects.filter(expire_date__gt=now)}
-    return {str(user) for user in (*signed_in, *token_lists.valid(now).values_list("owner_id", flat=True))}
+    """Return the users who can still do something, or in whose name the console can."""
+    users = {session.get_decoded().get(SESSION_KEY) for session in Session.objects.filter(expire_date__gt=now)}
+    users.update(token_lists.valid(now).values_list("owner_id", flat=True))
+    runs = (kind.objects.filter(ended_at=None) for kind in (PatchingRun, ValidationRun))
+    for unfinished in (*runs, approvals.waiting(now)):
+        users.update(unfinished.values_list("requested_by_id", flat=True))
+    return {str(user) for user in users}

@@ -106,7 +106,6 @@ def remove(request: UserRequest, source: str, number: int) -> HttpResponse:
     mapping, error = _stored(source, number), ""
     if request.method == "POST" and not (error := identity_error(request)):
         mapping.delete()
-        company_accounts.apply_mappings(source, timezone.now())
         return redirect("mapped-groups", source)
     accounts = CompanyAccount.objects.filter(source=source, removed_at=None).select_related("user")
     members = [account for account in accounts if is_member(account, mapping)]

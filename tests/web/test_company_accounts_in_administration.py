@@ -1,0 +1,51 @@
+"""The administration pages change users and groups that a company sign-in manages."""
+
+import pytest
+from django.contrib.auth.models import Group, User
+from django.utils import timezone
+
+from clusters.access import company_accounts
+from clusters.models import CompanyAccount, DirectoryGroup
+
+
+@pytest.fixture
+def anna(db):
+    for name in ("readers", "admins"):
+        group = Group.objects.create(name=name)
+        DirectoryGroup.objects.create(source="proxy", identifier=name, group=group, makes_superuser=name == "admins")
+    return admit()
+
+
+def admit():
+    return company_accounts.admit("proxy", "anna", "anna", "", ("readers", "admins"), timezone.now())
+
+
+def save(browser, user, **fields):
+    joined = {"date_joined_0": "2026-01-01", "date_joined_1": "00:00"}
+    return browser.post(f"/admin/auth/user/{user.pk}/change/", {"username": user.username, **joined, **fields})
+
+
+def test_deleting_a_group_ends_what_its_mapping_gave(anna, admin_client):
+    def delete(name):
+        admin_client.post(f"/admin/auth/group/{Group.objects.get(name=name).pk}/delete/", {"post": "yes"})
+        anna.refresh_from_db()
+        return anna.is_superuser, anna.is_active
+
+    assert delete("admins") == (False, True)
+    assert delete("readers") == (False, False)
+
+
+@pytest.mark.parametrize("fields", [{"is_active": "on"}, {}], ids=["active", "not active"])
+def test_a_removed_person_stays_disabled_and_returns_only_if_active(anna, admin_client, fields):
+    company_accounts.remove(CompanyAccount.objects.get(), timezone.now())
+    page = admin_client.get(f"/admin/auth/user/{anna.pk}/change/")
+    assert "company sign-in has ended the access" in page.text
+    assert page.context["adminform"].form["is_active"].value()
+    assert save(admin_client, anna, **fields).status_code == 302
+    assert not User.objects.get(pk=anna.pk).is_active
+    assert admit().is_active is bool(fields)
+
+
+def test_a_user_of_a_company_sign_in_can_be_deleted(anna, admin_client):
+    admin_client.post(f"/admin/auth/user/{anna.pk}/delete/", {"post": "yes"})
+    assert not CompanyAccount.objects.exists()
