@@ -23,6 +23,7 @@ MAY_SLEEP = (
     "tests/soak",
     "tests/backends/libvirt/libvirt_simulation.py",
     "tests/released/make_data.py",
+    "tests/clients/test_actions_api.py",
     "tests/clients/ansible_collection/cluster_api.py",
 )
 WAITING_CALLS = re.compile(

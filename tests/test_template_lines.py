@@ -26,7 +26,7 @@ def test_lines_are_joined(written, compiled):
 
 def test_two_texts_on_successive_lines_would_lose_their_space():
     texts = re.compile(
-        r"(?:\{% (?:endblocktranslate|translate (?![^%]* as )|moment )[^%]*%\})\s*\n\s*\{% (?:block)?translate "
+        r"(?:\{% (?:endblocktranslate|(?:translate|moment) (?![^%]* as ))[^%]*%\})\s*\n\s*\{% (?:block)?translate "
     )
     folder = ROOT / "templates"
     found = {path: texts.findall(path.read_text(encoding="utf-8")) for path in folder.rglob("*.html")}

@@ -54,7 +54,7 @@ def resulting_rights(source: str, groups: Iterable[str]) -> MappedRights:
 
 def is_local(user: AbstractBaseUser | AnonymousUser) -> bool:
     """Whether the console itself checks the password of this user."""
-    return not CompanyAccount.objects.filter(user_id=user.pk).exists()
+    return not CompanyAccount.objects.filter(user=user.pk).exists()
 
 
 def admit(source: str, identifier: str, name: str, email: str, groups: Iterable[str], now: datetime) -> User:

@@ -74,7 +74,7 @@ def _store(right: Right) -> None:
         holder.save(update_fields=["is_superuser", "is_staff"])
     elif is_plain and isinstance(holder, Group):
         GroupGrant.objects.update_or_create(group=holder, cluster=right.cluster, defaults={"tier": TIERS[right.role]})
-    elif is_plain and right.cluster:
+    elif is_plain and right.cluster and isinstance(holder, User):
         Grant.objects.update_or_create(user=holder, cluster=right.cluster, defaults={"tier": TIERS[right.role]})
     else:
         LimitedPermission.objects.create(

@@ -145,7 +145,7 @@ def _own_audience(user: User) -> Audience:
 
 def limited_permissions(user: User, now: datetime) -> QuerySet[LimitedPermission]:
     """Return the limited permissions of the user and of the user's groups that have not expired."""
-    groups = auth_models.User.groups.through.objects.filter(user_id=user.pk).values("group_id")
+    groups = auth_models.User.groups.through.objects.filter(user=user.pk).values("group_id")
     return LimitedPermission.objects.filter(Q(user_id=user.pk) | Q(group_id__in=groups), valid_at(now))
 
 

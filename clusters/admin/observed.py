@@ -37,6 +37,7 @@ show(models.Witness, "type state vote disk", "type state")
 show(models.Resource, "type role state restart_action locked", "state type")
 show(models.GroupSet, "members providers trigger startup_delay_s")
 show(models.AffinityRule, "rule_type strength members", "rule_type strength")
+show(models.Protection, "set_by set_at reason")
 show(models.Limits, "refuses")
 show(models.ActiveFault, "type target since", "type")
 

@@ -1,6 +1,6 @@
 """Records changes of rights and settings, with the values before and after, wherever they are made.
 
-It receives the signals of the tables in `WATCHED`. `QuerySet.update` and `bulk_create` send none.
+It receives the signals of the tables in `RECORDED`. `QuerySet.update` and `bulk_create` send none.
 """
 
 from collections.abc import Collection, Mapping
@@ -35,7 +35,7 @@ class Watch:
     hidden: str = ""
 
 
-WATCHED = {
+RECORDED = {
     "auth.User": Watch(
         AuditEvent.ACCOUNT_CHANGED, "account", "username email is_superuser is_staff is_active", "password"
     ),
@@ -69,9 +69,9 @@ NAMES = {"ciphertext": "secret", "tier": "permission", "user_permissions": "perm
 
 
 def connect() -> None:
-    """Receive the signals of all watched tables."""
+    """Receive the signals of all these tables."""
     for model in apps.get_models():
-        if model._meta.label in WATCHED:
+        if model._meta.label in RECORDED:
             pre_save.connect(_remember, sender=model)
             post_save.connect(_saved, sender=model)
             pre_delete.connect(_deleted, sender=model)
@@ -80,8 +80,8 @@ def connect() -> None:
 
 
 def record_change(row: Model, change: str, details: Mapping[str, object], event: AuditEvent | None = None) -> None:
-    """Record what the user of the request has done with a row of a watched table."""
-    watch, user = WATCHED[row._meta.label], origin.current().user()
+    """Record what the user of the request has done with a row of one of these tables."""
+    watch, user = RECORDED[row._meta.label], origin.current().user()
     cluster = row if isinstance(row, Cluster) else getattr(row, "cluster", None)
     details = {"object": watch.kind, "change": change, **details}
     slug = cluster.slug if cluster else ""
@@ -91,13 +91,13 @@ def record_change(row: Model, change: str, details: Mapping[str, object], event:
 
 
 def _fields(row: Model) -> list["Field[Any, Any]"]:
-    watch = WATCHED[row._meta.label]
+    watch = RECORDED[row._meta.label]
     names = f"{watch.shown} {watch.hidden}".split()
     return [f for f in row._meta.concrete_fields if (f.name in names if watch.shown else not f.primary_key)]
 
 
 def _is_hidden(row: Model, field: "Field[Any, Any]") -> bool:
-    return field.name in WATCHED[row._meta.label].hidden.split()
+    return field.name in RECORDED[row._meta.label].hidden.split()
 
 
 def _remember(

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 
-from clusters.audit.changes import WATCHED
+from clusters.audit.changes import RECORDED
 from clusters.audit.recording import record
 from clusters.domain.audit_events import AuditEvent
 
@@ -17,7 +17,7 @@ from clusters.domain.audit_events import AuditEvent
 def delete_selected(page: "ModelAdmin[Any]", request: HttpRequest, chosen: QuerySet[Any]) -> HttpResponse | None:
     """Ask for the confirmation, or delete the rows."""
     table = page.model._meta
-    names = [str(row) for row in chosen] if request.POST.get("post") and table.label not in WATCHED else []
+    names = [str(row) for row in chosen] if request.POST.get("post") and table.label not in RECORDED else []
     with transaction.atomic():
         response: HttpResponse | None = actions.delete_selected(page, request, chosen)
         # For a single row, Django stores its own record with a signal.

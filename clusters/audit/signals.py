@@ -9,7 +9,7 @@ from django.http import HttpRequest
 from django.utils import translation
 
 from clusters.audit import changes, operations, origin, refusals
-from clusters.audit.changes import WATCHED
+from clusters.audit.changes import RECORDED
 from clusters.audit.recording import record
 from clusters.domain.audit_events import AuditEvent
 
@@ -41,9 +41,9 @@ def _sign_in_failed(credentials: dict[str, Any], **also: Any) -> None:
 
 
 def _changed_in_administration(instance: LogEntry, created: bool, raw: bool, **also: Any) -> None:
-    """Record the change, unless the table is watched: then it has an entry with the values."""
+    """Record the change, unless the table is in `RECORDED`: then it has an entry with the values."""
     model = instance.content_type.model_class() if created and not raw and instance.content_type else None
-    if model is None or model._meta.label in WATCHED:
+    if model is None or model._meta.label in RECORDED:
         return
     change = {ADDITION: "added", CHANGE: "changed"}.get(instance.action_flag, "removed")
     with translation.override("en"):

@@ -44,6 +44,7 @@ class AuditEvent(StrEnum):
     CHAIN_BROKEN = "chain-broken"
     LAST_SEAL = "last-seal"
     OPERATION_ENDED = "operation-ended"
+    INCIDENT_ACKNOWLEDGED = "incident-acknowledged"
     CANCEL_REQUESTED = "cancel-requested"
     OPERATION_REQUESTED = "operation-requested"
     APPROVAL_REQUESTED = "approval-requested"

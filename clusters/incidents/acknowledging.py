@@ -9,8 +9,10 @@ from django.db.models import QuerySet
 
 from clusters.access import permissions
 from clusters.access.permissions import User
+from clusters.audit.recording import record
 from clusters.domain.actions import permits
 from clusters.domain.actions.permits import ACKNOWLEDGE
+from clusters.domain.audit_events import AuditEvent
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.causes import by_cause
 from clusters.domain.incidents.rules import RuleCode
@@ -73,9 +75,12 @@ def _permitted(cluster: Cluster, incidents: Iterable[Incident], user: User) -> l
 
 
 def _acknowledge(cluster: Cluster, incidents: Sequence[int], user: User, note: str, now: datetime) -> None:
+    note = note.strip()[:MAX_NOTE]
     with transaction.atomic():
         number = ledger.next_seq(cluster.pk)
         Incident.objects.filter(pk__in=incidents).update(
-            acknowledged_by_name=user.get_username(), acknowledged_at=now, note=note.strip()[:MAX_NOTE], seq=number
+            acknowledged_by_name=user.get_username(), acknowledged_at=now, note=note, seq=number
         )
+        if incidents:
+            record(AuditEvent.INCIDENT_ACKNOWLEDGED, user, "", cluster, incidents=[*map(str, incidents)], note=note)
         transaction.on_commit(partial(notify.position_changed_from_thread, cluster.pk, number))

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from functools import wraps
 from typing import TYPE_CHECKING
 
-from django.http import HttpResponse, HttpResponseBase
+from django.http import HttpResponseBase
 from django_htmx.http import HttpResponseClientRedirect
 
 from clusters.access import permissions
@@ -14,7 +14,7 @@ from clusters.views.login_required import signed_in
 if TYPE_CHECKING:
     from django.utils.functional import _StrPromise
 
-View = Callable[..., HttpResponse]
+View = Callable[..., HttpResponseBase]
 
 
 def superusers_only(title: "_StrPromise", text: "_StrPromise") -> Callable[[View], Callable[..., HttpResponseBase]]:
@@ -23,7 +23,7 @@ def superusers_only(title: "_StrPromise", text: "_StrPromise") -> Callable[[View
     def decorate(view: View) -> Callable[..., HttpResponseBase]:
         @signed_in
         @wraps(view)
-        def guarded(request: UserRequest, *args: object, **kwargs: object) -> HttpResponse:
+        def guarded(request: UserRequest, *args: object, **kwargs: object) -> HttpResponseBase:
             if permissions.may_configure(request.user):
                 return view(request, *args, **kwargs)
             if request.htmx and request.method == "GET":  # from a menu, which has room for a dialog only

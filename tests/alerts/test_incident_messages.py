@@ -1,6 +1,7 @@
 """One incident, one message: what arrives when a node is lost, and when."""
 
 from dataclasses import replace
+from datetime import time
 
 import pytest
 
@@ -172,7 +173,7 @@ def test_problems_of_the_same_moment_arrive_in_one_message(console, webhook):
 
 
 def test_quiet_hours_hold_warnings_back_and_let_critical_alerts_pass(console):
-    QuietHours.objects.create(enabled=True, begins="11:00", ends="13:00")
+    QuietHours.objects.create(enabled=True, begins=time(11), ends=time(13))
     console.see(replace(NODES[0], state=NodeState.ISOLATED), replace(NODES[1], state=NodeState.ISOLATED), at=60)
     assert console.report(400) == []
     console.see(DOWN, at=500)

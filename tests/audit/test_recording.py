@@ -149,8 +149,8 @@ def test_a_change_in_the_administration_is_recorded_once(root):
 @pytest.mark.parametrize("count", [1, 2])
 def test_deletions_in_other_tables_of_the_administration_are_recorded(root, monkeypatch, count):
     ids = [Group.objects.create(name=f"group {place}").pk for place in range(count)]
-    monkeypatch.setattr("clusters.audit.deletions.WATCHED", {})
-    monkeypatch.setattr("clusters.audit.signals.WATCHED", {})
+    monkeypatch.setattr("clusters.audit.deletions.RECORDED", {})
+    monkeypatch.setattr("clusters.audit.signals.RECORDED", {})
     with new_entries("administration-changed") as found:
         chosen = {"action": "delete_selected", "_selected_action": ids, "post": "yes"}
         root.post(reverse("admin:auth_group_changelist"), chosen)

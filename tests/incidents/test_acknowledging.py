@@ -10,7 +10,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
 from clusters.incidents import records
 from clusters.incidents.acknowledging import acknowledge, acknowledge_all
-from clusters.models import Cluster, Ledger
+from clusters.models import AuditEntry, Cluster, Ledger
 from clusters.models import Incident as Row
 from tests.ledger.conftest import NOON, after
 
@@ -56,3 +56,10 @@ def test_all_open_incidents_are_acknowledged_together(row: Row, alice: User) -> 
 def test_readers_cannot_acknowledge_all(row: Row, bob: User) -> None:
     with pytest.raises(Denied):
         acknowledge_all(row.cluster, bob, after(60))
+
+
+def test_each_acknowledgement_stays_in_the_audit_log(row: Row, alice: User) -> None:
+    acknowledge(row, alice, "First", after(60))
+    acknowledge(row, alice, "Second", after(120))
+    entries = AuditEntry.objects.filter(event="incident-acknowledged").order_by("pk")
+    assert [(entry.person, entry.details["note"]) for entry in entries] == [("alice", "First"), ("alice", "Second")]

@@ -38,7 +38,10 @@ SUPERUSER_MODULES += ("clusters.views.programs",)
 SUPERUSER_MODULES += tuple(
     f"clusters.views.access.{page}"
     for page in "giving mapped_groups right_form rights sign_in_page sources view_as".split()
+    + "all_sessions audit directory ways.openid ways.proxy".split()
 )
+SUPERUSER_MODULES += ("clusters.views.openid.providers",)
+SIGN_IN_MODULES = ("clusters.views.factors.own", "clusters.views.openid.visits")
 TOKEN_MODULES = ("clusters.views.tokens", "clusters.presenters.pages.tokens")
 """Tokens belong to accounts. Their page filters the names of clusters itself, because it also names disabled ones."""
 MODELS = [model for app in ("clusters", "vms") for model in apps.get_app_config(app).get_models()]
@@ -162,7 +165,8 @@ def test_every_admin_table_with_clusters_is_restricted() -> None:
     of_superusers = {"ApiToken", "PairingCode", "Program", "Screen", "Wall"}
     of_superusers |= {"LimitedPermission"}
     of_superusers |= {"AuditChain", "AuditEntry", "AuditReceiver", "RefusalCount"}
-    of_superusers |= {"FactorNotice", "FactorRule"}
+    of_superusers |= {"FactorNotice", "FactorRule", "CompanyAccount", "DirectoryGroup", "Directory", "Secret"}
+    of_superusers |= {"OpenIdLinkRequest", "OpenIdProvider", "OpenIdRenewal"}
     of_superusers |= {"AlertAddress", "AlertMessage", "AlertRule", "QuietHours", "Silence"}
     assert (
         unrestricted
@@ -184,6 +188,10 @@ def test_every_admin_table_with_clusters_is_restricted() -> None:
         "silence",
         "apitoken",
         "program",
+        "companyaccount",
+        "secret",
+        "auditentry",
+        "limitedpermission",
     ],
 )
 def test_only_superusers_see_walls_and_alerts(staff: Client, table: str) -> None:
@@ -206,7 +214,8 @@ def test_every_query_for_a_page_names_its_cluster() -> None:
     assert not [
         module.at(query)
         for module in modules("clusters", "vms")
-        if module.name.startswith(PAGE_MODULES) and module.name not in SUPERUSER_MODULES + TOKEN_MODULES
+        if module.name.startswith(PAGE_MODULES)
+        and module.name not in SUPERUSER_MODULES + TOKEN_MODULES + SIGN_IN_MODULES
         for query in queries(module)
         if not any(str(keyword.arg).startswith("cluster") for keyword in query.keywords)
     ]

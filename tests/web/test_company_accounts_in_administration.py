@@ -49,3 +49,11 @@ def test_a_removed_person_stays_disabled_and_returns_only_if_active(anna, admin_
 def test_a_user_of_a_company_sign_in_can_be_deleted(anna, admin_client):
     admin_client.post(f"/admin/auth/user/{anna.pk}/delete/", {"post": "yes"})
     assert not CompanyAccount.objects.exists()
+
+
+def test_a_company_account_cannot_be_deleted_without_its_user(anna, admin_client):
+    account = CompanyAccount.objects.get()
+    address = "/admin/clusters/companyaccount/"
+    assert admin_client.post(f"{address}{account.pk}/delete/", {"post": "yes"}).status_code == 403
+    admin_client.post(address, {"action": "delete_selected", "_selected_action": account.pk, "post": "yes"})
+    assert CompanyAccount.objects.exists()

@@ -16,7 +16,7 @@ from clusters.models import Cluster, PatchingRun, ValidationRun
 from tests.web import sample_incident
 from tests.web.test_permissions import CLUSTER_ADDRESSES, FIELDS, address
 
-PERMISSIONS = re.compile(r"django_session|auth_\w+|clusters_(cluster|grant|groupgrant)")
+PERMISSIONS = re.compile(r"django_session|auth_\w+|clusters_(cluster|grant|groupgrant|limitedpermission|factorrule)")
 """The tables that say who the user is and which clusters he may read."""
 
 

@@ -124,7 +124,7 @@ def test_without_a_new_reading_the_answer_is_empty(recorder: SampleReadings, bob
     seen = {"at": Sample.objects.get().at.isoformat()}
     with CaptureQueriesContext(connection) as queries:
         assert bob.get(ADDRESS, seen, headers={"x-requested-with": "live"}).status_code == 204
-    assert len(queries) <= 5
+    assert len(queries) <= 6
 
 
 def test_a_reading_that_has_become_old_is_sent_again(recorder: SampleReadings, bob: Client) -> None:

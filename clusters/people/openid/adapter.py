@@ -22,7 +22,7 @@ ERRORS = {
 class ProviderSession(requests.Session):
     """Follows no redirect, because it could carry the client secret to another host."""
 
-    def request(self, method: str | bytes, url: str | bytes, *args: Any, **options: Any) -> requests.Response:
+    def request(self, method: str, url: str | bytes, *args: Any, **options: Any) -> requests.Response:
         """Return a response that contains a JSON object. Raises NotConfirmed."""
         options |= {"timeout": TIMEOUT_SECONDS, "allow_redirects": False, "verify": _authorities()}
         try:

@@ -35,6 +35,7 @@ EVENTS = {
     AuditEvent.CHAIN_BROKEN: lazy("End of the audit log changed"),
     AuditEvent.OPERATION_REQUESTED: lazy("Operation requested"),
     AuditEvent.OPERATION_ENDED: lazy("Operation ended"),
+    AuditEvent.INCIDENT_ACKNOWLEDGED: lazy("Incident acknowledged"),
     AuditEvent.CANCEL_REQUESTED: lazy("Cancellation requested"),
     AuditEvent.APPROVAL_REQUESTED: lazy("Approval requested"),
     AuditEvent.APPROVAL_GIVEN: lazy("Request approved"),

@@ -34,7 +34,8 @@ def start(request: UserRequest) -> HttpResponse:
 def stop(request: UserRequest) -> HttpResponse:
     """End the view, and return to the page of the person."""
     person = view_as.stop(request)
-    return redirect("access-person", person) if User.objects.filter(pk=person).exists() else redirect("access")
+    exists = person is not None and User.objects.filter(pk=person).exists()
+    return redirect("access-person", person) if exists else redirect("access")
 
 
 def refused(request: HttpRequest) -> HttpResponse:

@@ -129,7 +129,7 @@ def _finish_sign_in(
 def _finish_confirmation(
     request: HttpRequest, provider: OpenIdProvider, attempt: Attempt, identity: Claims
 ) -> HttpResponse:
-    own = CompanyAccount.objects.filter(user_id=request.user.pk, source=provider.source).first()
+    own = CompanyAccount.objects.filter(user=request.user.pk, source=provider.source).first()
     if own is None or own.identifier != identity["sub"]:
         raise NotConfirmed(Problem.OTHER_PERSON)
     if not is_fresh(identity, attempt.began, int(timezone.now().timestamp())):

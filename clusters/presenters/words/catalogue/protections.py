@@ -28,4 +28,9 @@ PROTECTIONS = {
 }
 
 # These are names, not ids: a comma or a number in them has no meaning.
-add({**PROTECTIONS}, {(code, name): legible for code in PROTECTIONS for name in ("name", "person")})
+_WITH_NAME = ("is-protected", "affects-protected-object", "cluster-has-protected-objects", "removal-in-progress")
+_WITH_PERSON = ("is-protected", "affects-protected-object", "cluster-is-protected")
+add(
+    {**PROTECTIONS},
+    {(code, "name"): legible for code in _WITH_NAME} | {(code, "person"): legible for code in _WITH_PERSON},
+)
