@@ -72,7 +72,7 @@ class LimitedPermission(models.Model):
 
     @property
     def permit(self) -> Permit:
-        """What it permits."""
+        """The limit and the actions, for the policy."""
         return permit_of(Limit(LimitKind(self.limit_kind), self.limit_value), ActionSet(self.action_set), self.actions)
 
     @property

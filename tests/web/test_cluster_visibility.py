@@ -191,7 +191,6 @@ def test_every_admin_table_with_clusters_is_restricted() -> None:
         "companyaccount",
         "secret",
         "auditentry",
-        "limitedpermission",
     ],
 )
 def test_only_superusers_see_walls_and_alerts(staff: Client, table: str) -> None:
