@@ -1,0 +1,1 @@
+"""Copies of clusters, and the rehearsals that run on them."""
