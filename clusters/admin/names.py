@@ -27,6 +27,7 @@ def call(model: type[Model], one: _StrPromise, many: _StrPromise) -> None:
 
 
 call(models.Cluster, lazy("cluster"), lazy("clusters"))
+call(models.Copy, lazy("copy of a cluster"), lazy("copies of clusters"))
 call(models.Ledger, lazy("controller lease"), lazy("controller leases"))
 call(models.Source, lazy("data source"), lazy("data sources"))
 call(models.ClusterInfo, lazy("cluster state"), lazy("cluster states"))

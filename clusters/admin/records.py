@@ -114,6 +114,7 @@ show(
 )  # fmt: skip
 show(models.Source, ReadOnly, "name cluster seen_at failing_since error", "cluster", search_fields=("name",))
 show(models.Ledger, ReadOnly, "cluster epoch seq horizon at lease_holder lease_until term")
+show(models.Copy, ReadOnly, "cluster original_name taken_at names_replaced file_name", exclude=("setup",))
 show(models.Total, ReadOnly, "name cluster count seconds", "name cluster")
 show(models.Blob, ReadOnly, "name cluster at", "name cluster", exclude=("body",))
 show(models.Gauge, ReadOnly, "key kind cluster slot since", "kind cluster", search_fields=("key",))

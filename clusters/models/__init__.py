@@ -8,6 +8,7 @@ from clusters.models.audit import AuditChain, AuditEntry, AuditReceiver, Refusal
 from clusters.models.choice import HiddenColumns, SavedQuery
 from clusters.models.cluster import Cluster
 from clusters.models.company_account import CompanyAccount, DirectoryGroup
+from clusters.models.copy import Copy
 from clusters.models.credential import Credential
 from clusters.models.directory import Directory
 from clusters.models.factor import FactorNotice, FactorRule
@@ -52,6 +53,7 @@ __all__ = (
     "Cluster",
     "ClusterInfo",
     "CompanyAccount",
+    "Copy",
     "Credential",
     "Directory",
     "DirectoryGroup",

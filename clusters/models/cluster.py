@@ -5,6 +5,8 @@ from secrets import token_hex
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+COPY_SAMPLE = "copy"
+
 
 def new_instance() -> str:
     return token_hex(4)
@@ -36,6 +38,11 @@ class Cluster(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def is_copy(self) -> bool:
+        """Return without a query whether this is a simulated cluster that has a row in `Copy`."""
+        return isinstance(self.options, dict) and self.options.get("sample") == COPY_SAMPLE
 
     @property
     def key_prefix(self) -> str:
