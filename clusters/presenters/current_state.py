@@ -5,6 +5,7 @@ Every page and every frame shows something of all clusters, and few of them chan
 
 from collections import OrderedDict, defaultdict
 from collections.abc import Callable
+from copy import copy
 from functools import wraps
 from typing import Any, Concatenate, ParamSpec, TypeVar, cast
 
@@ -13,6 +14,7 @@ from django.utils.translation import get_language
 
 from clusters.domain.state import State
 from clusters.ledger import snapshots
+from clusters.ledger.past import Moment
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Ledger
 from clusters.models.lookups import rows
@@ -53,6 +55,21 @@ def state_of(cluster: Cluster) -> State:
     return snapshot_of(cluster).state
 
 
+def moment_of(cluster: Cluster) -> Moment | None:
+    """Return the earlier moment that this object shows; None for the present."""
+    return vars(cluster).get("_moment")
+
+
+def at_moment(cluster: Cluster, moment: Moment) -> Cluster:
+    """Return another object for the cluster, with which presenters show that moment.
+
+    What is computed from it stays in this object, so that it never gets into a cache of the present.
+    """
+    earlier = copy(cluster)
+    vars(earlier).update(_snapshot=moment.snapshot, _moment=moment, _results={})
+    return earlier
+
+
 def load_states_once(clusters: QuerySet[Cluster]) -> list[Cluster]:
     """Return the clusters with their current states. All later calls with these objects use them, so that all parts of
     a page show the same moment.
@@ -81,9 +98,9 @@ def load_state_once(cluster: Cluster) -> Cluster:
 
 def version_of(cluster: Cluster) -> Version | None:
     """Return a value that changes with everything that pages show of the cluster, or None if its state was not loaded
-    with `load_states_once`."""
+    with `load_states_once`, or is that of an earlier moment."""
     loaded: Snapshot | None = vars(cluster).get("_snapshot")
-    if loaded is None:
+    if loaded is None or "_moment" in vars(cluster):
         return None
     # The configuration can change without a new sequence number.
     named = cluster.name, cluster.slug, cluster.description, cluster.profile, cluster.backend
@@ -102,9 +119,14 @@ def cached_until_change(compute: Callable[Concatenate[Cluster, P], T]) -> Callab
     @wraps(compute)
     def cached(cluster: Cluster, /, *args: P.args, **kwargs: P.kwargs) -> T:
         version = version_of(cluster)
-        if version is None:
+        if version is None and moment_of(cluster) is None:
             return compute(cluster, *args, **kwargs)
         key = get_language(), args, *kwargs.items()
+        if version is None:
+            own: dict[object, T] = vars(cluster)["_results"]
+            if (compute, key) not in own:
+                own[compute, key] = compute(cluster, *args, **kwargs)
+            return own[compute, key]
         known_version, result = results[cluster.pk].get(key, (None, None))
         if known_version != version:
             result = compute(cluster, *args, **kwargs)

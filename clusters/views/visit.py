@@ -13,6 +13,7 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
+from clusters.ledger.past import Moment
 from clusters.ledger.positions import Position
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster
@@ -32,6 +33,7 @@ class Visit:
     user: User
     audience: Audience
     position: Position = ()
+    moment: Moment | None = None  # None in the present
 
     @property
     def tier(self) -> Tier:
