@@ -4,8 +4,8 @@ import codecs
 
 from clusters.backends.simulator.scenario.language import ScenarioError
 
-MAX_BYTES = 1024**2
-"""Larger files would take minutes to run."""
+MAX_BYTES = 32 * 1024**2
+"""The copy of a Windows cluster with 8,000 machines needs up to half of this."""
 
 
 def decoded(raw: bytes) -> str:

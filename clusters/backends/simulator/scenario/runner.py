@@ -83,6 +83,18 @@ def set_up(progress: Progress, lines: Iterable[Line]) -> Engine:
     """Create the cluster that the first block describes. Raises ScenarioError."""
     progress.setting_up = True
     lines = tuple(lines)
+    if lines and lines[0].has("observed"):
+        import json
+        from zoneinfo import ZoneInfo
+
+        from clusters.backends.simulator.copies.from_state import engine_from_state
+        from clusters.domain.codec import decode
+
+        state = State.of(decode(json.loads(line.value("json"))) for line in lines[1:])
+        zone = ZoneInfo(lines[0].value("zone"))
+        progress.engine = engine_from_state(state, _moment(lines[0]), progress.tables, zone)
+        progress.setting_up, progress.transcript = False, Transcript(progress.engine)
+        return progress.engine
     for line in lines:
         run_line(progress, line)
     progress.setting_up = False
