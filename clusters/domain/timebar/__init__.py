@@ -1,0 +1,1 @@
+"""The time bar: its lengths, the counts of changes, and where its marks are."""
