@@ -65,6 +65,7 @@ call(models.GroupGrant, lazy("access right of a group"), lazy("access rights of 
 call(models.LimitedPermission, lazy("limited permission"), lazy("limited permissions"))
 call(models.RefusedSignIn, lazy("refused sign-in"), lazy("refused sign-ins"))
 call(models.WrongTries, lazy("failed password attempts"), lazy("failed password attempts"))
+call(models.ChangeCount, lazy("count of changes"), lazy("counts of changes"))
 call(models.Total, lazy("total for monitoring"), lazy("totals for monitoring"))
 call(models.Blob, lazy("stored simulation"), lazy("stored simulations"))
 

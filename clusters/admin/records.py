@@ -115,6 +115,7 @@ show(
 show(models.Source, ReadOnly, "name cluster seen_at failing_since error", "cluster", search_fields=("name",))
 show(models.Ledger, ReadOnly, "cluster epoch seq horizon at lease_holder lease_until term")
 show(models.Copy, ReadOnly, "cluster original_name taken_at names_replaced file_name", exclude=("setup",))
+show(models.ChangeCount, ReadOnly, "kind cluster first_at seconds count", "kind cluster")
 show(models.Total, ReadOnly, "name cluster count seconds", "name cluster")
 show(models.Blob, ReadOnly, "name cluster at", "name cluster", exclude=("body",))
 show(models.Gauge, ReadOnly, "key kind cluster slot since", "kind cluster", search_fields=("key",))

@@ -24,7 +24,17 @@ from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.protections import Protection, shares_objects, with_protections
 from clusters.domain.state import State
-from clusters.ledger import cluster_names, history, mapping, masked_numbers, protections, snapshots, sources, totals
+from clusters.ledger import (
+    change_counts,
+    cluster_names,
+    history,
+    mapping,
+    masked_numbers,
+    protections,
+    snapshots,
+    sources,
+    totals,
+)
 from clusters.ledger.endings import end_operations
 from clusters.ledger.lease import LeaseLost, revoke
 from clusters.ledger.pace import Pace, is_volatile
@@ -149,6 +159,7 @@ def reset(cluster_id: int) -> int:
         # Record the deletion of each object. Otherwise the history would show them for ever.
         deletions = [Change(key, item, None) for key, item in stored.state.items()]
         history.save_changes(cluster_id, number, stored.at or now, now, deletions)
+        change_counts.count_commit(cluster_id, number, stored.at or now, _kept(deletions))
         for table in mapping.mappings():
             table.model._default_manager.filter(cluster_id=cluster_id).delete()
         for model in (Blob, Source, Claim, Gauge, Sample):
@@ -284,6 +295,7 @@ def _write(
     # The history contains no progress: a migration would add a row for every percent.
     lasting = [change for change in content.changes if not is_volatile(change)]
     history.save_changes(cluster_id, number, at, now, lasting)
+    change_counts.count_commit(cluster_id, number, at, _kept(lasting), content.transitions)
     for operation in content.updated:
         _write_operation(number, operation, now)
     history.save_transitions(cluster_id, number, now, content.transitions)
@@ -291,6 +303,11 @@ def _write(
     history.save_events(cluster_id, number, content.events)
     totals.count_events(cluster_id, content.events)
     sources.save(number, content.sources)
+
+
+def _kept(changes: Sequence[Change]) -> list[Key]:
+    """Return the changed objects that have a history."""
+    return [change.key for change in changes if mapping.of(change.key.kind).has_history]
 
 
 def _write_rows(cluster_id: int, number: int, kind: str, changes: Sequence[Change], origin: mapping.Origin) -> None:

@@ -5,6 +5,7 @@ from clusters.models.alerting import AlertAddress, AlertMessage, AlertRule, Quie
 from clusters.models.api_token import ApiToken
 from clusters.models.approval import Approval, ApprovalRule
 from clusters.models.audit import AuditChain, AuditEntry, AuditReceiver, RefusalCount
+from clusters.models.change_count import ChangeCount
 from clusters.models.choice import HiddenColumns, SavedQuery
 from clusters.models.cluster import Cluster
 from clusters.models.company_account import CompanyAccount, DirectoryGroup
@@ -49,6 +50,7 @@ __all__ = (
     "AuditReceiver",
     "Blob",
     "Change",
+    "ChangeCount",
     "Claim",
     "Cluster",
     "ClusterInfo",

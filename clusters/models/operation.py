@@ -51,6 +51,7 @@ class Operation(models.Model):
             models.Index(fields=["cluster", "seq"], name="operation_since"),
             models.Index(fields=["cluster", "status"], name="operation_open"),
             models.Index(fields=["cluster", "subject", "-requested_at"], name="operation_by_subject"),
+            models.Index(fields=["cluster", "submitted_at"], name="operation_by_time"),
         ]
         ordering = ["-id"]
 

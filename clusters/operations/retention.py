@@ -14,7 +14,7 @@ from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
 from clusters.access import failed_logins
 from clusters.domain.operations import OPEN, Status
-from clusters.ledger import ledger, mapping, sources, totals
+from clusters.ledger import change_counts, ledger, mapping, sources, totals
 from clusters.models import (
     Approval,
     Change,
@@ -51,6 +51,7 @@ def clean_up(cluster_id: int, now: datetime) -> None:
     Ledger.objects.filter(cluster_id=cluster_id).update(cleaned_at=now, keep_until=keep_until)
     if keep_until is None or now >= keep_until:
         delete_old_records(cluster_id, now)
+    change_counts.count_earlier_history(cluster_id, now - timedelta(days=settings.HISTORY_DAYS))
 
 
 def are_ages_right(now: datetime) -> bool:
@@ -115,6 +116,7 @@ def _delete_history(cluster_id: int, before: datetime, now: datetime) -> dict[st
     incidents = Incident.objects.filter(is_unchanged, cluster_id=cluster_id)
     tables = {"transitions": Transition.objects.filter(old), "events": LogEntry.objects.filter(old), "changes": changes}
     deleted = {name: _delete(rows) for name, rows in tables.items()}
+    change_counts.delete_before(cluster_id, number)
     deleted["operations"] = _delete_operations(cluster_id, ended)
     deleted["patching runs"] = _delete(PatchingRun.objects.filter(cluster_id=cluster_id, ended_at__lt=before))
     of_cluster_or_none = Q(cluster_id=cluster_id) | Q(cluster=None)

@@ -1,0 +1,36 @@
+"""Addresses of earlier moments."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from urllib.parse import parse_qsl, urlencode
+
+from clusters.domain.moments import PARAMETER, with_moment, write_moment
+from clusters.domain.timebar.windows import LONGEST, Window
+
+LENGTH, START = "bar", "left"
+
+
+@dataclass(frozen=True, slots=True)
+class Page:
+    """The page that has the time bar: its path, and the parameters that are not those of the bar."""
+
+    path: str
+    parameters: tuple[tuple[str, str], ...]
+
+    def address(self, at: datetime, window: Window | None = None) -> str:
+        """Return the address of the page at this moment, with this part of the history in its bar."""
+        own = [(LENGTH, window.length.name)] if window else []
+        if window and window.length is not LONGEST and at in window:
+            own.append((START, write_moment(window.start)))
+        return with_moment(f"{self.path}?{urlencode([*self.parameters, *own], safe=':')}", at)
+
+    @property
+    def present(self) -> str:
+        """The address of the page as it is now."""
+        return with_moment(f"{self.path}?{urlencode(self.parameters)}", None)
+
+
+def page_of(address: str) -> Page:
+    """Return the page of a path with its query."""
+    path, _, query = address.partition("?")
+    return Page(path, tuple(pair for pair in parse_qsl(query) if pair[0] not in (PARAMETER, LENGTH, START)))

@@ -1,0 +1,132 @@
+"""Reads the incidents and operations of a time bar. Of more than `MAX_ROWS`, the database returns only counts."""
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.db.models import Count, Max, Min, OuterRef, Q, QuerySet, Subquery
+from django.utils.translation import ngettext
+
+from clusters.domain import codec
+from clusters.domain.incidents.incident import EarlierFailure
+from clusters.domain.incidents.rules import IncidentLevel
+from clusters.domain.log import Cause
+from clusters.domain.moments import end_of, whole_second
+from clusters.domain.operations import OPEN, Status
+from clusters.domain.timebar.counts import MOVES, Tally, Weight
+from clusters.domain.timebar.layout import MIN_DISTANCE, WIDE, Episode
+from clusters.domain.timebar.windows import Window
+from clusters.incidents.records import incident_of
+from clusters.models import Change, Cluster, Incident, Operation
+from clusters.presenters.incidents.texts import incident_title
+from clusters.presenters.operations.pane import operation_label
+from clusters.presenters.words.names import Names, subject_name
+
+MAX_ROWS = 200
+LONG_OPERATION = timedelta(hours=6)  # operations that began so long before a bar may still reach into it
+_FAILED = Q(status=Status.FAILED)
+
+
+def incidents(cluster: Cluster, window: Window, now: datetime) -> list[Episode]:
+    """Return the incidents that were open during the window, with their earlier failures."""
+    rows = Incident.objects.filter(cluster=cluster).defer("roles").order_by("began_at")
+    lasting = rows.filter(Q(ended_at=None) | Q(ended_at__gte=window.start))
+    within = lasting.filter(began_at__lt=window.end)
+    if within[MAX_ROWS:].exists():
+        counted = _counted(rows, "began_at", window, Q(highest_level=IncidentLevel.CRITICAL), Weight.WARN)
+        return [*_failures(within.filter(began_at__lt=window.start)[:MAX_ROWS], now), *counted]
+    return list(_failures([*within, *rows.filter(times__gt=1, began_at__gte=window.end)[:MAX_ROWS]], now))
+
+
+def neighbours(cluster: Cluster, at: datetime, now: datetime) -> tuple[Episode | None, Episode | None]:
+    """Return the last incident that began before this moment, and the first one that began after it."""
+    rows = Incident.objects.filter(cluster=cluster).defer("roles")
+    since = rows.filter(began_at__gte=whole_second(at)).order_by("began_at")
+    near = [
+        *rows.filter(began_at__lt=whole_second(at)).order_by("-began_at")[:1],
+        *since.filter(began_at__gte=end_of(at))[:1],
+        *since.filter(times__gt=1)[:MAX_ROWS],
+    ]
+    found = sorted(_failures(near, now), key=lambda episode: episode.began)
+    earlier = [episode for episode in found if episode.began < whole_second(at)]
+    return earlier[-1] if earlier else None, next((episode for episode in found if episode.began >= end_of(at)), None)
+
+
+def _failures(rows: Iterable[Incident], now: datetime) -> Iterator[Episode]:
+    for row in rows:
+        row.roles = []  # there may be thousands, and the title needs none
+        title = incident_title(incident_of(row))
+        weight = Weight.CRIT if row.highest_level == IncidentLevel.CRITICAL else Weight.WARN
+        for failure in (codec.decode_as(EarlierFailure, stored) for stored in row.earlier):
+            yield Episode(failure.began_at, failure.ended_at, failure.began_at, weight, title)
+        yield Episode(row.began_at, row.ended_at or now, row.began_at, weight, title)
+
+
+def operations(cluster: Cluster, window: Window, now: datetime, names: Names) -> list[Episode]:
+    """Return the operations that were sent to the cluster during the window, or shortly before."""
+    rows = Operation.objects.filter(cluster=cluster).order_by("submitted_at")
+    near = rows.filter(submitted_at__gte=window.start - LONG_OPERATION, submitted_at__lt=window.end)
+    if near[MAX_ROWS:].exists():
+        near = near.filter(submitted_at__gte=window.start)
+    if near[MAX_ROWS:].exists():
+        return list(_counted(rows, "submitted_at", window, _FAILED, Weight.CALM))
+    # The end of an operation is stored in wall time. Its last change has the time of the cluster.
+    last = Change.objects.filter(cluster=cluster, seq__lte=OuterRef("seq")).order_by("-seq").values("at")[:1]
+    return [_operation(row, row.changed_at, now, names) for row in near.annotate(changed_at=Subquery(last))]
+
+
+def _operation(row: Operation, changed_at: datetime | None, now: datetime, names: Names) -> Episode:
+    began = row.submitted_at or now
+    name = f"{operation_label(row.action, row.command)}: {subject_name(row, names)}"
+    ended = now if row.status in OPEN else max(began, changed_at or began)
+    return Episode(began, ended, began, Weight.CRIT if row.status == Status.FAILED else Weight.CALM, name)
+
+
+def moves(counts: Iterable[Tally], window: Window) -> list[Episode]:
+    """Return the moves that the cluster made by itself. Those with one cause and little time in between are one."""
+    near = timedelta(seconds=window.length.seconds * MIN_DISTANCE / WIDE.pixels)
+    runs: dict[str, list[Tally]] = {cause: [] for cause in MOVES}
+    for tally in sorted((tally for tally in counts if tally.kind in runs), key=lambda tally: tally.first_at):
+        run = runs[tally.kind]
+        if run and tally.first_at - run[-1].first_at < near:
+            run[-1] = run[-1].plus(tally)
+        else:
+            run.append(tally)
+    return [
+        Episode(tally.first_at, tally.last_at, tally.first_at, Weight.CALM, _moves_name(tally))
+        for run in runs.values()
+        for tally in run
+    ]
+
+
+def _moves_name(tally: Tally) -> str:
+    count = tally.count
+    texts: dict[str, str] = {
+        Cause.FAILOVER: ngettext("Failover of %(count)s role", "Failover of %(count)s roles", count),
+        Cause.FAILBACK: ngettext("Failback of %(count)s role", "Failback of %(count)s roles", count),
+        Cause.BALANCER: ngettext("Load balancing of %(count)s role", "Load balancing of %(count)s roles", count),
+    }
+    return texts[tally.kind] % {"count": count}
+
+
+def _counted(rows: QuerySet[Any], field: str, window: Window, critical: Q, otherwise: Weight) -> Iterator[Episode]:
+    """Yield one episode for each part of the window in which marks would become one anyway."""
+    start, step = window.start, timedelta(seconds=window.length.seconds * MIN_DISTANCE / WIDE.pixels)
+    within = rows.filter(**{f"{field}__lt": window.end})
+    while first := within.filter(**{f"{field}__gte": start}).values_list(field, flat=True).first():
+        start = min(first + step, window.end)
+        part = rows.filter(**{f"{field}__gte": first, f"{field}__lt": start})
+        found = part.aggregate(count=Count("pk"), last=Max(field), worst=Min("pk", filter=critical))
+        yield Episode(
+            first, found["last"], found["last"], Weight.CRIT if found["worst"] else otherwise, "", found["count"]
+        )
+
+
+def incidents_name(count: int) -> str:
+    """Return the name of a mark for this many incidents."""
+    return ngettext("%(count)s incident", "%(count)s incidents", count) % {"count": count}
+
+
+def operations_name(count: int) -> str:
+    """Return the name of a mark for this many operations."""
+    return ngettext("%(count)s operation", "%(count)s operations", count) % {"count": count}
