@@ -66,8 +66,8 @@ def start_waiting(engine: Engine) -> None:
 def adjust_speed(engine: Engine) -> None:
     """Continue running migrations at the present speed of the network."""
     for transfer in engine.transfers.values():
-        speed = _speed(engine, transfer)
-        if transfer.running and transfer.stages[transfer.stage].revocable and speed != transfer.mb_s:
+        can_adjust = transfer.running and transfer.stages[transfer.stage].revocable
+        if can_adjust and (speed := _speed(engine, transfer)) != transfer.mb_s:
             _plan(engine, transfer, speed)
             _next_tick(engine, transfer)
 

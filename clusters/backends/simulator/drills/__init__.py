@@ -1,0 +1,1 @@
+"""Runs the ready-made rehearsals on copies in memory, and tries changes that could prevent their losses."""
