@@ -8,10 +8,10 @@ from vms.domain.items import VirtualMachine
 from vms.domain.settings import unknown_settings
 
 FIELDS = topics(
-    settings="name offline_action monitor_heartbeat monitor_applications monitored_services protected_network tags notes "
-    "start_action stop_action start_delay_s checkpoints pending",
-    hardware="memory_mb memory_min_mb memory_max_mb cpus disk disks adapters dvd firmware boot_order secure_boot has_tpm "
-    "processor_compatibility",
+    settings="name offline_action monitor_heartbeat monitor_applications monitored_services protected_network tags "
+    "notes start_action stop_action start_delay_s checkpoints pending",
+    hardware="memory_mb memory_min_mb memory_max_mb cpus disk disks adapters dvd firmware boot_order secure_boot "
+    "has_tpm processor_compatibility",
 )
 PARTS = ("disks", "adapters", "checkpoints")
 
@@ -21,9 +21,7 @@ def _corrections(machine: VirtualMachine) -> dict[str, Any]:
     unread = (*unknown_settings(machine), *(() if machine.is_hardware_known else PARTS))
     return {
         "disks": tuple(disk if disk.used_mb is None else replace(disk, used_mb=None) for disk in machine.disks),
-        "adapters": tuple(
-            replace(adapter, addresses=()) if adapter.addresses else adapter for adapter in machine.adapters
-        ),
+        "adapters": tuple(replace(part, addresses=()) if part.addresses else part for part in machine.adapters),
         "checkpoints": tuple(checkpoint.name for checkpoint in machine.checkpoints),
         **dict.fromkeys(unread, UNREAD),
     }

@@ -39,7 +39,9 @@ COMPARED: dict[str, dict[str, Topic]] = {
     ),
     "node": topics(nodes="name state paused site assigned_vote", hardware="cpus memory_mb hardware"),
     "witness": topics(settings="name type disk", states="state"),
-    "network": topics(settings="name use subnet migration_rank automatic_metric", hardware="speed_mbit", states="state"),
+    "network": topics(
+        settings="name use subnet migration_rank automatic_metric", hardware="speed_mbit", states="state"
+    ),
     "interface": topics(settings="address network", states="state"),
     "disk": topics(settings="name use role path", hardware="capacity_mb file_system", states="state", owners="owner"),
     "pool": topics(settings="name", states="state", owners="owner"),
