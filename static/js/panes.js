@@ -90,6 +90,7 @@
     ['#details [role="tab"][aria-selected="true"]'],
     ['#actions .action'],
     ['#tray button'],
+    ['#time-seek'],
   ];
   const panes = () => PANES.map((selectors) => selectors.map(findVisible).find(Boolean)).filter(Boolean);
   document.addEventListener('keydown', (event) => {
@@ -97,7 +98,7 @@
     event.preventDefault();
     const all = panes();
     const current = all.findIndex((element) =>
-      (element.closest('.tree, .list, .details, .actions, .tray, #main') || element).contains(document.activeElement),
+      (element.closest('.tree, .list, .details, .actions, .tray, .timebar, #main') || element).contains(document.activeElement),
     );
     all[(current + (event.shiftKey ? all.length - 1 : 1)) % all.length]?.focus();
   });

@@ -7,10 +7,11 @@ from urllib.parse import parse_qsl
 from zoneinfo import ZoneInfo
 
 from django.utils.functional import Promise
+from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.moments import parse_moment, whole_second, write_moment
+from clusters.domain.moments import parse_moment, whole_second
 from clusters.domain.timebar.counts import Tally
 from clusters.domain.timebar.layout import WIDE, Episode
 from clusters.domain.timebar.windows import LENGTHS, LONGEST, length_named, window_around, window_of
@@ -20,7 +21,7 @@ from clusters.models import Cluster
 from clusters.presenters.timebar import changes, drawing, episodes
 from clusters.presenters.timebar.addresses import LENGTH, START, page_of
 from clusters.presenters.timebar.changes import Stop
-from clusters.presenters.timebar.drawing import SCREENS, Column, Lane, Scene, percent
+from clusters.presenters.timebar.drawing import SCREENS, Lane, Scene, percent
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
@@ -28,6 +29,7 @@ LENGTH_NAMES: dict[str, Promise] = {
     "90d": lazy("90 days"), "7d": lazy("7 days"), "1d": lazy("1 day"),
     "1h": lazy("1 hour"), "10m": lazy("10 min"), "1m": lazy("1 min"),
 }  # fmt: skip
+EDGE = 0.08  # of the bar: there the time is beside the line, not around it
 FRIDAY, END_OF_WORK = 4, 17
 
 
@@ -82,8 +84,8 @@ class Bar:
     places: dict[str, str]
     texts: dict[str, str]
     lengths: Sequence[Link]
-    columns: dict[str, list[Column]]
-    all_columns: Sequence[Column]
+    columns: dict[str, SafeString]
+    all_columns: SafeString
     axis: Sequence[tuple[str, str]]
     shortcuts: Sequence[Link]
 
@@ -169,6 +171,7 @@ def bar_of(scene: Scene, content: Content) -> Bar:
         figures={name: _second(time) for name, time in times.items()},
         places={
             "at": percent(window.share(at)),
+            "edge": "at-start" if window.share(at) < EDGE else "at-end" if window.share(at) > 1 - EDGE else "",
             "first": percent(window.share(scene.first)),
             "now": percent(window.share(scene.now + timedelta(seconds=1))),
             "all_first": percent(whole.share(scene.first)),
@@ -199,7 +202,6 @@ def _texts(scene: Scene, last: Stop | None) -> dict[str, str]:
         "last": scene.time_text(last.at) if last else "",
         "zone": str(scene.zone),
         "address": scene.address(scene.at),
-        "left": write_moment(scene.window.start),
         **{name: scene.time_text(time, with_day=True) for name, time in days.items()},
         **{name: f"{time.astimezone(scene.zone):%Y-%m-%dT%H:%M:%S}" for name, time in fields.items()},
     }

@@ -5,6 +5,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta, tzinfo
 
 from django.utils.dateformat import format as format_date
+from django.utils.html import format_html_join
+from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from clusters.domain.timebar import layout
@@ -72,15 +74,6 @@ class Lane:
     href: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Column:
-    x: str
-    width: str
-    y: int
-    height: int
-    tone: str
-
-
 def percent(share: float) -> str:
     """Return a share of the width of the bar as a length."""
     return f"{share * 100:.2f}%"
@@ -127,18 +120,13 @@ def _closer(group: Episode, scene: Scene) -> str:
     return scene.page.address(at, window_around(length, at, scene.now, share=0.1))
 
 
-def columns(counts: Iterable[Tally], window: Window, screen: Screen) -> list[Column]:
-    """Return the columns of the changes."""
-    return [
-        Column(
-            percent(column.left),
-            percent(column.width * 0.8),
-            LANE_HEIGHT - column.height,
-            column.height,
-            column.weight.name.lower(),
-        )
-        for column in layout.columns((tally for tally in counts if tally.kind == CHANGES), window, screen)
-    ]
+def columns(counts: Iterable[Tally], window: Window, screen: Screen) -> SafeString:
+    """Draw the columns of the changes. A template would take too long for hundreds of them."""
+    shapes = (
+        (one.weight.name.lower(), percent(one.left), LANE_HEIGHT - one.height, percent(one.width * 0.8), one.height)
+        for one in layout.columns((tally for tally in counts if tally.kind == CHANGES), window, screen)
+    )
+    return format_html_join("", '<rect class="{}" x="{}" y="{}" width="{}" height="{}"/>', shapes)
 
 
 def axis(scene: Scene) -> list[tuple[str, str]]:

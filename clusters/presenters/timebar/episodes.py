@@ -19,7 +19,7 @@ from clusters.domain.timebar.windows import Window
 from clusters.incidents.records import incident_of
 from clusters.models import Change, Cluster, Incident, Operation
 from clusters.presenters.incidents.texts import incident_title
-from clusters.presenters.operations.pane import operation_label
+from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import Names, subject_name
 
 MAX_ROWS = 200
