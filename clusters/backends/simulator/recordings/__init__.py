@@ -1,0 +1,1 @@
+"""Turns recorded steps into a scenario, and repeats them."""

@@ -1,0 +1,1 @@
+"""Recorded rehearsals: their steps, and how their results are compared."""
