@@ -112,6 +112,7 @@ show(
     models.Claim, ReadOnly, "kind key cluster operation", "kind cluster",
     search_fields=("key",), list_select_related=("cluster", "operation"),
 )  # fmt: skip
+show(models.Recording, ReadOnly, "name cluster started_at job", "cluster", exclude=models.Recording.LARGE_FIELDS)
 show(models.Source, ReadOnly, "name cluster seen_at failing_since error", "cluster", search_fields=("name",))
 show(models.Ledger, ReadOnly, "cluster epoch seq horizon at lease_holder lease_until term")
 show(models.Copy, ReadOnly, "cluster original_name taken_at names_replaced file_name", exclude=("setup",))

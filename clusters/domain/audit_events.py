@@ -38,6 +38,7 @@ class AuditEvent(StrEnum):
     RUN_STARTED = "run-started"
     RUN_DECIDED = "run-decided"
     RUN_ENDED = "run-ended"
+    RECORDING_CHANGED = "recording-changed"
     AUDIT_EXPORTED = "audit-exported"
     ENTRIES_DELETED = "entries-deleted"
     BACKUP_RESTORED = "backup-restored"

@@ -37,6 +37,7 @@ from clusters.presenters.pages.incident import present_incident
 from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.patching import present_run
+from clusters.presenters.pages.recordings import present_recorder
 from clusters.presenters.pages.sites import present_sites
 from clusters.presenters.pages.start import present_line, present_start
 from clusters.presenters.pages.start_order import present_start_order
@@ -154,7 +155,7 @@ def _patching_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) ->
 
 def _break_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageContent:
     """Return the content of the page that simulates failures."""
-    parts = (PageRegion(name, cluster) for name in ("speed", "faults-on", "topology", "log"))
+    parts = (PageRegion(name, cluster) for name in ("speed", "recorder", "faults-on", "topology", "log"))
     return (*parts, PageRegion("power-cut", cluster, query.get("sel", ""))), None
 
 
@@ -172,6 +173,8 @@ register("incident", _report_page("incident"), framed=False)
 register("dependencies", _report_page("dependency-report", "key"), framed=False)
 register("patching-run", _patching_page, framed=False)
 register("validation-report", _report_page("validation"), framed=False)
+register("recordings", only_strip, framed=False)
+register("recording", only_strip, framed=False)
 register("logs", only_strip, framed=False)
 register("placement", _regions_page("rules", "sites", "start-sets", "strip"), framed=False)
 for _name in "plan lost audit patching add-disk add-node new-role network-settings quorum validation".split():
@@ -272,6 +275,12 @@ regions.register(
     Region("selection", "clusters/_nodetails.html", EVERY_KIND, _selection),
     Region("item", "clusters/_item.html", EVERY_KIND, _details, otherwise="clusters/_removed.html"),
     Region("speed", "clusters/_speed.html", frozenset({"cluster", "fault"}), _panel),
+    Region(
+        "recorder",
+        "recordings/_recorder.html",
+        frozenset({"operation", "cluster"}),
+        _presented("recorder", present_recorder),
+    ),
     Region("faults-on", "clusters/_faulton.html", frozenset({"fault"}), _panel),
     Region("topology", "clusters/_topology.svg", EVERY_KIND, _panel),
     Region("power-cut", "clusters/_powercut.html", frozenset({"node"}), _power_cut),

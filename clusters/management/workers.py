@@ -2,6 +2,7 @@
 
 import asyncio
 
+from clustermgr import recordings
 from clusters.alerts.token_reminders import TokenWorker
 from clusters.alerts.worker import AlertWorker
 from clusters.audit.worker import AuditWorker
@@ -12,6 +13,7 @@ from clusters.operations.retention import are_ages_right
 from clusters.operations.supervisor import Supervisor
 from clusters.people.directory.worker import DirectoryWorker
 from clusters.people.openid.renewal import RenewalWorker
+from clusters.rehearsals.recording_worker import RecordingWorker
 from clusters.runs.worker import patching_worker, validation_worker
 
 
@@ -21,5 +23,6 @@ async def run_workers() -> None:
         runs = (patching_worker(), validation_worker(), SelfTestWorker(), DirectoryWorker(), RenewalWorker())
         for worker in (Supervisor(), IncidentWorker(), AlertWorker(), TokenWorker(), *runs):
             group.create_task(worker.run())
+        group.create_task(RecordingWorker(recordings.evaluate, recordings.repeat).run())
         group.create_task(AuditWorker(are_ages_right).run())
         group.create_task(ForwardingWorker().run())

@@ -27,6 +27,7 @@ from clusters.models.operation import Claim, Operation
 from clusters.models.program import Program
 from clusters.models.protection import Protection
 from clusters.models.reading import Gauge, Sample
+from clusters.models.recording import Recording
 from clusters.models.role import AffinityRule, GroupSet, Resource, Role
 from clusters.models.run import PatchingRun, ValidationRun
 from clusters.models.secret import Secret
@@ -87,6 +88,7 @@ __all__ = (
     "Program",
     "Protection",
     "QuietHours",
+    "Recording",
     "RefusalCount",
     "RefusedSignIn",
     "Resource",

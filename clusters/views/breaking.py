@@ -8,6 +8,7 @@ from django.views.decorators.http import require_safe
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key, parse_key
 from clusters.presenters.pages.break_panel import guests_on, possible_faults, power_cut, present_panel, targets
+from clusters.presenters.pages.recordings import present_recorder
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
 
@@ -29,6 +30,7 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
     selected = _target(request) if "target" in request.GET else key_of(guests[0]) if guests else None
     context = {
         "panel": present_panel(visit.cluster),
+        "recorder": present_recorder(visit.cluster),
         "kind": "break",
         "chosen": chosen,
         "about_node": possible_faults(visit.cluster, "node", chosen, rights),

@@ -39,6 +39,8 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     ),
     **dict.fromkeys(("protections", "protect", "unprotect"), ()),
     **dict.fromkeys(("logs", "logs-progress", "logs-cancel"), ()),
+    **dict.fromkeys(("recordings", "recording-switch"), ()),
+    **dict.fromkeys(("recording", "recording-scenario"), ("1",)),
     "menu": ("role", "dc-02"),
     **dict.fromkeys(("do", "command"), ("live-migrate",)),
     "properties-command": (),

@@ -65,15 +65,14 @@ class Step:
         return self.requests[0].is_cancellation
 
 
-StoredChange = tuple[datetime, datetime, str, str, codec.Json]
-"""A row of the history: cluster time, wall time, kind, id, and the object afterwards."""
+StoredChange = tuple[datetime, datetime, str, str, str | None]
+"""A row of the history: cluster time, wall time, kind, id, and the object afterwards as JSON text."""
 
 
 @dataclass(frozen=True, slots=True)
 class Recorded:
     """A recording that was stopped. `first_state` is a JSON list of all objects, `began` is cluster time."""
 
-    name: str
     zone: str
     began: datetime
     duration_ms: int

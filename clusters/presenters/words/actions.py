@@ -297,6 +297,8 @@ OPERATIONS: dict[str, Promise] = {
     "start-updating": lazy("Start Cluster-Aware Updating"),
     "rename-cluster": lazy("Rename cluster"),
     "download-logs": lazy("Request cluster logs"),
+    "start-recording": lazy("Start recording"),
+    "stop-recording": lazy("Stop recording"),
     "reset-events": lazy("Reset recent events"),
     "set-network": lazy("Change network"),
     "set-migration-networks": lazy("Change networks for live migration"),

@@ -26,6 +26,7 @@ EVENTS = {
     AuditEvent.ACCESS_REFUSED: lazy("Access refused"),
     AuditEvent.REFUSALS_COUNTED: lazy("Further refusals counted"),
     AuditEvent.SCREEN_SHOWN: lazy("Screen shown"),
+    AuditEvent.RECORDING_CHANGED: lazy("Recorded rehearsal changed"),
     AuditEvent.RUN_STARTED: lazy("Run started"),
     AuditEvent.RUN_DECIDED: lazy("Decision about a run"),
     AuditEvent.RUN_ENDED: lazy("Run ended"),

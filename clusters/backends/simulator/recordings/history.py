@@ -1,5 +1,6 @@
 """Reads from the history of a recording what each step did, and what the forecast said before it."""
 
+import json
 from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
@@ -10,6 +11,7 @@ from clusters.backends.simulator.recordings.scenario_text import Period
 from clusters.domain import codec
 from clusters.domain.claims import drained_node
 from clusters.domain.forecast import Forecast, compare
+from clusters.domain.items import Item
 from clusters.domain.keys import Key
 from clusters.domain.move_methods import methods_of
 from clusters.domain.recordings.evaluation import Comparison, compare_step
@@ -56,4 +58,9 @@ def _take_until(changes: deque[StoredChange], moment: tuple[datetime, datetime])
 
 def _changed(state: State, changes: Iterable[StoredChange]) -> State:
     newest = {Key(kind, key): after for _, _, kind, key, after in changes}
-    return state.with_changes((key, codec.decode(after) if after else None) for key, after in newest.items())
+    return state.with_changes((key, _item(after)) for key, after in newest.items())
+
+
+def _item(stored: str | None) -> Item | None:
+    data = json.loads(stored or "null")
+    return codec.decode(data) if data else None

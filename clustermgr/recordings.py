@@ -1,0 +1,37 @@
+"""The calculations for recorded rehearsals, with virtual machines. They run in a process without the database."""
+
+from collections.abc import Mapping
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from clustermgr.setups import write_setup
+from clusters.backends.simulator.copies.forecaster import Forecaster
+from clusters.backends.simulator.copies.from_state import engine_from_state
+from clusters.backends.simulator.recordings import history, repeating
+from clusters.backends.simulator.recordings.scenario_text import write_scenario
+from clusters.backends.simulator.scenario.progress import Progress
+from clusters.domain.recordings.evaluation import Evaluation
+from clusters.domain.recordings.repetition import Repetition
+from clusters.domain.recordings.steps import Recorded
+from clusters.domain.state import State
+from vms.backends.simulated import VIRTUAL_MACHINES, copies
+from vms.backends.simulated.command_lines import WRITERS
+from vms.backends.simulated.scenario import VOCABULARY
+
+
+def evaluate(recorded: Recorded) -> tuple[str, Evaluation]:
+    """Return the recording as a scenario, and compare each step with its forecast."""
+    first, zone = recorded.state(), ZoneInfo(recorded.zone)
+    periods = history.periods_of(recorded, first)
+    setup = write_setup(first, recorded.began, zone, first.cluster.name)
+    text, written = write_scenario(setup, periods, Progress(VIRTUAL_MACHINES, VOCABULARY), WRITERS)
+    forecaster = Forecaster(VIRTUAL_MACHINES, copies.assumptions, zone)
+    comparisons = tuple(history.compare_period(period, recorded.began, forecaster) for period in periods)
+    return text, Evaluation(comparisons, written)
+
+
+def repeat(recorded: Recorded, state: State, at: datetime, zone: str, ids: Mapping[str, str]) -> Repetition:
+    """Return what ends differently on a copy of this state than on one of the recording's first state."""
+    old = engine_from_state(recorded.state(), recorded.began, VIRTUAL_MACHINES, ZoneInfo(recorded.zone))
+    new = engine_from_state(state, at, VIRTUAL_MACHINES, ZoneInfo(zone))
+    return repeating.repeat(old, new, recorded.steps, recorded.duration_ms, ids)
