@@ -1,17 +1,17 @@
 """Writes the state of any cluster as the set-up of a scenario, and creates simulated clusters from set-ups."""
 
-import json
-import shlex
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, tzinfo
 
 from clusters.backends.simulator.engine.engine import Engine
+from clusters.backends.simulator.scenario.cluster_verbs import CLUSTER
 from clusters.backends.simulator.scenario.language import ScenarioError, parse
+from clusters.backends.simulator.scenario.observed import writing
 from clusters.backends.simulator.scenario.progress import Progress
 from clusters.backends.simulator.scenario.runner import set_up
 from clusters.domain.changed import updated
-from clusters.domain.codec import encode
+from clusters.domain.items import key_of
 from clusters.domain.messages import Message
 from clusters.domain.state import State
 from vms.backends.simulated import VIRTUAL_MACHINES
@@ -41,9 +41,8 @@ def write_setup(
     replace_names: bool = False,
     numbers: Mapping[str, int] | None = None,
 ) -> str:
-    items = (updated(item, name=name) if key.kind == "cluster" else item for key, item in state.items())
-    lines = [f"item {shlex.quote('json=' + json.dumps(encode(item)))}" for item in items]
-    return "\n".join([f"cluster observed at={at.isoformat()} zone={zone}", *lines, "----", "ok", ""])
+    named = state.with_changes([(key_of(state.cluster), updated(state.cluster, name=name))])
+    return writing.write(named, at, zone, (*CLUSTER.layouts, *VOCABULARY.layouts))
 
 
 def engine_from_setup(text: str) -> Engine:

@@ -3,6 +3,7 @@
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
+from clusters.domain.profiles import Profile
 from vms.backends.simulated.files import folder
 from vms.domain.hardware import Firmware
 from vms.domain.items import FileType, HostOffer, StoredFile
@@ -17,11 +18,16 @@ def update(engine: Engine) -> None:
     """Add the offers of new nodes, and remove those of former nodes."""
     nodes = {node.id: node for node in engine.facts.all(Node)}
     offers = {offer.id for offer in engine.facts.all(HostOffer)}
-    firmware = FIRMWARE if engine.profile.generation_2 else OLD_FIRMWARE
     for name in nodes.keys() - offers:
-        engine.put(HostOffer(name, nodes[name].name, SWITCHES, firmware, has_tpm=Firmware.UEFI in firmware))
+        engine.put(usual(nodes[name], engine.profile))
     for name in offers - nodes.keys():
         engine.remove(Key(HostOffer.kind, name))
+
+
+def usual(node: Node, profile: Profile) -> HostOffer:
+    """Return what a simulated node of that version offers."""
+    firmware = FIRMWARE if profile.generation_2 else OLD_FIRMWARE
+    return HostOffer(node.id, node.name, SWITCHES, firmware, has_tpm=Firmware.UEFI in firmware)
 
 
 def add_files(engine: Engine, volume: str) -> None:

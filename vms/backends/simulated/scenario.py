@@ -15,12 +15,12 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.states import DiskUse, RoleType
 from vms.backends.simulated import files, lifecycle_verbs, offers
 from vms.backends.simulated.building import add_machine
+from vms.backends.simulated.layouts import LAYOUTS, SIZE_MB, USED_MB
 from vms.backends.simulated.lifecycle_verbs import offline
 from vms.domain import commands
 from vms.domain.items import GuestService, Power, VirtualMachine
 from vms.domain.settings import READERS
 
-SIZE_MB, USED_MB = 40 * 1024, 8 * 1024  # of the disk of a machine
 SHORT = {
     "memory": "memory_mb",
     "dirty": "dirty_mb_s",
@@ -116,4 +116,5 @@ VOCABULARY = Vocabulary.of(
         "change-outside": (Form(ANYTHING), _change_outside),
     },
     {"vm": (Form((*READERS, *SHORT, "offline"), min_words=2, objects={"protected": "network"}), _set_vm)},
+    LAYOUTS,
 )  # fmt: skip

@@ -23,7 +23,7 @@ FULL_SPEED_MB_S = 1100
 def inject(engine: Engine, key: str, command: InjectFault) -> None:
     """Begin a fault."""
     fault = command.fault
-    refused = _no_such_target(engine, fault)
+    refused = no_such_target(engine, fault)
     if refused:
         engine.finish(key, refused)
         return
@@ -63,7 +63,8 @@ def _apply(engine: Engine, fault: Fault, on: bool) -> None:
     engine.tables.faults[fault.type](engine, fault, on)
 
 
-def _no_such_target(engine: Engine, fault: Fault) -> Message:
+def no_such_target(engine: Engine, fault: Fault) -> Message:
+    """Return why the cluster cannot have the fault, or NOTHING."""
     node = fault.target.partition("@")[2] or fault.target
     wants_node = (FaultType.POWER, FaultType.ISOLATE, FaultType.FLAP, FaultType.PATCH_FAILS)
     if fault.type in wants_node and engine.facts.find(Node, node) is None:

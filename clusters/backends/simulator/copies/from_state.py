@@ -5,14 +5,15 @@ from datetime import UTC, datetime, tzinfo
 from random import Random
 
 from clusters.backends.simulator.cluster.older_clusters import COMPLETE
-from clusters.backends.simulator.copies import changes, networks, nodes, roles, storage
+from clusters.backends.simulator.copies import changes, faults, networks, nodes, roles, storage
 from clusters.backends.simulator.engine.engine import Engine, Tables
 from clusters.backends.simulator.engine.facts import Facts
 from clusters.backends.simulator.storage import volumes
 from clusters.domain.changed import updated
-from clusters.domain.items import ClusterInfo, Item, Limits
+from clusters.domain.items import ClusterInfo, Item, Limits, Witness, key_of
 from clusters.domain.profiles import PROFILES
 from clusters.domain.state import State
+from clusters.domain.states import WitnessKind
 from clusters.domain.traits import Trait
 from clusters.domain.windows_versions import windows_version
 
@@ -26,9 +27,7 @@ def engine_from_state(state: State, at: datetime, tables: Tables, zone: tzinfo =
     Power, links and paths are derived from the states of the objects, and changes in progress continue. Unknown memory
     stays unknown, and refuses no role. Raises ValueError for a state without nodes.
     """
-    if not state.nodes():
-        raise ValueError("a cluster has at least one node")
-    engine = Engine(tables, at, Facts(_items(state)), Random(0), memo={COMPLETE: True}, zone=zone)
+    engine = Engine(tables, at, Facts(_items(simulated_state(state))), Random(0), memo={COMPLETE: True}, zone=zone)
     nodes.adopt(engine)
     networks.adopt(engine)
     storage.adopt(engine)
@@ -38,13 +37,23 @@ def engine_from_state(state: State, at: datetime, tables: Tables, zone: tzinfo =
     nodes.complete(engine)
     volumes.refresh(engine)
     changes.resume(engine)
+    faults.adopt(engine)
     engine.facts.dirty.clear()
     engine.journal.forget(engine.journal.count)
     return engine
 
 
+def simulated_state(state: State) -> State:
+    """Return the state with a version and a witness that the simulator has. Raises ValueError without nodes."""
+    if not state.nodes():
+        raise ValueError("a cluster has at least one node")
+    devices = (witness for witness in state.all(Witness) if witness.type is WitnessKind.DEVICE)
+    items: list[Item] = [_simulated(state.cluster), *(updated(device, type=WitnessKind.SHARE) for device in devices)]
+    return state.with_changes((key_of(item), item) for item in items)
+
+
 def _items(state: State) -> Iterator[Item]:
-    yield _simulated(state.cluster)
+    yield state.cluster
     for kind, items in state.kinds.items():
         if kind not in NOT_COPIED:
             yield from items.values()
@@ -53,8 +62,15 @@ def _items(state: State) -> Iterator[Item]:
 def _simulated(info: ClusterInfo) -> ClusterInfo:
     """Return the cluster with the version whose rules it follows. Other clusters than Windows get the newest one."""
     version = windows_version(info)
-    properties = info.properties if version else tuple((dict(NEWEST.properties) | dict(info.properties)).items())
+    properties = info.properties if version else _nearest_properties(info)
     return updated(
         info, profile=(version or NEWEST).name, properties=properties, traits=(Trait.SIMULATED,), alive=False,
         read_only_properties=(),
     )  # fmt: skip
+
+
+def _nearest_properties(info: ClusterInfo) -> tuple[tuple[str, str], ...]:
+    """Return the properties for a cluster that is not Windows: it neither isolates nodes nor balances by itself."""
+    usual = dict(NEWEST.properties)
+    nearest = {"ResiliencyLevel": "0", "AutoBalancerMode": "0", "DynamicQuorum": str(int(info.dynamic_quorum))}
+    return tuple((usual | nearest | {name: text for name, text in info.properties if name in usual}).items())

@@ -2,6 +2,8 @@
 
 from clusters.backends.simulator.scenario import command_verbs, role_verbs, setup_verbs, usage
 from clusters.backends.simulator.scenario.forms import OWNERS, Form
+from clusters.backends.simulator.scenario.observed import hardware_layouts as hardware
+from clusters.backends.simulator.scenario.observed import role_layouts as roles
 from clusters.backends.simulator.scenario.vocabulary import SetUpRows, Vocabulary
 from clusters.domain.commands import COMMANDS
 
@@ -21,8 +23,14 @@ SETUP: SetUpRows = {
     ),
 }
 
+LAYOUTS = (
+    hardware.NETWORK, hardware.NODE, hardware.CSV, hardware.DISK, hardware.UNCLUSTERED_DISK, hardware.POOL,
+    hardware.WITNESS, hardware.FAULT, roles.RULE, roles.START_SET, roles.ROLE,
+)  # fmt: skip
+
 CLUSTER = Vocabulary.of(
     SETUP,
     {**usage.rows(COMMANDS), **command_verbs.COMMANDS, **role_verbs.COMMANDS},
     {**command_verbs.TARGETS, **role_verbs.TARGETS},
+    LAYOUTS,
 )

@@ -8,6 +8,7 @@ from clusters.backends.simulator.scenario.language import Line, ScenarioError
 from clusters.domain.keys import Key
 
 ANY = 1_000_000
+NAMED_KINDS = ("node", "role", "disk", "network", "resource", "set", "guest-service")
 ANYTHING = ("*",)
 """Allows any name of a value; the verb checks it."""
 
@@ -65,7 +66,18 @@ def object_id(engine: Engine, text: str, kind: str = "") -> str:
     if any(Key(name, text) in items[name] for name in items):
         return text
     ids = {key.id for keys in items.values() for key in keys if key.id.lower() == text.lower()}
-    return ids.pop() if len(ids) == 1 else text
+    return ids.pop() if len(ids) == 1 else text if ids else _id_of_name(engine, text, kind)
+
+
+def _id_of_name(engine: Engine, text: str, kind: str) -> str:
+    """Return the id of the only object with that name, or the text. In a copy, objects have the ids of the original."""
+    for name in [kind] if kind else NAMED_KINDS:
+        ids = [item.id for item in engine.facts.kinds.get(name, {}).values() if item.name.lower() == text.lower()]
+        if ids:
+            return ids[0] if len(ids) == 1 else text
+    if not kind and text.count("@") == 1:  # a link or a path
+        return "@".join(object_id(engine, part) for part in text.split("@"))
+    return text
 
 
 OBJECTS, NOTHING_MORE = Form(), Form(max_words=0, min_words=0)

@@ -18,6 +18,9 @@ DASHES = frozenset("-–—―")  # word processors replace two hyphens by a das
 CURLY = frozenset("“”„‘")
 UNITS = {"ms": 1, "s": 1_000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 DURATION = re.compile(r"(\d{1,15}(?:\.\d{1,15})?)(ms|s|m|h|d)?", re.ASCII)
+QUOTED = re.compile(r"""'([^']*)'|"([^"\\]*)\"""")
+USUAL_WORD = re.compile(r"""(?:[^ \t\r\n'"\\#]++|'[^']*+'|"[^"\\]*+")++""")
+USUAL_LINE = re.compile(r"""(?:[^'"\\#]++|'[^']*+'|"[^"\\]*+")*+""")
 YEAR_MS = 366 * 86_400_000
 MAX_DURATION_MS = 100 * YEAR_MS
 
@@ -155,17 +158,25 @@ def _is_rule(raw: str) -> bool:
 def _line(number: int, raw: str) -> list[Line]:
     try:
         # Text that was copied from a web page has spaces that `shlex` does not recognise.
-        parts = shlex.split(raw.replace("\xa0", " "), comments=True)
+        parts = _split(raw.replace("\xa0", " "))
     except ValueError as error:
         raise ScenarioError(number, f"{str(error).lower()}: a quotation mark is missing") from error
     if not parts:
         return []
-    if CURLY & set("".join(parts)) and not {'"', "'"} & set(raw):
+    if not raw.isascii() and CURLY & set("".join(parts)) and not {'"', "'"} & set(raw):
         raise ScenarioError(number, 'curly quotation marks are not supported; write "web shop"')
     verb, *rest = parts
     if verb.lower() == "expect":
         return [Line(number, "expect", tuple(rest), {})]
     return [_with_values(number, verb.lower(), rest)]
+
+
+def _split(raw: str) -> list[str]:
+    """Split as a shell does. `shlex` would need seconds for a large cluster, so it only gets unusual lines."""
+    if not USUAL_LINE.fullmatch(raw):
+        return shlex.split(raw, comments=True)
+    words = USUAL_WORD.findall(raw)
+    return [QUOTED.sub(r"\1\2", word) if "'" in word or '"' in word else word for word in words]
 
 
 def _with_values(number: int, verb: str, parts: list[str]) -> Line:

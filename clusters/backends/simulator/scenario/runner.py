@@ -21,17 +21,18 @@ from clusters.backends.simulator.scenario.language import (
     ScenarioError,
     duration_ms,
 )
+from clusters.backends.simulator.scenario.observed import loading
 from clusters.backends.simulator.scenario.patching import Patching
 from clusters.backends.simulator.scenario.progress import Progress
 from clusters.backends.simulator.scenario.setup_verbs import add_node
-from clusters.backends.simulator.scenario.transcript import Transcript
+from clusters.backends.simulator.scenario.transcript import Transcript, message_text
 from clusters.backends.simulator.scenario.vocabulary import MakeCommands, SetUp, Vocabulary
 from clusters.domain.commands import Command, SetCluster
 from clusters.domain.items import Network, Node
-from clusters.domain.messages import NOTHING, Message
+from clusters.domain.messages import NOTHING
 from clusters.domain.operations import ENDINGS, Phase
 from clusters.domain.patching.run import NodeWork, Run
-from clusters.domain.profiles import PROFILES, find_profile, number
+from clusters.domain.profiles import PROFILES, Profile, find_profile, number
 from clusters.domain.properties import PROPERTIES, normalized, only_in_scenarios, refusal
 from clusters.domain.state import State
 from clusters.domain.states import NetworkUse, WitnessKind
@@ -83,24 +84,30 @@ def set_up(progress: Progress, lines: Iterable[Line]) -> Engine:
     """Create the cluster that the first block describes. Raises ScenarioError."""
     progress.setting_up = True
     lines = tuple(lines)
-    if lines and lines[0].has("observed"):
-        import json
-        from zoneinfo import ZoneInfo
-
-        from clusters.backends.simulator.copies.from_state import engine_from_state
-        from clusters.domain.codec import decode
-
-        state = State.of(decode(json.loads(line.value("json"))) for line in lines[1:])
-        zone = ZoneInfo(lines[0].value("zone"))
-        progress.engine = engine_from_state(state, _moment(lines[0]), progress.tables, zone)
-        progress.setting_up, progress.transcript = False, Transcript(progress.engine)
-        return progress.engine
+    if lines and loading.is_observed(lines[0]):
+        return _set_up_observed(progress, lines)
     for line in lines:
         run_line(progress, line)
     progress.setting_up = False
     _require_objects(progress, lines)
     _begin(progress)
     return progress.cluster
+
+
+def _set_up_observed(progress: Progress, lines: Sequence[Line]) -> Engine:
+    """Create a cluster that continues from an observed state. Raises ScenarioError."""
+    profile = _profile(lines[0])
+    first = loading.fitted(lines[0], profile)
+    described = [first, *(line for line in lines[1:] if line.verb != "expect")]
+    layouts = (*CLUSTER.layouts, *progress.vocabulary.layouts)
+    engine = progress.engine = loading.load(described, profile, _moment(first), progress.tables, layouts)
+    engine.random.seed(first.count("seed", 0))
+    engine.jitter = _jitter(first)
+    progress.setting_up, progress.transcript = False, Transcript(engine)
+    for line in lines:
+        if line.verb == "expect":
+            expecting.check(progress, line)
+    return engine
 
 
 def _require_objects(progress: Progress, lines: Iterable[Line]) -> None:
@@ -163,10 +170,7 @@ def run_line(progress: Progress, line: Line) -> None:
 
 def _cluster(progress: Progress, line: Line) -> Engine:
     """cluster profile=2025 nodes=3 memory=64g witness=none|disk|share|cloud seed=0 at=2026-01-05T08:00."""
-    profile = find_profile(line.values.get("profile", "2025"))
-    if profile is None:
-        version = line.values["profile"]
-        raise ScenarioError(line.number, f"there is no version {version}; use one of {', '.join(PROFILES)}")
+    profile = _profile(line)
     # Each version has its own properties; a misspelled name would silently change nothing.
     properties = dict(profile.properties)
     line = Form((*OF_CLUSTER, *properties), min_words=0, max_words=0).fit(line)
@@ -184,6 +188,14 @@ def _cluster(progress: Progress, line: Line) -> Engine:
     engine.change(engine.facts.cluster, properties=tuple(properties.items()), dynamic_quorum=dynamic)
     building.add_witness(engine, witness, "Q" if witness is WitnessKind.DISK else "")
     return engine
+
+
+def _profile(line: Line) -> Profile:
+    version = next((text for name, text in line.pairs() if name.lower() == "profile"), "2025")
+    profile = find_profile(version)
+    if profile is None:
+        raise ScenarioError(line.number, f"there is no version {version}; use one of {', '.join(PROFILES)}")
+    return profile
 
 
 def _moment(line: Line) -> datetime:
@@ -303,11 +315,6 @@ def report(progress: Progress) -> None:
             if task.phase is not Phase.SUCCEEDED:
                 result = f"{task.phase}: {message_text(task.message)}"
                 progress.output.append(f"{engine.now / 1000:8.1f}  {subject!s:<16} {result}")
-
-
-def message_text(message: Message) -> str:
-    """Return a message as code and parameters."""
-    return " ".join([message.code, *(f"{name}={value}" for name, value in message.params)])
 
 
 WAITING: Mapping[str, tuple[Form, Callable[[Progress, Line], None]]] = {

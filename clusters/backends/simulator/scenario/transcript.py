@@ -83,6 +83,11 @@ def text(value: object) -> str:
     return str(value) or "none"
 
 
+def message_text(message: Message) -> str:
+    """Return a message as code and parameters."""
+    return " ".join([message.code, *(f"{name}={value}" for name, value in message.params)])
+
+
 KINDS = (
     "node",
     "role",

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.backends.simulator.scenario.forms import Form
 from clusters.backends.simulator.scenario.language import Line
+from clusters.backends.simulator.scenario.observed.layouts import Layout
 from clusters.domain.commands import Command
 
 SetUp = Callable[[Engine, Line], None]
@@ -23,9 +24,10 @@ class Vocabulary:
     commands: Mapping[str, MakeCommands] = field(default_factory=dict)
     targets: Mapping[str, MakeCommands] = field(default_factory=dict)  # what `set` can change: "vm", ...
     forms: Mapping[str, Form] = field(default_factory=dict)  # by verb; for `set vm` and similar with the target
+    layouts: tuple[Layout, ...] = ()  # the lines of an observed state, in the order in which they are read
 
     @classmethod
-    def of(cls, setup: SetUpRows, commands: Rows, targets: Rows) -> "Vocabulary":
+    def of(cls, setup: SetUpRows, commands: Rows, targets: Rows, layouts: tuple[Layout, ...] = ()) -> "Vocabulary":
         """Return the vocabulary with these verbs."""
         forms = {verb: form for verb, (form, _) in (*setup.items(), *commands.items())}
         return cls(
@@ -33,4 +35,5 @@ class Vocabulary:
             {verb: make for verb, (_, make) in commands.items()},
             {target: make for target, (_, make) in targets.items()},
             forms | {f"set {target}": form for target, (form, _) in targets.items()},
+            layouts,
         )

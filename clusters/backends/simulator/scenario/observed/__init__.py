@@ -1,0 +1,1 @@
+"""Set-ups that describe an observed state, as copies of clusters do (docs/scenarios.md)."""
