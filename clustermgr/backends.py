@@ -12,6 +12,7 @@ from weakref import WeakValueDictionary
 from zoneinfo import ZoneInfo
 
 from clustermgr import simulated_clusters
+from clustermgr.copied_clusters import CopyStorage
 from clusters.backends.access_checks import ConnectionTests, Finding, HostKey, Options, Secrets
 from clusters.backends.base import Backend, Refused
 from clusters.backends.log_sources import LogSource
@@ -120,8 +121,11 @@ def create_simulator(
 
     Its options name a sample and its start time: {"sample": "amsterdam", "began": …}. The sample "sized" also needs a
     size: {"profile": "2022", "nodes": 4, "machines": 20}. "AutoBalancerMode" is optional. Raises ValueError,
-    and KeyError for an unknown time zone.
+    and KeyError for an unknown time zone. A copy has no further options: its set-up is stored with it.
     """
+    if cluster.is_copy:
+        stored, zone = CopyStorage(cluster, SimulatorStorage(SimulatorStore(cluster.pk))), ZoneInfo(cluster.time_zone)
+        return Simulator(stored.build, VIRTUAL_MACHINES, stored, clock, zone, checkpoint_s, GuestAddresses())
     start, name = simulated_clusters.start_time(cluster.options), simulated_clusters.sample(cluster.options, SAMPLES)
     if name == simulated_clusters.SIZED:
         build = partial(samples.sized, start, *astuple(simulated_clusters.size(cluster.options, cluster.slug)))

@@ -139,6 +139,8 @@ DEFAULT_FROM_EMAIL = text("CLUSTERMGR_MAIL_FROM", f"console@{gethostname()}")
 BACKEND_FACTORY = "clustermgr.backends.connect"
 BACKEND_CONNECTION_TESTS = "clustermgr.backends.CONNECTION_TESTS"
 BACKEND_LOG_SOURCES = "clustermgr.backends.LOG_SOURCES"
+BACKEND_SETUPS = "clustermgr.setups"
+BACKEND_SETUP_CHECK = "clustermgr.setup_check.check_file"
 BACKEND_SELF_TESTS = "clustermgr.backends.SELF_TESTS"
 
 # Metrics for Prometheus (docs/monitoring.md). Without a token, the address does not exist.

@@ -76,3 +76,8 @@ def test_an_address_that_is_too_long_gets_an_error(client: Client) -> None:
     client.send(b"GET /" + b"x" * 60_000 + b" HTTP/1.1\r\nHost: localhost\r\n\r\n")
     assert client.transport.value().startswith(b"HTTP/1.1 414 ")
     assert client.transport.disconnecting
+
+
+def test_the_file_of_a_cluster_may_be_larger(client: Client) -> None:
+    client.send(headers(4 * MAX_BYTES).replace(b" / ", b" /clusters/add/file/ "))
+    assert not client.is_refused

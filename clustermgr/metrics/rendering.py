@@ -23,8 +23,9 @@ _texts: dict[int, tuple[object, Texts]] = {}
 
 
 def render(now: datetime, *, with_roles: bool) -> str:
-    """Return the metrics of all enabled clusters."""
-    clusters = load_states_once(Cluster.objects.filter(enabled=True).order_by("slug"))
+    """Return the metrics of all enabled clusters but copies, whose rehearsed failures would raise alerts."""
+    enabled = load_states_once(Cluster.objects.filter(enabled=True).order_by("slug"))
+    clusters = [cluster for cluster in enabled if not cluster.is_copy]
     contacts = read_contacts(clusters, now)
     versions = {cluster.pk: (version_of(cluster), contacts[cluster.pk], with_roles) for cluster in clusters}
     texts = {pk: _texts[pk][1] for pk, version in versions.items() if pk in _texts and _texts[pk][0] == version}

@@ -10,6 +10,9 @@ from daphne.http_protocol import WebRequest
 from daphne.server import Server
 from django.conf import settings
 
+from clusters.domain.setup_files import MAX_BYTES
+
+FILE_ADDRESS = b"/clusters/add/file/"  # receives the set-up of a cluster, which is larger than any other request
 TOO_LARGE = b"HTTP/1.1 413 Content Too Large\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
 ADDRESS_TOO_LONG = b"HTTP/1.1 414 URI Too Long\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
 
@@ -35,6 +38,9 @@ class LimitedRequest(WebRequest):  # type: ignore[misc]
 
     def _allow(self, size: int) -> bool:
         most = settings.DATA_UPLOAD_MAX_MEMORY_SIZE or 0
+        # Only the channel knows the address before the request is complete.
+        if size > most and not self._refused and self.channel._path.endswith(FILE_ADDRESS):
+            most += MAX_BYTES
         if size > most and not self._refused:
             self._refused = True
             # Written directly, because Twisted responds only to complete requests.

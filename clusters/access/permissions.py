@@ -10,7 +10,7 @@ from datetime import datetime
 
 from django.contrib.auth import models as auth_models
 from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
-from django.db.models import Q, QuerySet, Value
+from django.db.models import F, Q, QuerySet, Value
 from django.utils import timezone
 
 from clusters.domain.actions import permits
@@ -22,7 +22,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.rights import reach, requests
 from clusters.domain.scopes import Scope, included
 from clusters.domain.state import State
-from clusters.models import ApiToken, Cluster, Grant, GroupGrant, LimitedPermission
+from clusters.models import ApiToken, Cluster, Copy, Grant, GroupGrant, LimitedPermission
 from clusters.models.limited_permission import valid_at
 
 User = AbstractBaseUser | AnonymousUser
@@ -132,15 +132,33 @@ def _own_audience(user: User) -> Audience:
     own = Grant.objects.filter(user_id=user.pk).values_list("cluster_id", "tier")
     of_groups = GroupGrant.objects.filter(group__user=user.pk).values_list("cluster_id", "tier")
     limited = limited_permissions(user, timezone.now())
+    # In place of a tier, these have the negative id of their original.
+    copies = (
+        Copy.objects.filter(names_replaced=False).exclude(original=None).values_list("cluster_id", -F("original_id"))
+    )
     # One query for users without limited permissions.
-    grants = list(own.union(of_groups, limited.values_list("cluster_id", Value(LIMITED))))
-    rows = [row for row in limited if row.is_understood] if any(tier == LIMITED for _, tier in grants) else []
+    found = list(own.union(of_groups, limited.values_list("cluster_id", Value(LIMITED)), copies))
+    closed = _closed_copies(found)
+    grants = [(cluster, tier) for cluster, tier in found if tier >= LIMITED and cluster not in closed]
+    has_limits = any(tier == LIMITED for _, tier in grants)
+    rows = [row for row in limited if row.is_understood and row.cluster_id not in closed] if has_limits else []
     operated = [cluster for cluster, tier in grants if tier >= Grant.Tier.OPERATOR]
     return Audience(
         _cluster_ids(cluster for cluster, _ in grants),
         _cluster_ids((*operated, *(row.cluster_id for row in rows if row.makes_operator))),
         frozenset((row.cluster_id, row.permit) for row in rows if not row.makes_operator and row.permit.actions),
     )
+
+
+def _closed_copies(found: list[tuple[int | None, int]]) -> set[int | None]:
+    """Return the copies that show the names of a cluster that the user may not read."""
+    granted = {cluster for cluster, tier in found if tier >= LIMITED}
+    closed: set[int | None] = set()
+    # Originals are older than their copies, so that copies of copies come last.
+    for original, cluster in sorted((-tier, cluster) for cluster, tier in found if tier < LIMITED):
+        if None not in granted and (original not in granted or original in closed):
+            closed.add(cluster)
+    return closed
 
 
 def limited_permissions(user: User, now: datetime) -> QuerySet[LimitedPermission]:

@@ -5,7 +5,6 @@ from datetime import datetime
 from uuid import uuid4
 
 from django.conf import settings
-from django.db.models import Q
 from django.utils import translation
 
 from clusters.alerts import events
@@ -28,8 +27,10 @@ def tell_everybody(event: str, words: Words, path: str, now: datetime, cluster: 
 def tell_receivers(event: str, words: Words, path: str, now: datetime, cluster: Cluster) -> int:
     """Do the same with a warning, for those who receive the warnings of this cluster."""
     level = AlertAddress.Level.WARNING
-    addresses = AlertAddress.objects.filter(Q(all_clusters=True) | Q(clusters=cluster), least_level__lte=level)
-    return _store(addresses.distinct(), level, event, words, path, now, cluster)
+    addresses = AlertAddress.objects.filter(least_level__lte=level).prefetch_related("clusters")
+    return _store(
+        (address for address in addresses if address.receives(cluster)), level, event, words, path, now, cluster
+    )
 
 
 def _store(

@@ -103,5 +103,5 @@ def _is_meant_for(address: AlertAddress, incident: Incident) -> bool:
     return (
         level >= address.least_level
         and address.created_at <= incident.recorded_at
-        and (address.all_clusters or incident.cluster_id in {cluster.pk for cluster in address.clusters.all()})
+        and address.receives(incident.cluster)
     )

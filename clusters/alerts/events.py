@@ -59,7 +59,9 @@ class EventComposer:
                 since = max(now - LOOK_BACK, min(address.created_at for address in addresses))
                 events = sorted(_events(ledger.cluster, seq, since), key=lambda event: event.at)
                 for address in addresses:
-                    self._store(address, ledger.cluster, [e for e in events if _is_meant_for(address, e)], now)
+                    self._store(
+                        address, ledger.cluster, [e for e in events if _is_meant_for(address, ledger.cluster, e)], now
+                    )
             examined[history] = ledger.seq
         self._examined = examined
 
@@ -105,11 +107,10 @@ def _events(cluster: Cluster, seq: int, since: datetime) -> Iterator[_Event]:
             yield _Event(INCIDENT_ENDED, f"incident {row.pk} ended {row.times}", at, row)
 
 
-def _is_meant_for(address: AlertAddress, event: _Event) -> bool:
+def _is_meant_for(address: AlertAddress, cluster: Cluster, event: _Event) -> bool:
     """Return whether the address receives events of this cluster and level, and is older than the event."""
     is_important = not isinstance(event.row, Incident) or event.row.highest_level >= address.least_level
-    is_chosen = address.all_clusters or event.row.cluster_id in {cluster.pk for cluster in address.clusters.all()}
-    return is_important and is_chosen and address.created_at <= event.at
+    return is_important and address.receives(cluster) and address.created_at <= event.at
 
 
 def _time(value: datetime) -> str:

@@ -34,6 +34,7 @@ from clusters.presenters.incidents.texts import (
 )
 from clusters.presenters.lists.quorum import quorum_words
 from clusters.presenters.pages.spare_capacity import unplaced
+from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.sentences import sentence
@@ -92,7 +93,7 @@ def report(row: Incident, stage: Stage, first_at: datetime | None = None) -> Rep
         subject=subject(incident, is_over),
         tone="over" if is_over else "crit" if is_critical else "warn",
         word=_("Over") if is_over else _("Critical") if is_critical else _("Warning"),
-        place=_("%(cluster)s, incident %(number)s") % {"cluster": row.cluster.name, "number": row.pk},
+        place=_("%(cluster)s, incident %(number)s") % {"cluster": marked_name(row.cluster), "number": row.pk},
         title=incident_title(incident),
         lead=_lead(incident, snapshot.state, names, ZoneInfo(row.cluster.time_zone)),
         url=incident_url(row),

@@ -39,6 +39,7 @@ class AuditEvent(StrEnum):
     RUN_DECIDED = "run-decided"
     RUN_ENDED = "run-ended"
     RECORDING_CHANGED = "recording-changed"
+    CLUSTER_COPIED = "cluster-copied"
     AUDIT_EXPORTED = "audit-exported"
     ENTRIES_DELETED = "entries-deleted"
     BACKUP_RESTORED = "backup-restored"

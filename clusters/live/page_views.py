@@ -175,6 +175,8 @@ register("patching-run", _patching_page, framed=False)
 register("validation-report", _report_page("validation"), framed=False)
 register("recordings", only_strip, framed=False)
 register("recording", only_strip, framed=False)
+register("copy", only_strip, framed=False)
+register("copy-reset", only_strip, framed=False)
 register("logs", only_strip, framed=False)
 register("placement", _regions_page("rules", "sites", "start-sets", "strip"), framed=False)
 for _name in "plan lost audit patching add-disk add-node new-role network-settings quorum validation".split():

@@ -34,6 +34,12 @@ class AlertAddress(models.Model):
     def __str__(self) -> str:
         return self.name
 
+    def receives(self, cluster: Cluster) -> bool:
+        """Return whether the cluster is selected. "All clusters" leaves out copies, whose failures are rehearsed."""
+        if self.all_clusters:
+            return not cluster.is_copy
+        return cluster.pk in {chosen.pk for chosen in self.clusters.all()}
+
 
 class AlertRule(models.Model):
     """What an administrator changed in a rule: for one cluster, or for all. Rules without a row keep their defaults."""

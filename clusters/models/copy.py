@@ -14,6 +14,8 @@ class Copy(models.Model):
     original_name = models.CharField(max_length=255, blank=True)  # empty if a file does not say what it describes
     taken_at = models.DateTimeField()  # cluster time of the original
     names_replaced = models.BooleanField(default=False)
+    # The number in the new name of each object. Readers of the copy must not see this: it has the ids of the original.
+    numbers = models.JSONField(default=dict, blank=True)
     file_name = models.CharField(max_length=255, blank=True)
     setup = models.TextField()  # the first block of a scenario; a reset begins with it again
 

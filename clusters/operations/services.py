@@ -12,7 +12,7 @@ from django.db import IntegrityError, transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from clusters.access import permissions
+from clusters.access import copies, permissions
 from clusters.access.permissions import User
 from clusters.audit import recording
 from clusters.backends.base import MAIN_SOURCE
@@ -203,6 +203,7 @@ def remove_cluster(cluster: Cluster, *, is_approved: bool = False) -> None:
             raise Refused(say("approval-for-removal"))
         _notify_after_commit(cluster.pk, 0)
         transaction.on_commit(snapshots.forget_removed)
+        copies.withdraw_ineffective(cluster)
         cluster.delete()
 
 

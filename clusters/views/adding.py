@@ -45,6 +45,8 @@ superuser_view = superusers_only(
 @superuser_view
 def kind(request: UserRequest) -> HttpResponse:
     """Show the first step, which starts a new draft."""
+    if request.POST.get("backend") == "file":  # needs no draft
+        return redirect("add-file")
     # A draft that changes an existing cluster must not become a new cluster.
     draft = drafts.current(request.session)
     if draft is None or draft.changes:

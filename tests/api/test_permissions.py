@@ -20,6 +20,7 @@ EXCEPTIONS = {
     "GET clusters/{cluster}/logs": Scope.ACT,
     "GET clusters/{cluster}/logs/latest": Scope.ACT,
     "GET clusters/{cluster}/windows-reports/{report}": Scope.ACT,
+    "POST clusters/{cluster}/copies": Scope.ADMIN,
     "GET audit": Scope.ADMIN,
     **dict.fromkeys(("GET silences", "POST silences", "DELETE silences/{silence}"), Scope.ADMIN),
 }

@@ -41,6 +41,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(("logs", "logs-progress", "logs-cancel"), ()),
     **dict.fromkeys(("recordings", "recording-switch"), ()),
     **dict.fromkeys(("recording", "recording-scenario"), ("1",)),
+    **dict.fromkeys(("copy", "copy-reset"), ()),
     "menu": ("role", "dc-02"),
     **dict.fromkeys(("do", "command"), ("live-migrate",)),
     "properties-command": (),
@@ -66,6 +67,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
 }
 SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "add": (),
+    "add-file": (),
     "add-step": ("name",),
     "approval-level": ("ams",),
     "access-sign-in": (),

@@ -1,6 +1,6 @@
 """The clusters, with their state, their quorum, and the age of their data."""
 
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Literal
 
 from django.http import HttpResponse
@@ -8,6 +8,7 @@ from ninja import Query
 from pydantic import Field
 
 from clusters.access import selectors
+from clusters.access.permissions import NOBODY, Audience
 from clusters.api.caller import ApiRequest
 from clusters.api.reading import unchanged
 from clusters.api.reading.fields import Description
@@ -24,6 +25,7 @@ from clusters.domain.states import QuorumModel
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_state_once, load_states_once
 from clusters.presenters.lists.summary import Summary, summarize
+from clusters.presenters.pages.copy_origin import origin_of
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.searching import has, words_of
 
@@ -42,6 +44,13 @@ class QuorumData(Output):
     survives: int = Field(description="How many nodes may fail at the same time without loss of quorum.")
 
 
+class CopyData(Output):
+    original: str | None = Field(description="The id of the original, if it exists and the token may read it.")
+    original_name: str | None = Field(description="Null if it is unknown, or hidden because the names were replaced.")
+    taken_at: datetime
+    names_replaced: bool
+
+
 class ClusterData(Age):
     """A cluster. Actions on it name the object `self`."""
 
@@ -49,6 +58,7 @@ class ClusterData(Age):
     name: str
     description: str
     backend: str = Field(description="simulator, pacemaker or windows.")
+    copy_of: CopyData | None = Field(description="Null unless the cluster is a copy, whose failures are rehearsed.")
     version: str | None
     state: Literal["ok", "warning", "critical", "unknown"] = Field(description="That of its worst object.")
     has_quorum: bool | None = Field(description="Null while this is unknown, as when the cluster does not respond.")
@@ -80,7 +90,8 @@ def list_clusters(request: ApiRequest, query: Query[ClusterQuery]) -> HttpRespon
     states, words = words_in(query.state or STATES), words_of(query.q)
     require_known("state", states, set(STATES))
     clusters = sorted(load_states_once(selectors.clusters(request.caller.audience)), key=lambda cluster: cluster.slug)
-    described = map(_describe, moments_of([cluster for cluster in clusters if cluster.slug > query.after]))
+    moments = moments_of([cluster for cluster in clusters if cluster.slug > query.after])
+    described = (_describe(moment, request.caller.audience) for moment in moments)
     matching = (one for one in described if one["state"] in states and has(_searched(one), words))
     found, after = page_of(matching, query.limit, lambda one: one["id"])
     return unless_unchanged(request, _tag(after, *found), lambda: list_response(found, after))
@@ -89,16 +100,16 @@ def list_clusters(request: ApiRequest, query: Query[ClusterQuery]) -> HttpRespon
 @route("GET", "clusters/{cluster}", Scope.READ, response=ClusterData, tag="Objects", extra=unchanged.IN_SCHEMA)
 def get_cluster(request: ApiRequest, cluster: str) -> HttpResponse:
     """Show one cluster."""
-    found = describe_cluster(load_state_once(request.caller.cluster(cluster)))
+    found = describe_cluster(load_state_once(request.caller.cluster(cluster)), request.caller.audience)
     return unless_unchanged(request, _tag(None, found), lambda: json_response(found))
 
 
-def describe_cluster(cluster: Cluster) -> Description:
-    """Return the fields of `ClusterData`."""
-    return _describe(moment_of(cluster))
+def describe_cluster(cluster: Cluster, audience: Audience = NOBODY) -> Description:
+    """Return the fields of `ClusterData`. The audience decides what they say about the original of a copy."""
+    return _describe(moment_of(cluster), audience)
 
 
-def _describe(moment: Moment) -> Description:
+def _describe(moment: Moment, audience: Audience) -> Description:
     cluster, source, info = moment.cluster, moment.source, moment.state.cluster
     summary, names = summarize(cluster), names_of(moment.state)
     quorum = _quorum(moment, summary)
@@ -107,6 +118,7 @@ def _describe(moment: Moment) -> Description:
         "name": cluster.name,
         "description": summary.description,
         "backend": cluster.backend,
+        "copy_of": _copy_of(cluster, audience),
         "version": summary.profile or None,
         "state": STATES[max(summary.severity, UNKNOWN if moment.stale else 0)],
         "has_quorum": info.has_quorum if quorum else None,
@@ -119,6 +131,18 @@ def _describe(moment: Moment) -> Description:
         "failure": message_json(codec.decode_as(Message, source.error), names) if source and source.error else None,
         "remarks": [message_json(message, names) for message in (info.hint, *info.remarks) if message],
         **age_of(moment),
+    }
+
+
+def _copy_of(cluster: Cluster, audience: Audience) -> Description | None:
+    origin = origin_of(cluster, audience)
+    if origin is None:
+        return None
+    return {
+        "original": origin.slug or None,
+        "original_name": origin.name or None,
+        "taken_at": origin.taken_at.astimezone(UTC),
+        "names_replaced": origin.names_replaced,
     }
 
 

@@ -38,6 +38,7 @@ from clusters.domain.migration_transport import MigrationTransport
 from clusters.domain.patching.command import InvalidCommand, arguments
 from clusters.domain.states import RoleType
 from clusters.management import windows_options
+from clusters.management.cluster_files import add_file
 from clusters.management.text_files import text_of
 from clusters.management.windows_steps import WindowsSteps
 from clusters.models import Cluster
@@ -98,13 +99,18 @@ class Command(BaseCommand):
         parser.add_argument(
             "--check", action="store_true", help="only test the connection; without --node, that of a stored cluster"
         )
+        parser.add_argument(
+            "--file", default="", help="add a simulated cluster from a copy or a scenario; - reads standard input"
+        )
         windows_options.add_arguments(parser)
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Test the connection, then store the cluster."""
         if options["password"] is not None:
             raise CommandError(_("Other users could see a password on the command line. Use --password-file."))
-        if options["check"] and not options["node"]:
+        if options["file"]:
+            self._add_from_file(options)
+        elif options["check"] and not options["node"]:
             self._test_stored(options)
         elif options["backend"] == WINDOWS:
             self._add_windows(options)
@@ -112,6 +118,15 @@ class Command(BaseCommand):
             raise CommandError(_("These options need --backend windows: %(names)s.") % {"names": ", ".join(names)})
         else:
             self._add_other(options)
+
+    def _add_from_file(self, options: Mapping[str, Any]) -> None:
+        others = {**CONNECTION_DEFAULTS, **windows_options.DEFAULTS, "option": [], "check": False}
+        if names := windows_options.given(options, others):
+            raise CommandError(_("These options cannot be used with --file: %(names)s.") % {"names": ", ".join(names)})
+        name = _checked(parse_name, options["name"]) or options["slug"]
+        _require_valid(Cluster(slug=options["slug"], name=name, backend=SIMULATOR))
+        add_file(options["file"], name, options["slug"])
+        self.stdout.write(_("%(name)s was added.") % {"name": name})
 
     def _test_stored(self, options: Mapping[str, Any]) -> None:
         cluster = _stored(options["slug"])

@@ -112,6 +112,14 @@ OBJECT_PAGES: list[ObjectPage] = [
         50,
     ),
     ObjectPage(
+        "copy",
+        format_lazy("{}…", lazy("Copy as a simulated cluster")),
+        "copy",
+        lambda state, key: key.kind == "cluster",
+        lambda state, key, rights: NOTHING,
+        lambda slug, key: reverse("copy", args=[slug]),
+    ),
+    ObjectPage(
         "history",
         lazy("Why did it move?"),
         "question-mark",

@@ -66,6 +66,7 @@ class Summary:
     issue_count: int  # of all issues
     are_issues_seen: bool
     hint: str
+    is_copy: bool = False
 
     @property
     def page_mark(self) -> StateMark:
@@ -121,7 +122,7 @@ def summarize(cluster: Cluster) -> Summary:
         statuses=dict(roles.statuses), roles_on=roles.owners,
         disks=len(state.all(Disk)), networks=len(state.all(Network)), contact=contact, issues=issues.worst,
         issue_count=issues.count, are_issues_seen=issues.are_seen,
-        hint=sentence(info.hint, names_of(state)) if info else "",
+        hint=sentence(info.hint, names_of(state)) if info else "", is_copy=cluster.is_copy,
     )  # fmt: skip
 
 

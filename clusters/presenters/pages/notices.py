@@ -18,6 +18,7 @@ from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.incidents.listing import present_incident_line
+from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
@@ -56,7 +57,7 @@ def notices(cluster: Cluster) -> Notices:
     """Return the notifications of a cluster, newest first."""
     causes = by_cause(unseen(cluster.pk), cause_of_row)
     return Notices(
-        cluster.slug, cluster.name, tuple(_notice(cluster, rows) for rows in causes[:MAX_ENTRIES]), len(causes)
+        cluster.slug, marked_name(cluster), tuple(_notice(cluster, rows) for rows in causes[:MAX_ENTRIES]), len(causes)
     )
 
 

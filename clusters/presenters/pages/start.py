@@ -21,6 +21,7 @@ from clusters.presenters.pages.issue_times import issue_times
 from clusters.presenters.pages.open_patching import open_patching
 from clusters.presenters.pages.recent_events import RecentEvents, recent_events
 from clusters.presenters.words import counts, states, values
+from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
@@ -111,7 +112,7 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
 
 
 def _description(summary: Summary) -> str:
-    kind = _("simulated") if summary.simulated else _("real")
+    kind = _("copy") if summary.is_copy else _("simulated") if summary.simulated else _("real")
     profile = summary.profile
     if summary.simulated and profile:
         profile = _("%(profile)s profile") % {"profile": profile.replace("R2", " R2")}
@@ -210,7 +211,7 @@ def _cluster_issues(issues: list[tuple[Cluster, Summary, Issue]]) -> tuple[Clust
         ClusterIssue(
             issue,
             issue.mark.word if issue.kind == "cluster" else summary.mark_if_old(issue.mark.word),
-            "" if issue.kind == "cluster" else summary.name,
+            "" if issue.kind == "cluster" else marked_name(cluster),
             issue.since or issue_times(cluster).get((issue.kind, issue.id)),
             summary.contact,
             summary.info.speed if summary.info else 1.0,
@@ -243,7 +244,7 @@ def _find_moves(cluster: Cluster, summary: Summary) -> Iterator[RecentMove]:
             str(cause),
             move.at,
             f"{reverse('role', args=[cluster.slug, move.key])}?tab=history",
-            cluster.name,
+            marked_name(cluster),
             summary.contact,
             summary.info.speed if summary.info else 1.0,
         )

@@ -76,9 +76,10 @@ def cluster_item(cluster: Cluster) -> TreeItem:
     ]
     if summary.simulated:
         children.append(_item(slug, "break", _("Break panel"), "bug", None))
+    tag = _("copy") if cluster.is_copy else _("sim") if summary.simulated else _("real")
     item = TreeItem(
         f"tree-{slug}", 1, "topology-ring-3", cluster.name, reverse("cluster", args=[slug]),
-        badge=_badge(summary.severity), tag=_("sim") if summary.simulated else _("real"), old=summary.contact.old,
+        badge=_badge(summary.severity), tag=tag, old=summary.contact.old,
         children=tuple(children), branch=reverse("branch", args=[slug]),
     )  # fmt: skip
     return item if summary.page_mark == summary.mark else _without_colour(item)

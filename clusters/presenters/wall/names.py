@@ -16,6 +16,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.messages import Message
 from clusters.ledger.masked_numbers import numbers_of
 from clusters.models import Cluster
+from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.sentences import OBJECTS, sentence
 
 MAX_LETTERS = 32  # of a name that is not masked
@@ -37,8 +38,8 @@ class Names:
     @property
     def of_cluster(self) -> str:
         if self.masked:
-            return _("Cluster %(letter)s") % {"letter": letters(self.cluster.pk)}
-        return shortened(self.cluster.name)
+            return marked_name(self.cluster, _("Cluster %(letter)s") % {"letter": letters(self.cluster.pk)})
+        return marked_name(self.cluster, shortened(self.cluster.name))
 
     def of_objects(self, kind: str, names: Mapping[str, str]) -> dict[str, str]:
         """Return the names to show, by key. `names` are the real ones."""

@@ -30,6 +30,7 @@ EVENTS = {
     AuditEvent.RUN_STARTED: lazy("Run started"),
     AuditEvent.RUN_DECIDED: lazy("Decision about a run"),
     AuditEvent.RUN_ENDED: lazy("Run ended"),
+    AuditEvent.CLUSTER_COPIED: lazy("Cluster copied"),
     AuditEvent.AUDIT_EXPORTED: lazy("Audit log exported"),
     AuditEvent.ENTRIES_DELETED: lazy("Old entries deleted"),
     AuditEvent.BACKUP_RESTORED: lazy("Backup restored"),

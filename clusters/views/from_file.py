@@ -1,0 +1,48 @@
+"""The second and last step of the wizard for a cluster from a file."""
+
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+from django.views.decorators.http import require_http_methods
+
+from clusters.domain.setup_files import MAX_BYTES
+from clusters.operations.services import Refused
+from clusters.presenters.words.sentences import sentence
+from clusters.rehearsals.copy_form import FileForm
+from clusters.rehearsals.setup_files import TOO_LARGE, add_from_file
+from clusters.views.adding import superuser_view
+from clusters.views.frame import Crumb, UserRequest, themes
+from clusters.views.wizard_steps import KIND, WizardStep
+
+FILE = WizardStep("file", lazy("From a file"), None)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@superuser_view
+def page(request: UserRequest) -> HttpResponse:
+    """Ask for the file, or add its cluster (POST)."""
+    form = FileForm(request.POST, request.FILES) if request.method == "POST" else FileForm()
+    if form.is_valid():
+        file = form.cleaned_data["file"]
+        try:
+            added = add_from_file(file.read(MAX_BYTES + 1), file.name, request.user, form.cleaned_data["name"])
+            return redirect("cluster", added.slug)
+        except Refused as refused:
+            form.add_error("file", sentence(refused.message))
+    title, first, address = _("Add cluster"), reverse("add"), reverse("add-file")
+    context = {
+        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(title)),
+        "themes": themes(),
+        "title": title,
+        "step": FILE,
+        "steps": [(KIND, first, True), (FILE, address, False)],
+        "form": form,
+        "back": first,
+        "exit": reverse("start"),
+        "address": address,
+        "max_bytes": MAX_BYTES,
+        "too_large": sentence(TOO_LARGE),
+    }
+    return render(request, "copies/file.html", context, status=422 if form.errors else 200)
