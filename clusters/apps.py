@@ -25,6 +25,7 @@ class ClustersConfig(AppConfig):
         from clusters.ledger import mapping
         from clusters.operations import approvals
         from clusters.people.factors import stored as stored_factors
+        from clusters.presenters.comparison import around  # noqa: F401 (words, tabs)
         from clusters.presenters.details import places, roles  # noqa: F401 (words, tabs)
         from clusters.presenters.operations import details  # noqa: F401 (words, tabs)
         from clusters.presenters.words import catalogue, role_actions  # noqa: F401 (words, tabs)

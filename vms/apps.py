@@ -37,6 +37,7 @@ class VmsConfig(AppConfig):
             action_pages,
             balancing,
             checkpoints,
+            comparison,
             details,
             events,
             host_sentences,

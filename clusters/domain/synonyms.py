@@ -81,6 +81,8 @@ SYNONYMS: dict[str, Mapping[str, Sequence[str]]] = {
     "events": {EVERYWHERE: ("log", "event viewer", "logboek")},
     "operations": {VSPHERE: ("recent tasks",), PROXMOX: ("task log", "tasks"), EVERYWHERE: ("jobs", "taken")},
     "audit": {EVERYWHERE: ("who changed what", "who changed this", "wie heeft dit gewijzigd", "audit log", "history")},
+    "changes-friday": {EVERYWHERE: ("changes since Friday", "weekend", "wijzigingen sinds vrijdag")},
+    "changes-yesterday": {EVERYWHERE: ("compare two moments", "differences", "diff", "vergelijken", "verschillen")},
     "break": {EVERYWHERE: ("simulate a failure", "chaos", "fault injection", "training")},
     "connection": {EVERYWHERE: ("SSH key", "credentials", "time zone", "tijdzone")},
     "incidents": {EVERYWHERE: ("outages", "problems", "storingen")},

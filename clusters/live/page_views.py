@@ -178,6 +178,7 @@ register("recording", only_strip, framed=False)
 register("copy", only_strip, framed=False)
 register("copy-reset", only_strip, framed=False)
 register("logs", only_strip, framed=False)
+register("compare", only_strip, framed=False)
 register("placement", _regions_page("rules", "sites", "start-sets", "strip"), framed=False)
 for _name in "plan lost audit patching add-disk add-node new-role network-settings quorum validation".split():
     register(_name, only_strip, framed=False)

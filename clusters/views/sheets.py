@@ -32,7 +32,7 @@ def listed(request: UserRequest, visit: Visit, kind: str) -> HttpResponseBase:
     spec = parse_spec(kind, request.GET)
     if wrong := problem(spec.conditions):  # an empty file would look like a result
         return HttpResponseBadRequest(wrong, content_type="text/plain; charset=utf-8")
-    return _sheet(request, f"{visit.cluster.slug}-{kind}s", sheets.list_sheet(visit.cluster, spec))
+    return sheet_response(request, f"{visit.cluster.slug}-{kind}s", sheets.list_sheet(visit.cluster, spec))
 
 
 @require_safe
@@ -40,7 +40,7 @@ def listed(request: UserRequest, visit: Visit, kind: str) -> HttpResponseBase:
 def moves(request: UserRequest, visit: Visit, kind: str, key: str) -> StreamingHttpResponse:
     """Return when and why an object moved, and where."""
     lines = sheets.move_sheet(visit.cluster, kind, key, request.GET.get("cause", ""))
-    return _sheet(request, f"{visit.cluster.slug}-{key}", lines)
+    return sheet_response(request, f"{visit.cluster.slug}-{key}", lines)
 
 
 @require_safe
@@ -48,7 +48,7 @@ def moves(request: UserRequest, visit: Visit, kind: str, key: str) -> StreamingH
 def validation(request: UserRequest, visit: Visit, number: int) -> StreamingHttpResponse:
     """Return the findings of a validation report."""
     row = get_object_or_404(ValidationRun, cluster=visit.cluster, pk=number)
-    return _sheet(request, f"{visit.cluster.slug}-validation-{row.pk}", report_sheet(run_of(row)))
+    return sheet_response(request, f"{visit.cluster.slug}-validation-{row.pk}", report_sheet(run_of(row)))
 
 
 @require_safe
@@ -57,10 +57,11 @@ def patching(request: UserRequest, visit: Visit, number: int) -> StreamingHttpRe
     """Return the nodes of a patching run."""
     row = get_object_or_404(PatchingRun, cluster=visit.cluster, pk=number)
     lines = report_lines(patching_run_of(row), visit.names)
-    return _sheet(request, f"{visit.cluster.slug}-patching-{row.pk}", lines)
+    return sheet_response(request, f"{visit.cluster.slug}-patching-{row.pk}", lines)
 
 
-def _sheet(request: UserRequest, name: str, lines: Iterable[Line]) -> StreamingHttpResponse:
+def sheet_response(request: UserRequest, name: str, lines: Iterable[Line]) -> StreamingHttpResponse:
+    """Return the lines as a download."""
     separator = ";" if request.GET.get("separator") == "semicolon" else ","
     written = streamed(sheets.csv_text(lines, separator), translation.get_language() or "en")
     response = StreamingHttpResponse(written, content_type="text/csv; charset=utf-8")

@@ -9,8 +9,8 @@ from clusters.live import page_views
 from clusters.models import Cluster
 from tests.web.test_permissions import CLUSTER_ADDRESSES, address
 
-WITHOUT_PRESENT = {"audit", "balancing", "selection", "branch", "break-faults"}
-"""A report of the past, and parts of other pages."""
+WITHOUT_PRESENT = {"audit", "compare", "balancing", "selection", "branch", "break-faults"}
+"""Reports of the past, and parts of other pages."""
 FORECASTS = {"plan", "lost"}
 """They say when they were calculated, and whether the cluster has changed since then."""
 

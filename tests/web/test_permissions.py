@@ -45,6 +45,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "menu": ("role", "dc-02"),
     **dict.fromkeys(("do", "command"), ("live-migrate",)),
     "properties-command": (),
+    **dict.fromkeys(("compare", "compare-sheet"), ()),
     "plan": ("pause-drain",),
     "targets": ("live-migrate",),
     **dict.fromkeys(("cancel", "undo", "again"), ("op-1",)),

@@ -1,7 +1,7 @@
 """Pages of an object that its menus open, such as the screen of a virtual machine. `vms` adds its own."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from urllib.parse import urlencode
 
 from django.urls import reverse
@@ -75,6 +75,17 @@ def _cluster_page(name: str, label: Promise, icon: str, url_name: str, submenu: 
     )
 
 
+def _changes_page(since: str, label: Promise, place: int, submenu: Submenu | None = REPORTS) -> ObjectPage:
+    """Return the comparison of an earlier moment with the present."""
+    page = _cluster_page(f"changes-{since}", label, "arrows-right-left", "compare", REPORTS, place)
+    return replace(
+        page,
+        address=lambda slug, key: f"{reverse('compare', args=[slug])}?from={since}",
+        group=page.group if submenu else Group.MORE,
+        submenu=submenu,
+    )
+
+
 def _protection_page(name: str, label: Promise, *, on: bool) -> ObjectPage:
     """Return the dialog that switches delete protection on or off. A menu has one of the two."""
     return ObjectPage(
@@ -95,6 +106,9 @@ OBJECT_PAGES: list[ObjectPage] = [
     _protection_page("unprotect", lazy("Switch off delete protection"), on=False),
     _cluster_page("validation", format_lazy("{}…", lazy("Validate cluster")), "stethoscope", "validation", REPORTS, 10),
     _cluster_page("validation-report", lazy("View validation report"), "file-text", "validation-latest", REPORTS, 20),
+    _changes_page("friday", lazy("What has changed since Friday?"), 62, None),
+    _changes_page("yesterday", lazy("What has changed since yesterday?"), 24),
+    _changes_page("week", lazy("What has changed in the last week?"), 26),
     ObjectPage(
         "patching",
         format_lazy("{}…", lazy("Patch nodes")),

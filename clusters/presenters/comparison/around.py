@@ -1,4 +1,4 @@
-"""The tab "Before and after" of an object at an earlier moment."""
+"""The tab "Before and after" of an object at an earlier moment. Importing this module adds it."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ from clusters.presenters.comparison.authors import authors
 from clusters.presenters.comparison.moments import short_time
 from clusters.presenters.comparison.words import Wording
 from clusters.presenters.current_state import moment_of
-from clusters.presenters.details.details import Subject, TabSpec
+from clusters.presenters.details.details import TABS, Subject, TabSpec
 from clusters.presenters.incidents.steps import subject_href
 from clusters.presenters.words import states
 from clusters.presenters.words.durations import duration
@@ -110,3 +110,5 @@ def _happening(subject: Subject, steps: list[Step], moment: datetime) -> Happeni
 TAB = TabSpec(
     "around", lazy("Before and after"), "back/around.html", around, lambda subject: bool(moment_of(subject.cluster))
 )
+for kind in STATES:
+    TABS.setdefault(kind, []).insert(0, TAB)

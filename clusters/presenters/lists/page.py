@@ -16,6 +16,7 @@ from clusters.presenters.lists.query_form import QueryForm, present_form
 from clusters.presenters.lists.rows import Row, present_row
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.lists.summary import Contact, contact_of
+from clusters.presenters.lists.until import UNTIL, has_until, with_until
 from clusters.presenters.words.names import names_of
 
 
@@ -97,6 +98,9 @@ def list_page(cluster: Cluster, spec: ListSpec) -> ListPage:
         spec = replace(spec, offset=0)
     names, rows = names_of(state_of(cluster)), listing.rows(cluster, spec.kind, found.keys)
     shown = tuple(present_row(spec.kind, rows[key], names, cluster.slug) for key in found.keys if key in rows)
+    heads = tuple(_head(spec, path, column) for column in kind.columns)
+    if has_until(cluster, spec.kind):
+        shown, heads = with_until(cluster, spec, shown, rows), (*heads, Head(_("Until"), UNTIL, "", ""))
     around = edge(cluster, spec, found.matching, len(shown))
     sheet = reverse("list-sheet", args=[cluster.slug, spec.kind]) + spec.url(offset=0, limit=specification.LIMIT)
     return ListPage(
@@ -107,7 +111,7 @@ def list_page(cluster: Cluster, spec: ListSpec) -> ListPage:
         query=spec.url(),
         searched=str(kind.searched),
         filter_label=_("Filter: name, node, state") if spec.kind in ("role", "disk") else _("Filter"),
-        heads=tuple(_head(spec, path, column) for column in kind.columns),
+        heads=heads,
         chips=around.chips,
         rows=shown,
         total=listing.total(cluster, spec.kind),
