@@ -30,7 +30,18 @@ from clusters.domain.moments import write_moment
 from clusters.domain.state import State
 from clusters.ledger import ledger, past, snapshots
 from clusters.ledger.sources import MAIN
-from clusters.models import Change, Cluster, Copy, Incident, LogEntry, PatchingRun, Source, Transition
+from clusters.models import (
+    Change,
+    ChangeCount,
+    Cluster,
+    Copy,
+    Incident,
+    LogEntry,
+    PatchingRun,
+    Recording,
+    Source,
+    Transition,
+)
 from clusters.models.cluster import COPY_SAMPLE
 from clusters.operations import services
 from clusters.operations.services import Refused
@@ -38,7 +49,7 @@ from clusters.rehearsals.setup_format import setup_format
 
 REPLACED_NAME = "CLUSTER"
 MAX_NAME_START, MAX_SLUG_START = 230, 44  # leave room for a word and a number
-HISTORY = (Change, Transition, LogEntry, Incident, PatchingRun)
+HISTORY = (Change, ChangeCount, Transition, LogEntry, Incident, PatchingRun)
 
 
 def create_copy(
@@ -128,6 +139,7 @@ def reset_copy(cluster: Cluster, user: User) -> None:
         # The clock goes back, so that the same moments would occur twice in the history.
         for model in HISTORY:
             model._default_manager.filter(cluster=cluster).delete()
+        Recording.objects.filter(cluster=cluster, stopped_at=None).delete()
         Cluster.objects.filter(pk=cluster.pk).update(events_reset_at=None)
         record_change(cluster, "reset", {})
 
