@@ -16,7 +16,7 @@ class Recording(models.Model):
         EVALUATE = "evaluate", "evaluate"
         REPEAT = "repeat", "repeat"
 
-    LARGE_FIELDS = ("first_state", "original_ids", "scenario")
+    LARGE_FIELDS = ("first_state", "numbers", "scenario")
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="recordings")
     recorded_on = models.ForeignKey(Cluster, on_delete=models.SET_NULL, null=True, related_name="+")
@@ -32,7 +32,7 @@ class Recording(models.Model):
     first_seq = models.BigIntegerField()
     last_seq = models.BigIntegerField(default=0)
     first_state = models.BinaryField()  # compressed JSON
-    original_ids = models.JSONField(default=dict)  # by the ids of a copy with replaced names
+    numbers = models.JSONField(default=dict)  # those of a copy with replaced names; they contain the real ids
     has_random_events = models.BooleanField(default=False)
     steps = models.JSONField(default=list)  # stored when it stops, because operations are deleted later
     scenario = models.TextField(blank=True)

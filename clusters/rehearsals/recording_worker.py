@@ -35,10 +35,11 @@ log = logging.getLogger(__name__)
 
 @dataclass(frozen=True, slots=True)
 class RecordingWorker:
-    """`evaluate` returns the scenario, too. `repeat` gets the present state, its time and zone, and its ids."""
+    """`evaluate` returns the scenario, too. `repeat` gets the present state, its time and zone, and
+    the numbers of replaced names."""
 
     evaluate: Callable[[Recorded], tuple[str, Evaluation]]
-    repeat: Callable[[Recorded, State, datetime, str, Mapping[str, str]], Repetition]
+    repeat: Callable[[Recorded, State, datetime, str, Mapping[str, int]], Repetition]
 
     async def run(self) -> None:
         """Do the jobs until cancelled."""
@@ -76,7 +77,7 @@ class RecordingWorker:
             text, evaluation = await call_with_low_priority(self.evaluate, recorded, timeout_s=TIMEOUT_SECONDS)
             return {"scenario": text, "evaluation": codec.encode(evaluation)}
         now = timezone.now()
-        present = *await in_database_thread(_present, row.cluster_id, now), row.cluster.time_zone, row.original_ids
+        present = *await in_database_thread(_present, row.cluster_id, now), row.cluster.time_zone, row.numbers
         repetition = await call_with_low_priority(self.repeat, recorded, *present, timeout_s=TIMEOUT_SECONDS)
         return {"repetition": codec.encode(repetition), "repeated_at": now}
 

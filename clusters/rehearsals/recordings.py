@@ -73,7 +73,7 @@ def save(row: Recording, name: str, user: User) -> None:
     values: dict[str, object] = {"name": name}
     copy = None if row.name else Copy.objects.filter(cluster=row.cluster).defer("setup").first()
     if copy and copy.original_id:
-        values |= {"cluster_id": copy.original_id, "original_ids": copy.original_ids}
+        values |= {"cluster_id": copy.original_id, "numbers": copy.numbers}
     with transaction.atomic():
         Recording.objects.filter(pk=row.pk).update(**values)
         _record(row, name, user, "saved")
