@@ -17,10 +17,10 @@ from clusters.views.visit import Visit
 @signed_in
 @require_safe
 def handover(request: UserRequest) -> HttpResponse:
-    """Show what the next shift must know about all clusters."""
+    """Show what the next shift must know about all clusters. The failures of copies are only rehearsed."""
     clusters, context = context_of_all_clusters(request)
     context |= {
-        "sections": present_handover(clusters),
+        "sections": present_handover([cluster for cluster in clusters if not cluster.is_copy]),
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Handover"))),
     }
     return render(request, "clusters/handover.html", context)

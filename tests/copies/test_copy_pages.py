@@ -159,6 +159,13 @@ def test_a_copy_alerts_only_addresses_that_name_it_and_has_no_metrics(original, 
     assert ('cluster="ams"' in metrics, 'cluster="trial"' in metrics) == (True, False)
 
 
+def test_the_inventory_has_a_copy_only_on_request(original, root):
+    observe(create_copy(original, root, "Trial"), timezone.now(), SETUP)
+    api = ApiClient(root)
+    assert sorted(api.get("inventory").json()["machines"]["hosts"]) == ["payroll", "webshop"]
+    assert "cluster_trial" in api.get("inventory", cluster="trial").json()
+
+
 def test_the_api_returns_the_setup_and_creates_a_copy(original, root):
     reader, admin = ApiClient(user_of(original, "bob")), ApiClient(root, Scope.ADMIN)
     assert "payroll" in reader.get("clusters/ams/setup").text

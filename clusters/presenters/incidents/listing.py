@@ -18,6 +18,7 @@ from clusters.models import Incident as Row
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.texts import incident_title, level_mark, restarted_text, unsettled_text
 from clusters.presenters.lists.summary import Contact, summarize
+from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -130,7 +131,7 @@ def present_incident_line(cluster: Cluster, row: Row) -> IncidentLine:
         title=incident_title(incident),
         text=_text(cluster, incident),
         level=level_mark(incident.highest_level if incident.ended_at else incident.level),
-        cluster=cluster.name,
+        cluster=marked_name(cluster),
         at=incident.began_at,
         contact=summary.contact,
         speed=summary.info.speed if summary.info else 1.0,

@@ -20,6 +20,7 @@ from clusters.presenters.search.offers import KINDS, Offer, offers
 from clusters.presenters.search.phrases import called
 from clusters.presenters.search.present_values import present_value
 from clusters.presenters.search.ranking import MAX_HITS, Ranked, Searcher, rank_of
+from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 
@@ -95,8 +96,8 @@ def _hit(offer: Offer, candidate: Candidate, key: Key, reason: Message, names: d
         name=offer.label() if is_cluster else offer.title(shown.name),
         icon=offer.icon,
         mark=None if is_cluster else shown.mark,
-        detail=cluster.name if is_cluster and offer.heading != "pages" else shown.detail,
-        where="" if is_cluster and offer.heading != "pages" else cluster.name,
+        detail=marked_name(cluster) if is_cluster and offer.heading != "pages" else shown.detail,
+        where="" if is_cluster and offer.heading != "pages" else marked_name(cluster),
         href=shown.href if reason or opens_dialog else address,
         dialog=address if opens_dialog and not reason else "",
         note=sentence(reason, names) or _present_value(offer, cluster, key),

@@ -45,7 +45,9 @@ class InventoryMeta(Output):
 
 
 class InventoryQuery(BaseModel):
-    cluster: Values = Field([], description="The ids of the clusters. Without any: all that the token may read.")
+    cluster: Values = Field(
+        [], description="The ids of the clusters. Without any: all that the token may read, but no copies."
+    )
     nodes: bool = Field(False, description="Also list the nodes, in the groups `cluster_nodes` and `nodes_CLUSTER`.")
 
 
@@ -72,7 +74,8 @@ def get_inventory(request: ApiRequest, query: Query[InventoryQuery]) -> HttpResp
     found = load_states_once(readable.filter(slug__in=query.cluster) if query.cluster else readable)
     if set(query.cluster) - {cluster.slug for cluster in found}:
         raise Problem(404, say("not-found"), field="cluster")
-    moments = moments_of(found)
+    # A copy has the names of real machines, which would get other names here.
+    moments = moments_of(found if query.cluster else [cluster for cluster in found if not cluster.is_copy])
     tag = digest(" ".join(f"{moment.cluster.slug} {tag_of(moment)}" for moment in moments))
     return unless_unchanged(request, tag, lambda: _response(moments, inventory_of(moments, query.nodes)))
 
