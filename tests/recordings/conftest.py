@@ -1,6 +1,7 @@
 """Simulated clusters with a controller and a clock that tests advance, and an operator's browser."""
 
-from collections.abc import Callable
+import asyncio
+from collections.abc import Callable, Iterator
 
 import pytest
 from asgiref.sync import async_to_sync
@@ -31,7 +32,8 @@ vm build on=N2
 class Rig:
     """One cluster, and what its operator does in the browser."""
 
-    def __init__(self, cluster: Cluster, user: User, setup: str = "") -> None:
+    def __init__(self, cluster: Cluster, user: User, loop: asyncio.Runner, setup: str = "") -> None:
+        self.loop = loop
         self.cluster, self.user, self.seconds, self.browser = cluster, user, 0.0, Client()
         self.browser.force_login(user)
         store = SimulatorStorage(SimulatorStore(cluster.pk))
@@ -49,7 +51,7 @@ class Rig:
 
     def run(self, seconds: float) -> None:
         self.seconds += seconds
-        async_to_sync(self.controller.step)()
+        self.loop.run(self.controller.step())
 
     def do(self, *commands: Command, seconds: float = 60, batch: str = "") -> None:
         for command in commands:
@@ -98,5 +100,6 @@ def in_this_process(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
-def lab(transactional_db: None) -> Rig:
-    return Rig(services.add_cluster("lab", "Lab", "simulator"), User.objects.create_superuser("alice"), SETUP)
+def lab(transactional_db: None) -> Iterator[Rig]:
+    with asyncio.Runner() as loop:
+        yield Rig(services.add_cluster("lab", "Lab", "simulator"), User.objects.create_superuser("alice"), loop, SETUP)

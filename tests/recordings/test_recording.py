@@ -3,14 +3,13 @@
 from datetime import timedelta
 
 import pytest
-from asgiref.sync import async_to_sync
 from django.contrib.auth.models import User
 from django.core.management import call_command
 from django.test import Client
 from django.utils import timezone
 
 from clustermgr.backends import run_scenario
-from clusters.domain.commands import ClearFault, InjectFault, PauseNode, SetClock, SetRole, StopRole
+from clusters.domain.commands import ClearFault, InjectFault, PauseNode, SetClock, SetResource, StopRole
 from clusters.domain.faults import Fault, FaultType
 from clusters.models import AuditEntry, Grant, Operation, Recording
 from clusters.operations import inquiries, services
@@ -26,7 +25,7 @@ fast = pytest.mark.usefixtures("in_this_process")
 def test_a_saved_scenario_passes_on_the_command_line(lab, tmp_path):
     lab.do(StopRole("build"))
     lab.switch("on")
-    lab.do(SetRole("db", (("possible_owners", "N1"),)), seconds=5)
+    lab.do(SetResource("db.vm", (("possible_owners", "N1"),)), seconds=5)
     lab.do(CUT)
     lab.do(ClearFault("power", "N1"))
     panel = lab.browser.get(lab.address("break")).content.decode()
@@ -75,7 +74,7 @@ def test_one_click_is_one_step_and_a_cancellation_another(lab):
 def test_the_forecast_that_was_shown_is_compared(lab):
     lab.switch("on")
     inquiries.request_forecast(lab.cluster, [CUT], lab.user, timezone.now())
-    async_to_sync(Planner(lab.cluster.pk, lab.backend).step)()
+    lab.loop.run(Planner(lab.cluster.pk, lab.backend).step())
     lab.do(CUT)
     lab.do(PauseNode("N2"))
     page = lab.page(lab.stop())
@@ -99,7 +98,7 @@ def test_a_forecast_that_does_not_come_true_names_the_roles(lab):
 def test_steps_keep_their_order_while_the_clock_is_paused(lab):
     lab.do(SetClock(0), seconds=0)
     lab.switch("on")
-    lab.do(SetRole("db", (("possible_owners", "N1"),)), seconds=0)
+    lab.do(SetResource("db.vm", (("possible_owners", "N1"),)), seconds=0)
     lab.do(CUT, seconds=0)
     lab.do(SetClock(1))
     row = lab.stop()

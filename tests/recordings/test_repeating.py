@@ -1,0 +1,68 @@
+"""A rehearsal on a copy is repeated after its original has changed."""
+
+import pytest
+
+from clustermgr.backends import run_scenario
+from clusters.domain.commands import ClearFault, InjectFault, PauseNode, SetNode, SetResource, SetWitness, StopRole
+from clusters.domain.faults import Fault, FaultType
+from clusters.models import Recording
+from clusters.operations import services
+from clusters.rehearsals.copies import create_copy
+from tests.recordings.conftest import Rig
+from vms.domain.commands import DeleteMachine, LiveMigrate
+
+pytestmark = pytest.mark.usefixtures("in_this_process")
+
+
+def only_on(node: str, *machines: str) -> list[SetResource]:
+    return [SetResource(f"{machine}.vm", (("possible_owners", node),)) for machine in machines]
+
+
+def rehearse(lab: Rig, replace_names: bool = False) -> Recording:
+    """Let the first node fail and return in a copy, and move the machine of the second. The copy is then removed."""
+    copy = Rig(create_copy(lab.cluster, lab.user, "Copy", replace_names=replace_names), lab.user, lab.loop)
+    first, second, third = (node.id for node in copy.state.nodes())
+    moved = next(role.id for role in copy.state.roles_on(second) if role.type == "virtual-machine")
+    copy.switch("on")
+    copy.do(InjectFault(Fault(FaultType.POWER, first)))
+    copy.do(ClearFault("power", first))
+    copy.do(LiveMigrate(moved, third))
+    row = copy.stop()
+    copy.post(row, "save", name="The first node fails")
+    services.remove_cluster(copy.cluster)
+    return row
+
+
+@pytest.mark.parametrize("replace_names", [False, True])
+def test_a_repetition_lists_what_ends_differently_with_the_real_names(lab, replace_names):
+    row = rehearse(lab, replace_names)
+    assert not run_scenario(row.scenario).failures
+    assert ("build" in row.scenario) is not replace_names
+    assert "Every step would end in the same way." in lab.repeat(row)
+    lab.do(*only_on("N1", "web", "db", "mail"), StopRole("build"))
+    lab.do(DeleteMachine("build"))
+    before = lab.state
+    page = lab.repeat(row)
+    assert "3 roles would no longer continue on another node." in page
+    assert "db, mail, web" in page
+    assert "1 object no longer exists. Its operations were skipped." in page
+    assert lab.state == before
+    assert "Worse" in lab.browser.get(lab.address("recordings")).content.decode()
+
+
+def test_a_repetition_shows_an_improvement(lab):
+    lab.do(*only_on("N1", "db"))
+    row = rehearse(lab)
+    lab.do(*only_on("", "db"))
+    page = lab.repeat(row)
+    assert "No step would end worse." in page
+    assert "1 role would now be running afterwards." in page
+
+
+def test_a_repetition_shows_a_loss_of_quorum_and_a_refused_step(lab):
+    row = rehearse(lab)
+    lab.do(SetWitness("none"))
+    lab.do(SetNode("N2", (("assigned_vote", "0"),)), SetNode("N3", (("assigned_vote", "0"),)), PauseNode("N3", False))
+    page = lab.repeat(row)
+    assert "The cluster would now lose quorum." in page
+    assert "1 operation would now fail." in page
