@@ -1,0 +1,112 @@
+"""The stored records of a cluster as far as they had happened at the moment that a page shows.
+
+For a page of the present, each function leaves its records as they are.
+"""
+
+from collections.abc import Iterable
+from copy import copy
+from typing import Any
+
+from django.db.models import Case, F, Q, QuerySet, Value, When
+
+from clusters.domain import codec
+from clusters.domain.incidents.earlier import incident_before
+from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.messages import say
+from clusters.domain.operations import OPEN, Status
+from clusters.domain.traits import Trait
+from clusters.incidents.records import columns, incident_of
+from clusters.ledger import outages
+from clusters.ledger.past import Moment
+from clusters.ledger.sources import MAIN
+from clusters.models import Cluster, Incident, Operation, Outage, Source
+from clusters.presenters.current_state import moment_of
+
+STATUS_THEN = "status_then"
+"""The status of an operation at the moment, for queries of `requested`."""
+
+
+def happened(cluster: Cluster) -> Q:
+    """Return the condition for events, transitions and changes."""
+    moment = moment_of(cluster)
+    return Q(seq__lte=moment.last_seq, at__lt=moment.end) if moment else Q()
+
+
+def requested(cluster: Cluster) -> QuerySet[Operation]:
+    """Return the operations. Pass those that are shown to `operation_then`."""
+    rows, moment = Operation.objects.filter(cluster=cluster), moment_of(cluster)
+    if moment is None:
+        return rows
+    # An operation has the number of its last change.
+    is_unchanged = Q(seq__lte=moment.snapshot.seq) | Q(seq__lte=moment.last_seq, ended_at__lt=moment.wall)
+    was_sent = Q(submitted_at__lt=moment.end, requested_at__lt=moment.wall)
+    status = Case(
+        When(is_unchanged, then=F("status")),
+        When(was_sent & Q(cancel_sent_at__lt=moment.end), then=Value(Status.CANCELLING.value)),
+        When(was_sent, then=Value(Status.RUNNING.value)),
+        default=Value(Status.QUEUED.value),
+    )
+    return rows.filter(is_unchanged | Q(requested_at__lt=moment.wall)).annotate(**{STATUS_THEN: status})
+
+
+def open_operations(cluster: Cluster) -> QuerySet[Operation]:
+    """Return the operations that had not ended."""
+    if moment := moment_of(cluster):
+        return requested(cluster).filter(seq__gt=moment.snapshot.seq, **{f"{STATUS_THEN}__in": OPEN})
+    return Operation.objects.filter(cluster=cluster, status__in=OPEN)
+
+
+def operation_then(row: Any) -> Any:
+    """Return the row without the result that it got later. Rows that are not from `requested` stay as they are."""
+    status = getattr(row, STATUS_THEN, None)
+    if status in OPEN:
+        row.status, row.progress, row.message, row.ended_at = status, None, {}, None
+        row.cancel_requested = status == Status.CANCELLING
+    return row
+
+
+def incident_then(cluster: Cluster, row: Incident) -> Incident | None:
+    """Return the incident as it was; None if it began later. Do not save the result."""
+    moment = moment_of(cluster)
+    if moment is None:
+        return row
+    incident = incident_before(incident_of(row), moment.end, moment.snapshot.state)
+    if incident is None:
+        return None
+    then = copy(row)
+    vars(then).update(columns(incident, row.changed_at))
+    if row.acknowledged_at is None or row.acknowledged_at >= moment.wall:
+        then.acknowledged_at, then.acknowledged_by_name, then.note = None, "", ""
+    return then
+
+
+def open_incidents(cluster: Cluster, rows: QuerySet[Incident]) -> Iterable[Incident]:
+    """Return those of the incidents that were open."""
+    moment = moment_of(cluster)
+    if moment is None:
+        return rows.filter(ended_at=None)
+    rows = rows.filter(Q(ended_at=None) | Q(ended_at__gte=moment.end), Q(began_at__lt=moment.end) | Q(times__gt=1))
+    return [then for row in rows if (then := incident_then(cluster, row)) and then.ended_at is None]
+
+
+def sources_then(cluster: Cluster, moment: Moment) -> list[Source]:
+    """Return the cluster itself and the sources that did not respond, as unsaved rows."""
+    sources = {MAIN: Source(name=MAIN, seen_at=moment.wall)}
+    is_simulated = Trait.SIMULATED in moment.snapshot.state.cluster.traits
+    for outage in outages.during(cluster.pk, moment.wall) or _older_outages(cluster, moment):
+        # The clock of a simulated cluster stops while no process observes it.
+        if outage.error or not is_simulated:
+            error, since = outage.error or codec.encode(say("not-observed")), outage.failing_since
+            sources[outage.name] = Source(name=outage.name, seen_at=since, failing_since=since, error=error)
+    return list(sources.values())
+
+
+def _older_outages(cluster: Cluster, moment: Moment) -> list[Outage]:
+    """Return what the incidents tell about the time before outages were stored."""
+    if Outage.objects.filter(cluster=cluster, began_at__lt=moment.wall).exists():
+        return []
+    rows = Incident.objects.filter(cluster=cluster, kind="cluster", key="self", rule=RuleCode.NO_RESPONSE)
+    return [
+        Outage(name=MAIN, error=row.summary, failing_since=moment.wall - (moment.end - row.began_at))
+        for row in open_incidents(cluster, rows)
+    ]

@@ -1,0 +1,60 @@
+"""Which addresses of a cluster have a past, and how the links of a page keep its moment."""
+
+import re
+from collections.abc import Callable
+from datetime import datetime
+from functools import partial
+from html import escape, unescape
+from urllib.parse import urlsplit
+
+from django.urls import Resolver404, resolve
+
+from clusters.domain.moments import PARAMETER, with_moment, write_moment
+
+LISTS = frozenset({"roles", "nodes", "storage", "networks", "events", "operations"})
+PAGES = LISTS | {"cluster", "role", "node", "quorum", "dependencies", "incident"}
+PARTS = frozenset({"branch", "selection", "menu", "menu-root", "node-matches", "list-sheet", "move-sheet"})
+READINGS = frozenset({"readings", "usage", "node-roles", "processors", "balancing"})
+"""Their `at` says which readings a page has, so the moment has another name."""
+OF_READINGS = "moment"
+OWN_MOMENT = ("copy", "compare", "timebar", "look-back")
+"""The beginnings of the names of views that read the moment themselves."""
+
+# Templates escape quotation marks in all other texts, so this finds only attributes.
+_ADDRESS = re.compile(
+    r'(\sdata-present)?(\s+)(href|action|hx-get|hx-post|data-(?:href|acts|sub|branch|readings))="((?:/clusters/|\?)[^"]*)"'
+)
+_HAS_MOMENT = re.compile(rf"[?;&]{PARAMETER}=")
+
+
+def name_of(address: str) -> str:
+    """Return the name of the view of an address, or ""."""
+    try:
+        return resolve(urlsplit(address).path).url_name or ""
+    except (Resolver404, ValueError):
+        return ""
+
+
+def is_earlier_page(address: str) -> bool:
+    """Return whether the address is that of a page of an earlier moment."""
+    return bool(_HAS_MOMENT.search(address)) and name_of(address) in PAGES
+
+
+def keep_moment(html: str, at: datetime, path: str) -> str:
+    """Return the page at `path` with the moment in all addresses of clusters that have none.
+
+    An address that directly follows the attribute `data-present` stays in the present.
+    """
+    rewrite: Callable[[re.Match[str]], str] = partial(_with_moment, at, path)
+    return _ADDRESS.sub(rewrite, html)
+
+
+def _with_moment(at: datetime, path: str, found: re.Match[str]) -> str:
+    is_present, space, attribute, address = found.groups()
+    # The filter of a list adds the moment from its form.
+    is_filter = attribute == "hx-get" and address == path and name_of(path) in LISTS
+    if is_present or is_filter or _HAS_MOMENT.search(address) or address.startswith("/clusters/add/"):
+        return found.group()
+    if attribute == "data-readings":
+        return f'{space}{attribute}="{address}{"&amp;" if "?" in address else "?"}{OF_READINGS}={write_moment(at)}"'
+    return f'{space}{attribute}="{escape(with_moment(unescape(address), at))}"'
