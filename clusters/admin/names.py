@@ -68,6 +68,8 @@ call(models.RefusedSignIn, lazy("refused sign-in"), lazy("refused sign-ins"))
 call(models.WrongTries, lazy("failed password attempts"), lazy("failed password attempts"))
 call(models.ChangeCount, lazy("count of changes"), lazy("counts of changes"))
 call(models.Total, lazy("total for monitoring"), lazy("totals for monitoring"))
+call(models.StoredState, lazy("stored state"), lazy("stored states"))
+call(models.Outage, lazy("time without a response"), lazy("times without a response"))
 call(models.Blob, lazy("stored simulation"), lazy("stored simulations"))
 
 admin.site.site_header = admin.site.site_title = lazy("Cluster Console: administration")

@@ -118,6 +118,8 @@ show(models.Ledger, ReadOnly, "cluster epoch seq horizon at lease_holder lease_u
 show(models.ChangeCount, ReadOnly, "kind cluster first_at seconds count", "kind cluster")
 show(models.Copy, ReadOnly, "cluster original_name taken_at names_replaced file_name", exclude=("setup", "numbers"))
 show(models.Total, ReadOnly, "name cluster count seconds", "name cluster")
+show(models.StoredState, ReadOnly, "cluster seq earliest", "cluster", exclude=("body",))
+show(models.Outage, ReadOnly, "name cluster began_at ended_at error", "cluster")
 show(models.Blob, ReadOnly, "name cluster at", "name cluster", exclude=("body",))
 show(models.Gauge, ReadOnly, "key kind cluster slot since", "kind cluster", search_fields=("key",))
 show(models.Sample, ReadOnly, "cluster minute at", "cluster", exclude=("body", "rates"))

@@ -30,6 +30,13 @@ class State(Mapping[Key, Item]):
     def of(cls, items: Iterable[Item]) -> "State":
         return cls({key_of(item): item for item in items})
 
+    @classmethod
+    def of_kinds(cls, kinds: Mapping[str, Mapping[Key, Item]]) -> "State":
+        """Return the state with these objects by kind, without reading them."""
+        state = cls()
+        state._kinds = cast("dict[str, dict[Key, Item]]", dict(kinds))  # `with_changes` changes only its own copies
+        return state
+
     def with_changes(self, changes: Iterable[tuple[Key, Item | None]]) -> "State":
         """Return a state with these objects replaced, or removed where the item is None."""
         after = State()

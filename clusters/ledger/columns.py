@@ -16,6 +16,7 @@ from typing import Any, get_type_hints
 from clusters.domain import codec
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
+from clusters.domain.legible import Named, legible
 from clusters.ledger import mapping
 
 Columns = dict[str, list[Any]]
@@ -149,5 +150,7 @@ class StoredItems(Mapping[Key, Item]):
             cells: Any = self._columns[field.name]
             if field.read:
                 cells = map({cell: field.read(cell) for cell in set(cells)}.get, cells)
+            elif field.name == "name" and issubclass(item, Named):
+                cells = map(legible, cells)
             deque(map(getattr(item, field.name).__set__, made, cells), maxlen=0)
         return dict(zip(self._columns["id"], made, strict=True))

@@ -30,6 +30,7 @@ from clusters.ledger import (
     history,
     mapping,
     masked_numbers,
+    outages,
     protections,
     snapshots,
     sources,
@@ -164,6 +165,7 @@ def reset(cluster_id: int) -> int:
             table.model._default_manager.filter(cluster_id=cluster_id).delete()
         for model in (Blob, Source, Claim, Gauge, Sample):
             model._default_manager.filter(cluster_id=cluster_id).delete()
+        outages.end_all(cluster_id, now)
         # Unknown, not failed: a real cluster may have carried out what was sent to it.
         ended = Operation.objects.filter(cluster_id=cluster_id, status__in=list(OPEN))
         message = codec.encode(say("cluster-was-reset"))
@@ -302,7 +304,7 @@ def _write(
     history.save_causes(cluster_id, content.explained)
     history.save_events(cluster_id, number, content.events)
     totals.count_events(cluster_id, content.events)
-    sources.save(number, content.sources)
+    sources.save(number, content.sources, now)
 
 
 def _kept(changes: Sequence[Change]) -> list[Key]:

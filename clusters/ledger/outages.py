@@ -21,8 +21,15 @@ def record(rows: Sequence[Source], now: datetime) -> None:
 
 def record_unobserved(row: Source, since: datetime, until: datetime) -> None:
     """Store that no process observed the source during this time."""
-    times = {"failing_since": since, "began_at": since, "ended_at": until}
-    Outage.objects.create(cluster_id=row.cluster_id, name=row.name, **times)
+    same = Outage.objects.filter(cluster_id=row.cluster_id, name=row.name, began_at=since, ended_at__isnull=False)
+    if not same.update(ended_at=until):
+        times = {"failing_since": since, "began_at": since, "ended_at": until}
+        Outage.objects.create(cluster_id=row.cluster_id, name=row.name, **times)
+
+
+def end_all(cluster_id: int, now: datetime) -> None:
+    """End the outages of a cluster whose sources are deleted."""
+    Outage.objects.filter(cluster_id=cluster_id, ended_at=None).update(ended_at=now)
 
 
 def during(cluster_id: int, wall: datetime) -> list[Outage]:

@@ -11,6 +11,7 @@ from django.conf import settings
 
 from clusters.backends import base
 from clusters.domain import codec, pauses
+from clusters.ledger import outages
 from clusters.ledger.deferred_writes import DeferredWrites
 from clusters.models import Source
 
@@ -34,6 +35,8 @@ def changed_sources(
     for source in observed or (base.Source(MAIN, now),):
         row = stored.get(source.name) or Source(cluster_id=cluster_id, name=source.name)
         error = codec.encode(source.error) if source.error else {}
+        if source.name == MAIN and row.seen_at and not row.failing_since and _was_neglected(row, now):
+            outages.record_unobserved(row, row.seen_at, now)
         has_changed = row.error != error or (row.every_s, row.pushed) != (source.every_s, source.pushed)
         if row.pk is None or has_changed or (clock_jumped and source.name == MAIN):
             changed.append(_updated(row, source, error, now))
@@ -77,6 +80,10 @@ def time_without_response(cluster_id: int, now: datetime) -> timedelta:
     return now - since if since else timedelta(0)
 
 
+def _was_neglected(row: Source, now: datetime) -> bool:
+    return row.seen_at is not None and now - row.seen_at > NEGLECTED_AFTER + timedelta(seconds=row.every_s or 0)
+
+
 def _removed(stored: Mapping[str, Source], observed: Sequence[base.Source], now: datetime) -> list[Source]:
     """Delete the rows of sources that no longer exist. Failing ones are first returned, with their error cleared."""
     # If the main source fails, the observation does not contain the others, although they still exist.
@@ -91,11 +98,12 @@ def _removed(stored: Mapping[str, Source], observed: Sequence[base.Source], now:
     return recovered
 
 
-def save(number: int, rows: Sequence[Source]) -> None:
+def save(number: int, rows: Sequence[Source], now: datetime) -> None:
     """Save the result of `changed_sources` under the number of the commit."""
     for row in rows:
         row.seq = number
         row.save()
+    outages.record(rows, now)
 
 
 def _updated(row: Source, source: base.Source, error: codec.Json, now: datetime) -> Source:

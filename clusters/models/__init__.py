@@ -24,6 +24,7 @@ from clusters.models.node import Interface, Network, Node
 from clusters.models.observed import Observed
 from clusters.models.openid import OpenIdLinkRequest, OpenIdProvider, OpenIdRenewal
 from clusters.models.operation import Claim, Operation
+from clusters.models.past import Outage, StoredState
 from clusters.models.program import Program
 from clusters.models.protection import Protection
 from clusters.models.reading import Gauge, Sample
@@ -83,6 +84,7 @@ __all__ = (
     "OpenIdProvider",
     "OpenIdRenewal",
     "Operation",
+    "Outage",
     "PairingCode",
     "PatchingRun",
     "Program",
@@ -101,6 +103,7 @@ __all__ = (
     "Silence",
     "Source",
     "StoragePool",
+    "StoredState",
     "Total",
     "Transition",
     "UnclusteredDisk",

@@ -21,6 +21,8 @@ class Ledger(models.Model):
     term = models.BigIntegerField(default=0)  # increases with each new lease
     cleaned_at = models.DateTimeField(null=True)  # wall time of the last clean-up of old records
     keep_until = models.DateTimeField(null=True)  # nothing is deleted before, because the clock jumped
+    history_since = models.DateTimeField(null=True)  # wall time; the clean-up has deleted earlier changes
+    history_seq = models.BigIntegerField(default=0, db_default=0)  # of the first change since then
 
     def __str__(self) -> str:
         return f"{self.cluster} at {self.seq}"

@@ -14,7 +14,7 @@ from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
 from clusters.access import failed_logins
 from clusters.domain.operations import OPEN, Status
-from clusters.ledger import change_counts, ledger, mapping, sources, totals
+from clusters.ledger import change_counts, ledger, mapping, sources, stored_states, totals
 from clusters.models import (
     Approval,
     Change,
@@ -22,6 +22,7 @@ from clusters.models import (
     Ledger,
     LogEntry,
     Operation,
+    Outage,
     PatchingRun,
     Source,
     Transition,
@@ -106,6 +107,7 @@ def _delete_tombstones(cluster_id: int, before: datetime) -> None:
 def _delete_history(cluster_id: int, before: datetime, now: datetime) -> dict[str, int]:
     """Delete the history before that moment. Return the number of deleted rows by name."""
     number = _first_number_since(cluster_id, before, now)
+    _begin_history(cluster_id, number, before)
     old = Q(cluster_id=cluster_id, seq__lt=number)
     newer = Change.objects.filter(old, kind=OuterRef("kind"), key=OuterRef("key"), seq__gt=OuterRef("seq"))
     # An object that was removed before that moment needs no row at all.
@@ -123,6 +125,14 @@ def _delete_history(cluster_id: int, before: datetime, now: datetime) -> dict[st
     deleted["requests for approval"] = _delete(Approval.objects.filter(of_cluster_or_none, requested_at__lt=before))
     deleted["validation reports"] = _delete(_old_reports(cluster_id, before))
     return {**deleted, "incidents": _delete(incidents.filter(ended_at__isnull=False))}
+
+
+def _begin_history(cluster_id: int, number: int, before: datetime) -> None:
+    """Store where the history will begin, so that no page shows a moment whose changes are partly deleted."""
+    stored_states.begin_at(cluster_id, number - 1)
+    head = Ledger.objects.filter(cluster_id=cluster_id, history_seq__lt=number)
+    head.update(history_seq=number, history_since=before)
+    Outage.objects.filter(cluster_id=cluster_id, ended_at__lt=before).delete()
 
 
 def _old_reports(cluster_id: int, before: datetime) -> QuerySet[ValidationRun]:

@@ -18,7 +18,7 @@ from django.utils import timezone
 from clusters.backends.base import BackendError, Question
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.ledger import lease, notify, processes, snapshots
+from clusters.ledger import lease, notify, processes, snapshots, stored_states
 from clusters.ledger.cancellation import kept_cancellation
 from clusters.ledger.database_threads import in_database_thread
 from clusters.ledger.deferred_writes import DeferredWrites
@@ -31,6 +31,8 @@ from clusters.operations.planner import Planner
 WRITE_SECONDS = 1.0  # between deferred writes, and between attempts to renew leases that are due
 RETRY_SECONDS = 1.0
 RETRY_SECONDS_AFTER_ERROR = 3.0  # an error that returns at once must not fill the log
+STORE_STATE_SECONDS = 60
+CATCH_UP_SECONDS = 1
 CLEAN_UP_SECONDS = 3600
 REJOIN_SECONDS = 3600  # channel layers remove a member from its group after a day
 
@@ -150,7 +152,8 @@ class Supervisor:
         control = Control(term, controller, Planner(cluster_id, backend))
         self._controls[cluster_id] = control
         connections.CONTROLLED[cluster_id] = backend
-        side_tasks = _fail_when_set(control.lease_lost), self._clean_up_regularly(cluster_id)
+        history = self._clean_up_regularly(cluster_id), self._store_states_regularly(cluster_id)
+        side_tasks = _fail_when_set(control.lease_lost), *history
         try:
             await _run_until_first_ends(control.controller.run(), control.planner.run(), *side_tasks)
         finally:
@@ -171,6 +174,18 @@ class Supervisor:
                 # Old records can wait another hour. Without this, the cluster would lose its controller.
                 log.exception("cluster %s: old records could not be deleted", cluster_id)
             await asyncio.sleep(CLEAN_UP_SECONDS)
+
+    async def _store_states_regularly(self, cluster_id: int) -> None:
+        """Store the states that earlier moments are read from. Pause after each, also if many are missing."""
+        is_behind = False
+        while True:
+            await asyncio.sleep(CATCH_UP_SECONDS if is_behind else STORE_STATE_SECONDS)
+            try:
+                async with self._clean_up:  # which deletes what this reads
+                    is_behind = await in_database_thread(stored_states.store_next, cluster_id)
+            except Exception:
+                is_behind = False
+                log.exception("cluster %s: its state could not be stored", cluster_id)
 
     async def _stop(self, cluster_ids: list[int]) -> None:
         tasks = [self._tasks.pop(cluster_id) for cluster_id in cluster_ids]

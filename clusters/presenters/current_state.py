@@ -60,6 +60,11 @@ def moment_of(cluster: Cluster) -> Moment | None:
     return vars(cluster).get("_moment")
 
 
+def cache_id(cluster: Cluster) -> int | None:
+    """Return the id for caches that follow the present from change to change; None for an earlier moment."""
+    return None if "_moment" in vars(cluster) else cluster.pk
+
+
 def at_moment(cluster: Cluster, moment: Moment) -> Cluster:
     """Return another object for the cluster, with which presenters show that moment.
 

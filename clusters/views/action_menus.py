@@ -9,7 +9,8 @@ from django.utils.translation import gettext as _
 from clusters.access.permissions import may_configure
 from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
-from clusters.models import Cluster, Operation
+from clusters.models import Cluster
+from clusters.presenters.actions.earlier_menus import earlier_menu
 from clusters.presenters.actions.list_actions import list_menu
 from clusters.presenters.actions.menu import Menu, action_menu
 from clusters.presenters.current_state import state_of
@@ -18,6 +19,7 @@ from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.listing import find
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.operations.actions import operation_menu
+from clusters.presenters.until_moment import operation_then, requested
 from clusters.presenters.words import counts
 from clusters.presenters.words.names import name_of
 from clusters.views.frame import UserRequest
@@ -34,6 +36,11 @@ def actions_of(
 
     Without any, the pane says that nothing is selected, and the context menu has the actions of the list.
     """
+    menu = _actions_of(request, visit, kind, ids, pane, submenu)
+    return earlier_menu(menu) if visit.moment else menu
+
+
+def _actions_of(request: UserRequest, visit: Visit, kind: str, ids: Sequence[str], pane: bool, submenu: str) -> Menu:
     if not ids and not pane:
         return list_menu(visit.cluster, kind, visit.rights)
     title, word = _title(visit.cluster, kind, ids)
@@ -42,7 +49,7 @@ def actions_of(
         title = _("The first %(count)s of %(all)s") % {"count": MAX_OBJECTS, "all": matching}
     rights = Tier.SUPERUSER if may_configure(visit.user) else visit.rights
     if kind == "operation":
-        operation = Operation.objects.filter(cluster=visit.cluster, key=ids[0]).first() if len(ids) == 1 else None
+        operation = operation_then(requested(visit.cluster).filter(key=ids[0]).first()) if len(ids) == 1 else None
         return operation_menu(operation, visit.cluster.slug, rights, title, word) if operation else Menu(title, word)
     return action_menu(visit.cluster, objects, rights, title, word, pane, filter_query(request, kind), submenu)
 

@@ -9,14 +9,14 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusters.access import columns
 from clusters.domain.items import Node, Role
+from clusters.domain.moments import PARAMETER, with_moment
 from clusters.presenters.actions.list_actions import list_actions
 from clusters.presenters.board.answers import present_answers
 from clusters.presenters.board.board import count_text, nodes_with, present_board
 from clusters.presenters.board.looks import LOOK, VIEW, board_query, chosen_look, look_choices
 from clusters.presenters.board.processors import present_processors
-from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.kinds import KINDS
-from clusters.presenters.lists.role_counts import count_roles
+from clusters.presenters.lists.role_counts import role_counts
 from clusters.views.action_menus import MAX_OBJECTS, actions_of
 from clusters.views.frame import Crumb, UserRequest, cluster_view, render_page
 from clusters.views.login_required import signed_in
@@ -35,16 +35,17 @@ def board_instead_of_list(request: UserRequest, visit: Visit) -> HttpResponse | 
         return _board(request, visit)
     # An open list that is loaded again stays a list, also if the user has chosen the board in another window.
     is_reloaded = request.headers.get("X-Requested-With") == "live"
-    if request.GET or is_reloaded:
+    if request.GET.keys() - {PARAMETER} or is_reloaded:
         return None
     view, _separator, look = columns.chosen_view(request.user, Node.kind).partition(" ")
-    return redirect(f"{request.path}?{board_query(look)}") if view == VIEW else None
+    at = visit.moment.at if visit.moment else None
+    return redirect(with_moment(f"{request.path}?{board_query(look)}", at)) if view == VIEW else None
 
 
 def _board(request: UserRequest, visit: Visit) -> HttpResponse:
     selected, title = request.GET.getlist("sel"), str(KINDS[Node.kind].title)
     look = chosen_look(request.GET.get(LOOK, ""))
-    roles = count_roles(visit.cluster.pk, state_of(visit.cluster)).total
+    roles = role_counts(visit.cluster).total
     context = {
         "board": present_board(visit.cluster, look),
         "looks": look_choices(request.path, roles, look),

@@ -23,12 +23,14 @@ from clusters.live.list_window import ROW_TOKENS
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_states_once
 from clusters.presenters.operations.pane import tray
+from clusters.presenters.pages.earlier_moment import clusters_then, present_band
 from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.start import present_start
 from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.pages.tree import present_tree
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
+from clusters.views import looking_back
 from clusters.views.login_required import DIALOG, signed_in
 from clusters.views.visit import Visit
 
@@ -68,7 +70,10 @@ def cluster_view(view: ClusterView) -> Callable[..., HttpResponseBase]:
         except Cluster.DoesNotExist:
             return no_access(request, slug)
         try:
-            return view(request, Visit(cluster, request.user, audience), **kwargs)
+            visit = Visit(cluster, request.user, audience)
+            if looking_back.is_looking_back(request):
+                return looking_back.answer(request, visit, lambda earlier: view(request, earlier, **kwargs))
+            return view(request, visit, **kwargs)
         except Denied as denied:
             return refusal(request, denied.message, status=403)
 
@@ -87,6 +92,8 @@ def cluster_page(view: ClusterView) -> Callable[..., HttpResponseBase]:
     def page(request: UserRequest, visit: Visit, **kwargs: Any) -> HttpResponseBase:
         if request.htmx and request.htmx.target == DIALOG:
             return HttpResponseClientRedirect(request.get_full_path())
+        if visit.moment:  # without a position, a page has no websocket
+            return view(request, visit, **kwargs)
         return view(request, replace(visit, position=read_position(request, visit.audience)), **kwargs)
 
     return page
@@ -112,14 +119,22 @@ def _frame_context(request: UserRequest, visit: Visit, crumbs: Sequence[Crumb]) 
     cluster = visit.cluster
     own = Crumb(cluster.name, reverse("cluster", args=[cluster.slug]))
     loaded = next((readable for readable in clusters if readable.pk == cluster.pk), cluster)
+    opened = request.COOKIES.get(OPENED_COOKIE, "").split(".")
+    if visit.moment:
+        tree = present_tree(clusters_then(clusters, cluster, visit.moment.at), cluster, opened)
+        shown: dict[str, Any] = {
+            "strip": present_strip(cluster),
+            "tree": tree,
+            "band": present_band(loaded, visit.moment),
+        }
+    else:
+        tree = present_tree(clusters, cluster, opened)
+        shown = {"strip": present_strip(loaded), "tree": tree, "tray": tray(loaded), "live": True}
+        shown["notices_by_cluster"] = tuple(notices(cluster) for cluster in clusters)
     return {
+        **shown,
         "cluster": cluster,
-        "live": True,
         "crumbs": (Crumb(_("Clusters"), reverse("start")), own, *crumbs),
-        "strip": present_strip(loaded),
-        "tree": present_tree(clusters, cluster, request.COOKIES.get(OPENED_COOKIE, "").split(".")),
-        "tray": tray(loaded),
-        "notices_by_cluster": tuple(notices(cluster) for cluster in clusters),
         "themes": themes(),
         "tier_word": _tier_word(visit),
         "reader": visit.tier < Tier.OPERATOR,

@@ -7,12 +7,16 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from clusters.domain.moments import with_moment
 from clusters.incidents import acknowledging
 from clusters.models import Incident
 from clusters.presenters.incidents.listing import PERIODS, earlier_incidents_href, parse_filter, present_incidents
 from clusters.presenters.pages.incident import present_incident
+from clusters.presenters.until_moment import incident_then
+from clusters.presenters.words.moments import moment_text
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, context_of_all_clusters, render_page
 from clusters.views.login_required import signed_in
+from clusters.views.looking_back import NotThen
 from clusters.views.visit import Visit
 
 
@@ -36,13 +40,18 @@ def listing(request: UserRequest) -> HttpResponse:
 @cluster_page
 def incident(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     """Show one incident."""
-    row = get_object_or_404(Incident, cluster=visit.cluster, pk=number)
+    stored = get_object_or_404(Incident, cluster=visit.cluster, pk=number)
+    row = incident_then(visit.cluster, stored)
+    if row is None:
+        words = {"number": number, "moment": moment_text(stored.began_at, visit.cluster.time_zone)}
+        link = _("Show that moment"), with_moment(request.path, stored.began_at)
+        raise NotThen(_("Incident %(number)s began on %(moment)s") % words, "", link)
     details = present_incident(visit.cluster, row)
     crumbs = Crumb(_("Incidents"), reverse("incidents")), Crumb(_("Incident %(number)s") % {"number": number})
     context = {
         "incident": details,
         "earlier_href": earlier_incidents_href(visit.cluster, details.subject),
-        "may_acknowledge": not acknowledging.refusal(row, visit.audience),
+        "may_acknowledge": not visit.moment and not acknowledging.refusal(row, visit.audience),
         "max_note": acknowledging.MAX_NOTE,
     }
     return render_page(request, visit, "incidents/incident.html", crumbs, context)

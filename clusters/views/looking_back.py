@@ -30,7 +30,7 @@ from clusters.views.visit import Visit
 View = Callable[[Visit], HttpResponseBase]
 
 
-class NotThen(Exception):  # noqa: N818 (it is an answer, not an error)
+class NotThen(Exception):
     """A moment cannot be shown. `link` is the label and address of one that can."""
 
     def __init__(self, title: str, text: str, link: tuple[str, str] | None = None, status: int = 404) -> None:
@@ -70,7 +70,7 @@ def _show(request: HttpRequest, visit: Visit, view: View) -> HttpResponseBase:
     at = _requested(request, cluster)
     if name not in PAGES | PARTS | READINGS:
         link = _("Show the cluster at that moment"), with_moment(reverse("cluster", args=[cluster.slug]), at)
-        text = _("It exists only for the present. Roles, nodes, storage, networks and events can be shown as they were.")
+        text = _("It is only for the present. Roles, nodes, storage, networks and events can be shown as they were.")
         raise NotThen(_("This page cannot show an earlier moment"), text, link)
     now = past.present_moment(cluster.pk)
     if now and at > now and name in PAGES:

@@ -4,7 +4,7 @@ from clusters.domain.items import Role
 from clusters.domain.traits import Trait
 from clusters.ledger import notify
 from clusters.models import Cluster
-from clusters.presenters.current_state import state_of
+from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.details.details import Details, details
 
 
@@ -13,6 +13,6 @@ def opened_details(
 ) -> Details | None:
     """Return the details. A Windows cluster then reads what takes too long for all machines; the page follows live."""
     found = details(cluster, kind, identity, tab, options)
-    if found and kind == Role.kind and Trait.WINDOWS in state_of(cluster).cluster.traits:
+    if found and not moment_of(cluster) and kind == Role.kind and Trait.WINDOWS in state_of(cluster).cluster.traits:
         notify.role_opened(cluster.pk, identity)
     return found

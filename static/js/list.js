@@ -45,6 +45,7 @@
       const others = ['kind', 'all', 'sel', 'sort', 'offset', 'limit', 'tab', 'period', 'cause'];
       for (const [part, value] of params()) if (value && !others.includes(part)) query.append(part, value);
     } else for (const id of selected) query.append(name, id);
+    if (root.dataset.moment) query.set('at', root.dataset.moment);
     return query;
   };
 

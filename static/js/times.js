@@ -10,7 +10,8 @@
     if (Math.abs(found - clockDifference) > MAX_ERROR) clockDifference = found;
   };
   const language = document.documentElement.lang === 'en' ? 'en-GB' : document.documentElement.lang;
-  const timeZone = document.documentElement.dataset.zone; /* only on status walls, otherwise that of the browser */
+  const timeZone =
+    document.documentElement.dataset.zone; /* only on status walls and earlier moments, otherwise that of the browser */
   const clock = new Intl.DateTimeFormat(language, {
     hour: '2-digit',
     minute: '2-digit',
@@ -70,6 +71,7 @@
   /* A simulated cluster has its own clock. Its strip, or its line on the start page, contains a time of that clock, the time
      of the server at that moment, and the speed. */
   const clusterNow = (element) => {
+    if (document.body.dataset.moment) return Date.parse(document.body.dataset.moment);
     const clockElement = element?.closest('[data-cluster-time]') || document.querySelector('#strip[data-cluster-time]');
     if (!clockElement) return now();
     return (
@@ -78,7 +80,7 @@
     );
   };
   /* While the clocks differ, times of the cluster are marked with "(cluster)", but not those of the console ("wall") */
-  const isClockDifferent = (element) => Math.abs(clusterNow(element) - now()) > 60000;
+  const isClockDifferent = (element) => !document.body.dataset.moment && Math.abs(clusterNow(element) - now()) > 60000;
   const write = (element) => {
     const at = Date.parse(element.getAttribute('datetime'));
     if (Number.isNaN(at)) return;

@@ -49,6 +49,13 @@ def follow(affected: AffectedRole, role: Role | None, last: Transition | None, n
     return _update(affected, outcome, role.target or role.owner, reason, at)
 
 
+def as_in_state(affected: AffectedRole, role: Role, since: datetime) -> AffectedRole:
+    """Return the outcome that this state of the role means."""
+    outcome = _outcome(role)
+    reason = NOTHING if outcome in (Outcome.RESTARTED, Outcome.STOPPED) else _reason(role, outcome)
+    return replace(affected, state=outcome, node=role.target or role.owner, since=since, reason=reason)
+
+
 def is_running(role: Role) -> bool:
     """Return whether the role runs and is monitored."""
     return _outcome(role) is Outcome.RESTARTED

@@ -6,8 +6,9 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import CLUSTER
 from clusters.models import Cluster
+from clusters.presenters.actions.earlier_menus import earlier_items
 from clusters.presenters.actions.menu import Menu, MenuGroup, MenuItem, menu_item, page_items
-from clusters.presenters.current_state import state_of
+from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.words.names import names_of
 
@@ -29,7 +30,8 @@ def list_actions(cluster: Cluster, kind: str, rights: Rights) -> tuple[MenuItem,
         if action.applies(state, CLUSTER):
             entry = registry.check_action(action, state, [CLUSTER], rights)
             found[action.name] = menu_item(entry, [CLUSTER], cluster.slug, names)
-    return tuple(_with_own_id(found[name]) for name in wanted if name in found)
+    items = tuple(_with_own_id(found[name]) for name in wanted if name in found)
+    return earlier_items(items) if moment_of(cluster) else items
 
 
 def _with_own_id(item: MenuItem) -> MenuItem:

@@ -104,6 +104,15 @@ def _protection_page(name: str, label: Promise, *, on: bool) -> ObjectPage:
 OBJECT_PAGES: list[ObjectPage] = [
     _protection_page("protect", lazy("Protect from deletion"), on=True),
     _protection_page("unprotect", lazy("Switch off delete protection"), on=False),
+    ObjectPage(
+        "look-back",
+        format_lazy("{}…", lazy("Look back")),
+        "history",
+        lambda state, key: key.kind == "cluster",
+        lambda state, key, rights: NOTHING,
+        lambda slug, key: reverse("look-back", args=[slug]),
+        place=60,
+    ),
     _cluster_page("validation", format_lazy("{}…", lazy("Validate cluster")), "stethoscope", "validation", REPORTS, 10),
     _cluster_page("validation-report", lazy("View validation report"), "file-text", "validation-latest", REPORTS, 20),
     _changes_page("friday", lazy("What has changed since Friday?"), 62, None),

@@ -18,8 +18,8 @@ from clusters.presenters.board.failures import recent_failures
 from clusters.presenters.board.looks import look_for
 from clusters.presenters.board.machines import words_of
 from clusters.presenters.board.notes import reasons_to_stay
-from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.lists.role_counts import count_roles
+from clusters.presenters.current_state import cache_id, cached_until_change, state_of
+from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.summary import Contact, contact_of
 from clusters.presenters.wall.layout import TileSize
 from clusters.presenters.wall.names import short_labels
@@ -57,8 +57,8 @@ def present_board(cluster: Cluster, chosen: str = "") -> NodeBoard:
 
 
 def _facts_of(cluster: Cluster, state: State, chosen: str) -> BoardFacts:
-    nodes, names, tiles = state.nodes(), names_of(state), tiles_by_node(cluster.pk, state)
-    look = look_for(len(nodes), count_roles(cluster.pk, state).total, chosen)
+    nodes, names, tiles = state.nodes(), names_of(state), tiles_by_node(cache_id(cluster), state)
+    look = look_for(len(nodes), role_counts(cluster).total, chosen)
     labels = dict(zip([node.id for node in nodes], _labels([node.name for node in nodes], look), strict=True))
     board = BoardFacts(cluster, look, names, labels, tiles, failover_loads(nodes))
     if look is Look.PATTERNS:
@@ -83,13 +83,13 @@ def _labels(names: Sequence[str], look: Look) -> Sequence[str]:
 def count_text(cluster: Cluster) -> str:
     """Return the number of nodes, which follows the title "Nodes", and that of roles."""
     state = state_of(cluster)
-    return f"{len(state.all(Node))} · {counts.count_text('roles', count_roles(cluster.pk, state).total)}"
+    return f"{len(state.all(Node))} · {counts.count_text('roles', role_counts(cluster).total)}"
 
 
 def nodes_with(cluster: Cluster, text: str) -> list[str]:
     """Return the nodes with a role whose name or tags contain the text."""
     wanted = text.strip().lower()
-    roles = tiles_by_node(cluster.pk, state_of(cluster)).roles
+    roles = tiles_by_node(cache_id(cluster), state_of(cluster)).roles
     return [node for node, found in roles.items() if any(wanted in words_of(role) for role in found.values())]
 
 

@@ -11,8 +11,9 @@ from clusters.domain.incidents.incident import Outcome
 from clusters.domain.items import Node
 from clusters.incidents.records import affected_roles
 from clusters.models import Cluster, Incident
-from clusters.presenters.current_state import snapshot_of
+from clusters.presenters.current_state import moment_of, snapshot_of
 from clusters.presenters.incidents.texts import restarted_text, unsettled_text
+from clusters.presenters.until_moment import incident_then
 
 RECENT = timedelta(days=1)
 
@@ -40,11 +41,9 @@ def recent_failures(cluster: Cluster) -> Failures:
     snapshot = snapshot_of(cluster)
     if snapshot.at is None:
         return Failures()
-    is_recent = Q(began_at__gte=snapshot.at - RECENT, acknowledged_at=None)
-    rows = Incident.objects.filter(Q(ended_at=None) | is_recent, cluster=cluster).order_by("level", "began_at")
     nodes: dict[str, NodeFailure] = {}
     restarts: dict[tuple[str, str], datetime] = {}
-    for row in rows:
+    for row in _incidents(cluster, snapshot.at - RECENT):
         roles = affected_roles(row)
         if row.acknowledged_at is None:
             restarts |= {(role.id, role.node): role.since for role in roles if role.state is Outcome.RESTARTED}
@@ -52,3 +51,14 @@ def recent_failures(cluster: Cluster) -> Failures:
             text = " ".join(filter(None, (restarted_text(roles), unsettled_text(roles, snapshot.state))))
             nodes[row.key] = NodeFailure(row.began_at, text, reverse("incident", args=[cluster.slug, row.pk]))
     return Failures(nodes, restarts)
+
+
+def _incidents(cluster: Cluster, since: datetime) -> list[Incident]:
+    """Return the open incidents, and those since that time that are not acknowledged."""
+    rows = Incident.objects.filter(cluster=cluster).order_by("level", "began_at")
+    moment = moment_of(cluster)
+    if moment is None:
+        return list(rows.filter(Q(ended_at=None) | Q(began_at__gte=since, acknowledged_at=None)))
+    rows = rows.filter(Q(ended_at=None) | Q(ended_at__gte=since), Q(began_at__lt=moment.end) | Q(times__gt=1))
+    earlier = filter(None, (incident_then(cluster, row) for row in rows))
+    return [row for row in earlier if not row.ended_at or (row.began_at >= since and not row.acknowledged_at)]

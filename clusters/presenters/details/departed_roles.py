@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from django.db.models import Q
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -46,10 +47,10 @@ class DepartureGroup:
     at: datetime
 
 
-def departures(drain: models.Operation) -> dict[str, Departure]:
+def departures(drain: models.Operation, happened: Q) -> dict[str, Departure]:
     """Return the departures by role, in their order. Later moves and stops do not count."""
     moved = models.Transition.objects.filter(cluster_id=drain.cluster_id, operation=drain, kind="role")
-    rows = moved.filter(what__in=("status", "owner"))
+    rows = moved.filter(happened, what__in=("status", "owner"))
     transitions = [
         Transition(row.at, Key("role", row.key), row.what, row.before, row.after)
         for row in rows.order_by("at", "id")[:MAX_CHANGES]

@@ -30,6 +30,7 @@ from clusters.presenters.details.details import Subject
 from clusters.presenters.details.safety import Check, checks, disks_of, is_safe
 from clusters.presenters.incidents.notes import incident_address
 from clusters.presenters.lists.summary import shown_roles
+from clusters.presenters.until_moment import happened, operation_then, requested
 from clusters.presenters.words import states
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.requesters import requester
@@ -111,7 +112,7 @@ def draining(subject: Subject) -> Draining | None:
     if node.state not in (NodeState.UP, NodeState.PAUSED) or (node.drain == DrainState.NONE and not safe):
         return None
     staying = [role for role in shown_roles(subject.state) if role.owner == node.id]
-    left = departures(operation) if operation else {}
+    left = departures(operation, happened(subject.cluster)) if operation else {}
     steps = _steps(subject, staying, left)
     blocked = sum(role.status == "move-blocked" for role in staying)
     shape, tone, word = ("good", "good", _("SAFE TO REBOOT")) if safe else _drain_state(node, blocked)
@@ -210,9 +211,10 @@ def _verdict(subject: Subject, node: Node, staying: int, arriving: int, results:
 
 def _operation(subject: Subject) -> Operation | None:
     """Return the last drain that was requested."""
-    operations = Operation.objects.filter(cluster=subject.cluster, subject_kind="node", subject=subject.id)
+    operations = requested(subject.cluster).filter(subject_kind="node", subject=subject.id)
     drains = operations.filter(action="pause-node", command__drain=True).exclude(status=Status.REFUSED)
-    return drains.order_by("-id").first()
+    last = drains.order_by("-id").first()
+    return operation_then(last) if last else None
 
 
 def _request(operation: Operation | None) -> tuple[str, datetime | None]:

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
 from clusters.models import Change, Ledger
+from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import Subject
 from clusters.presenters.details.last_move import current_move, evidence_of, sentence_of
 from clusters.presenters.details.why import PastMove, moves, transitions
@@ -117,7 +118,8 @@ class History:
 def history(subject: Subject) -> History:
     """Return the reason for the last move, then the timeline and the table of all moves."""
     past = moves(subject.cluster, subject.kind, subject.id, subject.names)
-    now = Ledger.objects.filter(cluster=subject.cluster).values_list("at", flat=True).first()
+    moment, head = moment_of(subject.cluster), Ledger.objects.filter(cluster=subject.cluster)
+    now = moment.end if moment else head.values_list("at", flat=True).first()
     period = _period(past, now, subject.options.get("period", ""))
     current = current_move(subject)
     last = current or (past[0] if past else None)

@@ -8,6 +8,7 @@ from clusters.domain.move_methods import MOVE_STATUSES
 from clusters.models import Transition
 from clusters.presenters.details.details import Subject
 from clusters.presenters.details.why import PastMove, present_move
+from clusters.presenters.until_moment import happened
 
 MOVED: dict[str, Promise] = {
     "user": lazy("Last move: requested by %(who)s."),
@@ -38,7 +39,9 @@ def current_move(subject: Subject) -> PastMove | None:
     status = getattr(subject.item, "status", "")
     if status not in MOVING:
         return None
-    changes = Transition.objects.filter(cluster=subject.cluster, kind=subject.kind, key=subject.id, what="status")
+    changes = Transition.objects.filter(
+        happened(subject.cluster), cluster=subject.cluster, kind=subject.kind, key=subject.id, what="status"
+    )
     newest = changes.filter(after=status).select_related("operation").order_by("-at", "-id").first()
     return present_move(newest, subject.names) if newest else None
 

@@ -11,7 +11,7 @@ from clusters.domain.items import Role, key_of
 from clusters.domain.state import State
 from clusters.ledger.readings import latest, latest_at
 from clusters.models import Cluster
-from clusters.presenters.current_state import state_of
+from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.details.readings import is_old, is_stopped
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.words import states, values
@@ -64,7 +64,7 @@ def node_roles(cluster: Cluster, node: str, now: datetime) -> NodeRoles:
     state = state_of(cluster)
     names, roles = names_of(state), roles_on(state, node)
     shown = roles[:MAX_ROLES]
-    read_at = latest_at(cluster.pk)
+    read_at = None if moment_of(cluster) else latest_at(cluster.pk)
     is_current = read_at is not None and not is_old(read_at, now)
     readings = latest(cluster.pk, [key_of(role) for role in shown]) if is_current else {}
     rows = tuple(

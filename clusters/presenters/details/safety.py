@@ -13,6 +13,7 @@ from clusters.domain.states import AccessState, DiskState, DiskUse
 from clusters.models import Operation, Transition
 from clusters.presenters.details.details import Subject
 from clusters.presenters.lists.summary import shown_roles
+from clusters.presenters.until_moment import happened
 from clusters.presenters.words.states import StateMark
 
 REACHED = frozenset({AccessState.DIRECT, AccessState.FILE_SYSTEM_REDIRECTED, AccessState.BLOCK_REDIRECTED})
@@ -91,7 +92,9 @@ def _moved_disks(subject: Subject, node: Node, drained: Operation | None) -> Ite
     """Yield the disks that moved away since the drain was requested, with their new owner nodes."""
     if drained is None:
         return
-    left = Transition.objects.filter(cluster=subject.cluster, kind=Disk.kind, what="owner", before=node.id)
+    left = Transition.objects.filter(
+        happened(subject.cluster), cluster=subject.cluster, kind=Disk.kind, what="owner", before=node.id
+    )
     for key in left.filter(recorded_at__gte=drained.requested_at).values_list("key", flat=True)[:MAX_MOVED_DISKS]:
         if disk := subject.state.find(Disk, key):
             yield f"{disk.name} → {subject.names.get(disk.owner, disk.owner)}"

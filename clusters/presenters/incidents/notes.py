@@ -10,18 +10,19 @@ from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.texts import incident_title, restarted_text, unsettled_text
 from clusters.presenters.lists.facts import Note
+from clusters.presenters.until_moment import open_incidents
 
 
 def incident_notes(cluster: Cluster, subject: Key, without: RuleCode | None = None) -> tuple[Note, ...]:
     """Return a note with a link for each open incident of this object, except those of the rule `without`."""
-    rows = Incident.objects.filter(cluster=cluster, kind=subject.kind, key=subject.id, ended_at=None)
+    rows = open_incidents(cluster, Incident.objects.filter(cluster=cluster, kind=subject.kind, key=subject.id))
     return tuple(_note(cluster, row) for row in rows if row.rule != without)
 
 
 def incident_address(cluster: Cluster, subject: Key, rule: RuleCode) -> str:
     """Return the address of the open incident of this object and rule, or ""."""
-    rows = Incident.objects.filter(cluster=cluster, kind=subject.kind, key=subject.id, rule=rule, ended_at=None)
-    row = rows.first()
+    rows = Incident.objects.filter(cluster=cluster, kind=subject.kind, key=subject.id, rule=rule)
+    row = next(iter(open_incidents(cluster, rows)), None)
     return reverse("incident", args=[cluster.slug, row.pk]) if row else ""
 
 

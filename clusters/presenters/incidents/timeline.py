@@ -12,6 +12,7 @@ from clusters.domain.items import Resource
 from clusters.domain.log import Level
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import state_of
+from clusters.presenters.until_moment import happened
 from clusters.presenters.words.events import event_text
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.states import LEVEL, mark
@@ -54,7 +55,9 @@ def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happ
     if incident.ended_at:
         period &= Q(at__lte=incident.ended_at + MARGIN)
     latest: dict[str, LogEntry] = {}
-    for entry in LogEntry.objects.filter(about, period, cluster=cluster).order_by("-at", "-id")[:MAX_READ]:
+    for entry in LogEntry.objects.filter(happened(cluster), about, period, cluster=cluster).order_by("-at", "-id")[
+        :MAX_READ
+    ]:
         text = event_text(entry, names)
         shown = latest.get(text)
         if shown is None or shown.node == entry.node or shown.at - entry.at > SAME_MOMENT:

@@ -9,6 +9,7 @@ from clusters.domain.keys import Key
 from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.until_moment import open_incidents
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +32,7 @@ class Cause:
 @cached_until_change
 def open_causes(cluster: Cluster) -> tuple[Cause, ...]:
     """Return the causes of all open incidents."""
-    rows = Incident.objects.filter(cluster=cluster, ended_at=None).defer("earlier").order_by("pk")
+    rows = open_incidents(cluster, Incident.objects.filter(cluster=cluster).defer("earlier").order_by("pk"))
     return tuple(_cause(incidents) for incidents in by_cause(rows, cause_of_row))
 
 

@@ -16,14 +16,15 @@ from django.db.models.functions import Lower
 from clusters.domain.amounts import is_between
 from clusters.domain.keys import Key
 from clusters.models import Cluster, LogEntry, Operation
-from clusters.presenters.current_state import state_of
+from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.lists.definition import Chip
 from clusters.presenters.lists.event_objects import naming
 from clusters.presenters.lists.kinds import KINDS, NODE_NAME
-from clusters.presenters.lists.role_counts import count_roles
-from clusters.presenters.lists.sorted_objects import SORTED_LISTS
+from clusters.presenters.lists.role_counts import role_counts
+from clusters.presenters.lists.sorted_objects import SORTED_LISTS, SortedObjects, sort_objects
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.lists.stored_conditions import matching_events, matching_operations
+from clusters.presenters.until_moment import STATUS_THEN, happened, operation_then, requested
 from clusters.presenters.words.searching import events_with, states_with
 
 STORED: dict[str, type[Model]] = {"event": LogEntry, "operation": Operation}
@@ -49,31 +50,34 @@ def rows(cluster: Cluster, kind: str, keys: Iterable[str]) -> Mapping[str, Any]:
         column = KINDS[kind].key
         # Keys come from URLs, so they can be anything; a database refuses a number that is out of range.
         valid = tuple(key for key in keys if column != "pk" or is_between(key, 1, BigIntegerField.MAX_BIGINT))
-        return {str(getattr(row, column)): row for row in _table(cluster, kind).filter(**{f"{column}__in": valid})}
+        found = _table(cluster, kind).filter(**{f"{column}__in": valid})
+        return {str(getattr(row, column)): operation_then(row) for row in found}
     items = state_of(cluster).kinds.get(kind, {})
     return {key: items[Key(kind, key)] for key in keys if Key(kind, key) in items}
 
 
 def every(cluster: Cluster, spec: ListSpec) -> tuple[str, ...]:
     """Return the keys of all observed objects that match, in order."""
-    sorted_objects = SORTED_LISTS.of(cluster.pk, spec, state_of(cluster))
+    sorted_objects = _sorted(cluster, spec)
     return sorted_objects.keys(replace(spec, offset=0, limit=len(sorted_objects.ranks)))
 
 
 def stored(cluster: Cluster, spec: ListSpec) -> QuerySet[Any]:
     """Return all rows that match, in order, for a kind that is only in the database."""
     words = [_word_condition(cluster, spec.kind, word) for word in spec.query.split()]
-    chips = reduce(or_, (Q(**{f"{chip.field}__in": chip.values}) for chip in spec.quick_filters), Q())
+    chips = reduce(or_, (Q(**{f"{_column(cluster, chip.field)}__in": chip.values}) for chip in spec.quick_filters), Q())
     table = _table(cluster, spec.kind)
     try:
-        conditions = (
-            matching_events(cluster, spec.conditions) if spec.kind == "event" else matching_operations(spec.conditions)
-        )
+        moment = moment_of(cluster)
+        if spec.kind == "event":
+            conditions = matching_events(cluster, spec.conditions)
+        else:
+            conditions = matching_operations(spec.conditions, moment.wall if moment else None)
     except ValueError:  # the page says what is wrong
         return table.none()
     if NODE_NAME in spec.order:
         table = table.alias(**{NODE_NAME: _node_name(cluster)})
-    return table.filter(*words, chips, conditions).order_by(*_order(spec))
+    return table.filter(*words, chips, conditions).order_by(*(_column(cluster, name) for name in _order(spec)))
 
 
 def _node_name(cluster: Cluster) -> Lower:
@@ -89,7 +93,7 @@ def _word_condition(cluster: Cluster, kind: str, word: str) -> Q:
     if kind == "event":
         condition |= naming(state_of(cluster), word)
         return condition | Q(level__in=states_with(kind, word)) | Q(text="", code__in=events_with(word))
-    return condition | Q(status__in=states_with(kind, word))
+    return condition | Q(**{f"{_column(cluster, 'status')}__in": states_with(kind, word)})
 
 
 def counts(cluster: Cluster, spec: ListSpec) -> tuple[tuple[Chip, int], ...]:
@@ -99,15 +103,15 @@ def counts(cluster: Cluster, spec: ListSpec) -> tuple[tuple[Chip, int], ...]:
     """
     chips = KINDS[spec.kind].chips
     if spec.kind in STORED:
-        numbers = _stored_counts(stored(cluster, replace(spec, chip="")), chips)
+        numbers = _stored_counts(stored(cluster, replace(spec, chip="")), chips, _column(cluster, chips[0].field))
     else:
-        numbers = count_roles(cluster.pk, state_of(cluster)).chips if chips else {}
+        numbers = role_counts(cluster).chips if chips else {}
     return tuple((chip, numbers[chip.name]) for chip in chips if numbers[chip.name] or chip in spec.quick_filters)
 
 
-def _stored_counts(rows: QuerySet[Any], chips: tuple[Chip, ...]) -> dict[str, int]:
+def _stored_counts(rows: QuerySet[Any], chips: tuple[Chip, ...], column: str) -> dict[str, int]:
     """Count all quick filters with one query, because they differ only in the value of one field."""
-    by_value = dict(rows.order_by().values_list(chips[0].field).annotate(Count("pk")))
+    by_value = dict(rows.order_by().values_list(column).annotate(Count("pk")))
     return {chip.name: sum(by_value.get(value, 0) for value in chip.values) for chip in chips}
 
 
@@ -116,11 +120,16 @@ def total(cluster: Cluster, kind: str) -> int:
     if kind in STORED:
         return _table(cluster, kind).count()
     state = state_of(cluster)
-    return count_roles(cluster.pk, state).total if kind == "role" else len(state.kinds.get(kind, {}))
+    return role_counts(cluster).total if kind == "role" else len(state.kinds.get(kind, {}))
+
+
+def _sorted(cluster: Cluster, spec: ListSpec) -> SortedObjects:
+    state = state_of(cluster)
+    return sort_objects(spec, state) if moment_of(cluster) else SORTED_LISTS.of(cluster.pk, spec, state)
 
 
 def _observed(cluster: Cluster, spec: ListSpec) -> Found:
-    sorted_objects = SORTED_LISTS.of(cluster.pk, spec, state_of(cluster))
+    sorted_objects = _sorted(cluster, spec)
     matching = len(sorted_objects.ranks)
     return Found(sorted_objects.keys(_with_valid_offset(spec, matching)), matching)
 
@@ -138,7 +147,12 @@ def _with_valid_offset(spec: ListSpec, matching: int) -> ListSpec:
 
 
 def _table(cluster: Cluster, kind: str) -> QuerySet[Any]:
-    return STORED[kind]._default_manager.filter(cluster=cluster)
+    return requested(cluster) if kind == "operation" else LogEntry.objects.filter(happened(cluster), cluster=cluster)
+
+
+def _column(cluster: Cluster, field: str) -> str:
+    """Return what a query has to use for this field. At an earlier moment, operations had another status."""
+    return field.replace("status", STATUS_THEN) if moment_of(cluster) else field
 
 
 def _order(spec: ListSpec) -> tuple[str, ...]:

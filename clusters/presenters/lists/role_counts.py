@@ -15,6 +15,8 @@ from clusters.domain.replication import UNHEALTHY
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
 from clusters.ledger import snapshots
+from clusters.models import Cluster
+from clusters.presenters.current_state import cached_until_change, moment_of, state_of
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.moves import NEVER, changes_since
 
@@ -48,6 +50,16 @@ class RoleCounts:
 
 _cache: dict[int, tuple[int, RoleCounts]] = {}
 """By cluster, with the number of the observation that was counted."""
+
+
+def role_counts(cluster: Cluster) -> RoleCounts:
+    """Count the roles that the pages of the cluster show."""
+    return _count_earlier(cluster) if moment_of(cluster) else count_roles(cluster.pk, state_of(cluster))
+
+
+@cached_until_change
+def _count_earlier(cluster: Cluster) -> RoleCounts:
+    return count(state_of(cluster))
 
 
 def count_roles(cluster_id: int, state: State) -> RoleCounts:

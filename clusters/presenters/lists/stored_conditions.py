@@ -18,7 +18,7 @@ from clusters.domain.periods import Period
 from clusters.domain.state import State
 from clusters.ledger.clocks import present_time
 from clusters.models import Cluster
-from clusters.presenters.current_state import snapshot_of, state_of
+from clusters.presenters.current_state import moment_of, snapshot_of, state_of
 from clusters.presenters.lists.conditions import Conditions
 
 
@@ -37,9 +37,9 @@ def matching_events(cluster: Cluster, conditions: Conditions) -> Q:
     return condition & about(state_of(cluster), parse_key(conditions.about)) if conditions.about else condition
 
 
-def matching_operations(conditions: Conditions) -> Q:
+def matching_operations(conditions: Conditions, now: datetime | None = None) -> Q:
     """Return the condition for operations. Raises ValueError if the period is wrong."""
-    return _period("requested_at", conditions.period, timezone.now())
+    return _period("requested_at", conditions.period, now or timezone.now())
 
 
 def about(state: State, key: Key) -> Q:
@@ -59,6 +59,8 @@ def about(state: State, key: Key) -> Q:
 
 def _cluster_now(cluster: Cluster) -> datetime:
     """Return the present time of the cluster, whose clock may differ from that of the console."""
+    if moment := moment_of(cluster):
+        return moment.end
     snapshot, now = snapshot_of(cluster), timezone.now()
     return present_time(cluster.pk, snapshot, now) if snapshot.at else now
 

@@ -13,10 +13,11 @@ from clusters.domain.storage_pools import StoragePool
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
 from clusters.models.lookups import rows
-from clusters.presenters.current_state import cached_until_change, snapshot_of, state_of
+from clusters.presenters.current_state import cached_until_change, moment_of, snapshot_of, state_of
 from clusters.presenters.lists.issues import Issue, find_issues, severity
 from clusters.presenters.lists.quorum import QuorumWords, quorum_words
-from clusters.presenters.lists.role_counts import count_roles
+from clusters.presenters.lists.role_counts import role_counts
+from clusters.presenters.until_moment import sources_then
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -104,7 +105,7 @@ def summarize(cluster: Cluster) -> Summary:
     state = state_of(cluster)
     info, witness = state.find(ClusterInfo, "self"), state.find(Witness, "witness")
     contact = contact_of(cluster)
-    roles, quorum = count_roles(cluster.pk, state), quorum_words(info, witness, contact.old, contact.without_quorum)
+    roles, quorum = role_counts(cluster), quorum_words(info, witness, contact.old, contact.without_quorum)
     worst_severity = {
         "role": roles.worst,
         "disk": max((severity(states.DISK, disk.state) for disk in state.all(Disk)), default=0),
@@ -135,7 +136,9 @@ def contact_of(cluster: Cluster) -> Contact:
     """Return when the cluster last responded, and since when it does not."""
     snapshot = snapshot_of(cluster)
     at, wall = (snapshot.at, snapshot.read_at) if snapshot.read_at else (None, None)
-    sources = rows(Source, "cluster", cluster.pk)
+    moment = moment_of(cluster)
+    at, wall = (moment.end, moment.wall) if moment else (at, wall)
+    sources = sources_then(cluster, moment) if moment else rows(Source, "cluster", cluster.pk)
     has_responded = any(source.seen_at for source in sources)
     # A failure of the cluster itself comes before a longer failure of one host.
     failing = [source for source in sources if source.failing_since]

@@ -17,6 +17,7 @@ from clusters.presenters.details.tables import FACTS, table_tab
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, Note
 from clusters.presenters.operations.pane import present_op
+from clusters.presenters.until_moment import happened
 from clusters.presenters.words import events, states
 from clusters.presenters.words.fields import field_word, value_word
 from clusters.presenters.words.names import Names
@@ -50,7 +51,9 @@ def operation_facts(subject: Subject) -> Facts:
 
 
 def _changes(subject: Subject) -> QuerySet[Transition]:
-    return Transition.objects.filter(cluster=subject.cluster, operation=subject.item).order_by("-at", "-id")[:100]
+    return Transition.objects.filter(
+        happened(subject.cluster), cluster=subject.cluster, operation=subject.item
+    ).order_by("-at", "-id")[:100]
 
 
 def _before_and_after(change: Transition, names: Names) -> str:

@@ -13,6 +13,7 @@ from clusters.domain.states import DrainState
 from clusters.models import Cluster, Incident, Transition
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.until_moment import happened, open_incidents
 from clusters.presenters.words import states
 
 
@@ -22,7 +23,7 @@ def issue_times(cluster: Cluster) -> dict[tuple[str, str], datetime]:
     state = state_of(cluster)
     keys = [Key(issue.kind, issue.id) for issue in summarize(cluster).issues]
     fields = {(key.kind, key.id): _field(state.get(key)) for key in keys}
-    transitions = Transition.objects.filter(cluster=cluster, key__in=[key.id for key in keys])
+    transitions = Transition.objects.filter(happened(cluster), cluster=cluster, key__in=[key.id for key in keys])
     changed = transitions.filter(what__in=set(fields.values())).order_by().values_list("kind", "key", "what")
     times = {(kind, key): at for kind, key, what, at in changed.annotate(Max("at")) if fields.get((kind, key)) == what}
     return dict(_incident_times(cluster, [issue for issue in fields if not fields[issue]])) | times
@@ -43,7 +44,7 @@ def _field(item: Item | None) -> str:
 
 def _incident_times(cluster: Cluster, issues: list[tuple[str, str]]) -> Iterator[tuple[tuple[str, str], datetime]]:
     """Yield the beginnings of the open incidents of these objects, such as a setting that was changed outside."""
-    rows = Incident.objects.filter(cluster=cluster, ended_at=None, key__in=[key for _kind, key in issues])
-    for kind, key, at in rows.exclude(rule=RuleCode.OPERATION_FAILED).values_list("kind", "key", "began_at"):
-        if (kind, key) in issues:
-            yield (kind, key), at
+    rows = Incident.objects.filter(cluster=cluster, key__in=[key for _kind, key in issues]).defer("roles", "earlier")
+    for row in open_incidents(cluster, rows.exclude(rule=RuleCode.OPERATION_FAILED)):
+        if (row.kind, row.key) in issues:
+            yield (row.kind, row.key), row.began_at

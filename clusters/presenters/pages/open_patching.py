@@ -1,10 +1,11 @@
 """The link to the open patching run of a cluster, on every page of the cluster and on the start page."""
 
+from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.models import Cluster, PatchingRun
-from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.words.states import StateMark
 from clusters.runs.patching import run_of
@@ -13,6 +14,8 @@ from clusters.runs.patching import run_of
 @cached_until_change
 def open_patching(cluster: Cluster) -> StateLink | None:
     """Return how far the open run of the cluster is, or that it waits for a person. None if there is no open run."""
+    if moment_of(cluster):
+        return _earlier_patching(cluster)
     row = PatchingRun.objects.filter(cluster=cluster, ended_at=None).first()
     if row is None:
         return None
@@ -27,3 +30,15 @@ def open_patching(cluster: Cluster) -> StateLink | None:
     else:
         mark = StateMark("drain", "work", _("Patching %(done)s/%(total)s") % figures)
     return StateLink(mark, reverse("patching-run", args=[cluster.slug, row.pk]))
+
+
+def _earlier_patching(cluster: Cluster) -> StateLink | None:
+    """Return the run that was open at the moment. How far it was is not stored."""
+    moment = moment_of(cluster)
+    assert moment
+    was_open = Q(ended_at=None) | Q(ended_at__gte=moment.wall)
+    rows = PatchingRun.objects.filter(was_open, cluster=cluster, requested_at__lt=moment.wall)
+    number = rows.values_list("pk", flat=True).first()
+    if number is None:
+        return None
+    return StateLink(StateMark("drain", "work", _("Patching")), reverse("patching-run", args=[cluster.slug, number]))

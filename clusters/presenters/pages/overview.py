@@ -15,7 +15,7 @@ from clusters.domain.items import ClusterInfo, Network, Role, Witness
 from clusters.domain.properties import has_effect
 from clusters.domain.states import QuorumModel, RoleType, WitnessKind
 from clusters.models import Cluster, ValidationRun
-from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.current_state import cached_until_change, moment_of, state_of
 from clusters.presenters.details.details import Subject
 from clusters.presenters.details.places import selected
 from clusters.presenters.lists.definition import Cell
@@ -115,7 +115,10 @@ def _host_and_networks(subject: Subject, line: ClusterLine) -> tuple[Fact, ...]:
 
 def _validation(cluster: Cluster) -> Fact:
     """Return the result of the newest validation report."""
-    label, newest = _("Validation"), ValidationRun.objects.filter(cluster=cluster).defer("run").first()
+    moment, runs = moment_of(cluster), ValidationRun.objects.filter(cluster=cluster).defer("run")
+    label, newest = _("Validation"), (runs.filter(requested_at__lt=moment.wall) if moment else runs).first()
+    if moment and newest and newest.ended_at and newest.ended_at >= moment.wall:
+        newest.ended_at = None
     if newest is None:
         return Fact(label, _("Not validated yet"), reverse("validation", args=[cluster.slug]))
     word = _("In progress")

@@ -10,8 +10,10 @@ from django.utils.translation import ngettext
 
 from clusters.domain.periods import Period
 from clusters.models import Cluster, LogEntry
+from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.conditions import Conditions
 from clusters.presenters.lists.specification import ListSpec
+from clusters.presenters.until_moment import happened
 
 RECENT = timedelta(days=1)
 WARNING = 2
@@ -33,7 +35,10 @@ def recent_events(cluster: Cluster, at: datetime) -> RecentEvents:
     """Return the recent events at this moment of cluster time."""
     reset_at = cluster.events_reset_at
     reset_at = reset_at if reset_at is not None and reset_at > at - RECENT else None
-    recent = LogEntry.objects.filter(cluster=cluster, level__gte=WARNING, at__gte=reset_at or at - RECENT)
+    reset_at = None if reset_at and moment_of(cluster) and reset_at >= at else reset_at
+    recent = LogEntry.objects.filter(
+        happened(cluster), cluster=cluster, level__gte=WARNING, at__gte=reset_at or at - RECENT
+    )
     count_by_level = dict(recent.order_by("-level").values_list("level").annotate(Count("id")))
     period = Period(since=reset_at.isoformat(timespec="minutes")) if reset_at else Period("day")
     query = ListSpec("event", chip="critical,error,warning", sort="at", conditions=Conditions(period)).url()

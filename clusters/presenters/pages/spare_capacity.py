@@ -27,8 +27,11 @@ class _CachedLoss:
 _cache: dict[int, _CachedLoss] = {}
 
 
-def unplaced(cluster_id: int, state: State) -> Loss | None:
-    """Return the failure of a node that would leave roles without a node; None if any node can fail."""
+def unplaced(cluster_id: int | None, state: State) -> Loss | None:
+    """Return the failure of a node that would leave roles without a node; None if any node can fail. Without an id,
+    nothing is cached."""
+    if cluster_id is None:
+        return next((loss for loss in losses(state) if loss.stranded), None)
     cached = _cache.get(cluster_id)
     roles, moved = changes_since(cluster_id, Role.kind, state, cached.roles if cached else NEVER)
     resources, changed = changes_since(cluster_id, Resource.kind, state, cached.resources if cached else NEVER)

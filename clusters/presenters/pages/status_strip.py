@@ -11,7 +11,7 @@ from clusters.domain.items import Node
 from clusters.domain.node_losses import Loss
 from clusters.domain.states import DrainState
 from clusters.models import Cluster
-from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.current_state import cache_id, cached_until_change, state_of
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
@@ -109,7 +109,7 @@ def _capacity(cluster: Cluster, nodes: tuple[Node, ...]) -> tuple[str, str]:
     worst = memory_after_loss(nodes)
     if worst is None:
         return "", "calm"
-    if loss := unplaced(cluster.pk, state_of(cluster)):
+    if loss := unplaced(cache_id(cluster), state_of(cluster)):
         return _capacity_warning(loss), "warn"
     figures = {"node": worst[0].name, "percent": worst[1]}
     return _("Enough memory if any 1 node fails (without %(node)s: %(percent)s %% in use)") % figures, "calm"

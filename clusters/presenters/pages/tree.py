@@ -10,11 +10,11 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node
 from clusters.domain.keys import Key, dom_id
-from clusters.domain.operations import OPEN
-from clusters.models import Cluster, LogEntry, Operation
+from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import Summary, summarize
+from clusters.presenters.until_moment import happened, open_operations
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
 
@@ -92,7 +92,7 @@ def _without_colour(item: TreeItem) -> TreeItem:
 
 
 def _open_operations(cluster: Cluster) -> int:
-    return Operation.objects.filter(cluster=cluster, status__in=OPEN).count()
+    return open_operations(cluster).count()
 
 
 def _recent_errors(cluster: Cluster, summary: Summary) -> int:
@@ -100,7 +100,7 @@ def _recent_errors(cluster: Cluster, summary: Summary) -> int:
     if summary.contact.cluster_at is None:
         return 0
     since = summary.contact.cluster_at - timedelta(days=1)
-    return LogEntry.objects.filter(cluster=cluster, level__gte=3, at__gte=since).count()
+    return LogEntry.objects.filter(happened(cluster), cluster=cluster, level__gte=3, at__gte=since).count()
 
 
 def _errors_tone(summary: Summary) -> str:

@@ -27,6 +27,7 @@ from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.sheets import changes as changesheet
+from clusters.presenters.until_moment import operation_then
 from clusters.presenters.words.names import Names, names_of
 
 ROWS_PER_QUERY = 500
@@ -114,7 +115,7 @@ def _move(move: PastMove) -> Line:
 def _all(cluster: Cluster, spec: ListSpec) -> Iterable[Any]:
     if spec.kind in listing.STORED:
         found = listing.stored(cluster, spec)
-        return _stored(changesheet.with_moves(found) if spec.kind == "operation" else found)
+        return map(operation_then, _stored(changesheet.with_moves(found) if spec.kind == "operation" else found))
     rows = {item.id: item for item in state_of(cluster).kinds.get(spec.kind, {}).values()}
     return [rows[key] for key in listing.every(cluster, spec) if key in rows]
 

@@ -44,8 +44,10 @@ _cache: dict[int, tuple[int, TilesByNode]] = {}
 """By cluster, with the number of the observation."""
 
 
-def tiles_by_node(cluster_id: int, state: State) -> TilesByNode:
-    """Return the roles of each node, without the internal groups of the cluster."""
+def tiles_by_node(cluster_id: int | None, state: State) -> TilesByNode:
+    """Return the roles of each node, without the internal groups of the cluster. Without an id, nothing is cached."""
+    if cluster_id is None:
+        return _updated(TilesByNode({}, {}), (), state.all(Role))
     cached = _cache.get(cluster_id)
     observation, changes = changes_since(cluster_id, Role.kind, state, cached[0] if cached else NEVER)
     if cached is None or changes is None:

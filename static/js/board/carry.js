@@ -52,6 +52,7 @@
 
   const begin = async (machine, byKeyboard) => {
     stop();
+    if (document.body.matches('.past')) return;
     const selected = page.selected(),
       ids = selected.includes(machine.dataset.id) ? selected : [machine.dataset.id],
       isDisconnected = document.body.matches('.stale, .actions-off'),

@@ -25,10 +25,13 @@
   const load = async () => {
     timer = 0;
     const wanted = text();
-    const answer = await fetch(`${main.dataset.matches}?${new URLSearchParams({ q: wanted })}`, {
-      headers: { 'X-Requested-With': 'live' },
-      signal: AbortSignal.timeout(ANSWER_WITHIN),
-    }).catch(() => null);
+    const answer = await fetch(
+      `${main.dataset.matches}?${new URLSearchParams({ q: wanted, at: document.body.dataset.moment ?? '' })}`,
+      {
+        headers: { 'X-Requested-With': 'live' },
+        signal: AbortSignal.timeout(ANSWER_WITHIN),
+      },
+    ).catch(() => null);
     const nodes = answer?.ok && !answer.redirected ? await answer.json().catch(() => null) : null;
     if (!nodes || wanted !== text()) return;
     found = new Set(nodes);

@@ -15,7 +15,7 @@
     }
   };
   const load = async () => {
-    if (isLoading || document.hidden || document.body.matches('.stale, .actions-off')) return;
+    if (isLoading || document.hidden || document.body.matches('.stale, .actions-off, .past')) return;
     isLoading = true;
     try {
       const answer = await fetch(`${address}?at=${version}`, {

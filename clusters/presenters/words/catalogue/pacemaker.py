@@ -284,6 +284,7 @@ CONNECTION_ERRORS = {
         "The address of %(node)s is not valid: %(address)s. Enter a host name, and a port if needed."
     ),
     "options-missing": lazy("The address is incomplete. Missing: %(names)s."),
+    "not-observed": lazy("The console did not observe this cluster at that time."),
     "no-view-with-quorum": lazy(
         "The nodes that respond have no quorum: %(nodes)s. They stop their roles. Check the other nodes and the "
         "network."

@@ -1,0 +1,66 @@
+"""Seeded storms store pages while they run. Afterwards, the page of each moment equals what was shown then."""
+
+import re
+from datetime import datetime
+from difflib import unified_diff
+from random import Random
+
+import pytest
+
+from clusters.ledger import stored_states
+from clusters.models import Incident, StoredState
+from tests.history.observed_cluster import ObservedCluster, texts
+from tests.simulation.random_scenario import RandomScenario, create_scenario
+from tests.simulation.storm import create_cluster
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+LISTS = ("", "roles/", "nodes/?view=list", "nodes/?view=board", "disks/", "networks/", "events/", "operations/")
+ONLY_PRESENT = ("seen", "data-apart", "pane-header")
+"""The age of the data, the running clock, and the heading of the tree."""
+
+
+def addresses(run: ObservedCluster, scenario: RandomScenario, chance: Random) -> list[str]:
+    """Return all lists, and the pages of some objects."""
+    role, node = chance.choice(scenario.roles), chance.choice(scenario.nodes)
+    incidents = [f"incidents/{row.pk}/" for row in Incident.objects.filter(cluster=run.cluster)[:1]]
+    objects = [f"roles/?sel={role}", f"roles/{role}", f"roles/{role}?tab=history", f"roles/{role}?tab=events"]
+    return [*LISTS, *objects, f"nodes/{node}", f"dependencies/{role}", "quorum/", *incidents]
+
+
+def shown(html: str) -> list[str]:
+    return [re.sub(r"\d+ ?%", "%", text) for text in texts(html, ("strip", "tree", "main"), ONLY_PRESENT)]
+
+
+def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(stored_states, "CHANGES_PER_STATE", 25)
+    scenario, chance = create_scenario(seed), Random(seed)
+    run = ObservedCluster(create_cluster(scenario), monkeypatch)
+    stored: list[tuple[datetime, str, list[str]]] = []
+    for _at, line in scenario.plan[:lines]:
+        run.request(line)
+        for _ in range(2):
+            run.advance(chance.choice((1, 3, 10, 40)))
+            chosen = chance.sample(addresses(run, scenario, chance), pages)
+            stored += [(run.at, address, shown(run.page(address))) for address in chosen]
+        if chance.random() < 0.7:
+            stored_states.store_next(run.cluster.pk)
+    run.advance(300)
+    assert StoredState.objects.exists()
+    chance.shuffle(stored)
+    differences = [
+        f"{address} at {at}: {difference}"
+        for at, address, then in stored
+        if (difference := list(unified_diff(then, shown(run.page(address, at)), n=1, lineterm=""))[2:])
+    ]
+    assert not differences, "\n".join(sorted(differences))
+
+
+def test_pages_of_a_short_storm_equal_what_was_shown(monkeypatch: pytest.MonkeyPatch) -> None:
+    check_storm(3, 8, 2, monkeypatch)
+
+
+@pytest.mark.storm
+@pytest.mark.parametrize("seed", range(12))
+def test_pages_of_a_storm_equal_what_was_shown(seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    check_storm(seed, 25, 3, monkeypatch)
