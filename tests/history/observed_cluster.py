@@ -87,7 +87,7 @@ class ObservedCluster:
     def page(self, address: str, at: datetime | None = None, status: int = 200) -> str:
         """Return a page of the cluster."""
         response = self.client.get(with_moment(self.path + address, at))
-        assert response.status_code == status, address
+        assert response.status_code == status, f"{address}: {texts(response.content.decode(), ('main',))[:3]}"
         return response.content.decode()
 
 
