@@ -1,9 +1,11 @@
 """Writes the state of any cluster as the set-up of a scenario, and creates simulated clusters from set-ups."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import datetime, tzinfo
 
+from clusters.backends.simulator.copies.differences import Difference, of_cluster
+from clusters.backends.simulator.copies.from_state import simulated_state
+from clusters.backends.simulator.copies.replacing import Replacements
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.backends.simulator.scenario.cluster_verbs import CLUSTER
 from clusters.backends.simulator.scenario.language import ScenarioError, parse
@@ -12,25 +14,13 @@ from clusters.backends.simulator.scenario.progress import Progress
 from clusters.backends.simulator.scenario.runner import set_up
 from clusters.domain.changed import updated
 from clusters.domain.items import key_of
-from clusters.domain.messages import Message
 from clusters.domain.state import State
 from vms.backends.simulated import VIRTUAL_MACHINES
+from vms.backends.simulated.differences import of_machines
+from vms.backends.simulated.new_names import RULES
 from vms.backends.simulated.scenario import VOCABULARY
 
-
-@dataclass(frozen=True, slots=True)
-class Difference:
-    what: Message
-    effect: Message
-    matters: bool
-
-
-def differences(state: State) -> tuple[Difference, ...]:
-    return ()
-
-
-def numbering(state: State) -> dict[str, int]:
-    return {}
+NEUTRAL_NAME = "CLUSTER"
 
 
 def write_setup(
@@ -41,12 +31,35 @@ def write_setup(
     replace_names: bool = False,
     numbers: Mapping[str, int] | None = None,
 ) -> str:
+    """Return the first block of a scenario, with its transcript. Raises ValueError for a state without nodes.
+
+    `numbers` is the `numbering` of an earlier state: with it, objects get the same replaced names again. If names are
+    replaced, so is a `name` that contains that of the original.
+    """
+    state = simulated_state(state)
+    if replace_names:
+        name = NEUTRAL_NAME if state.cluster.name and state.cluster.name.casefold() in name.casefold() else name
+        state = Replacements(state, RULES, numbers).replaced_state()
     named = state.with_changes([(key_of(state.cluster), updated(state.cluster, name=name))])
     return writing.write(named, at, zone, (*CLUSTER.layouts, *VOCABULARY.layouts))
 
 
+def numbering(state: State, earlier: Mapping[str, int] | None = None) -> dict[str, int]:
+    """Return the numbers in the replaced names, after those of an earlier copy. The keys contain real names and ids."""
+    replacements = Replacements(simulated_state(state), RULES, earlier)
+    replacements.replaced_state()
+    return replacements.numbers
+
+
 def engine_from_setup(text: str) -> Engine:
+    """Return the cluster that the first block of a scenario creates. Raises ScenarioError."""
     blocks = parse(text).blocks
     if not blocks:
         raise ScenarioError(1, "a scenario begins with a cluster")
     return set_up(Progress(VIRTUAL_MACHINES, VOCABULARY), blocks[0].lines)
+
+
+def differences(state: State) -> tuple[Difference, ...]:
+    """Return what a copy of this state cannot have; first what matters in a rehearsal."""
+    found = (*of_machines(state), *of_cluster(state, VIRTUAL_MACHINES))
+    return tuple(sorted(found, key=lambda difference: not difference.matters))

@@ -8,6 +8,7 @@ from clusters.backends.simulator.cluster.older_clusters import COMPLETE
 from clusters.backends.simulator.copies import changes, faults, networks, nodes, roles, storage
 from clusters.backends.simulator.engine.engine import Engine, Tables
 from clusters.backends.simulator.engine.facts import Facts
+from clusters.backends.simulator.quorum.witness import NAMES
 from clusters.backends.simulator.storage import volumes
 from clusters.domain.changed import updated
 from clusters.domain.items import ClusterInfo, Item, Limits, Witness, key_of
@@ -49,7 +50,18 @@ def simulated_state(state: State) -> State:
         raise ValueError("a cluster has at least one node")
     devices = (witness for witness in state.all(Witness) if witness.type is WitnessKind.DEVICE)
     items: list[Item] = [_simulated(state.cluster), *(updated(device, type=WitnessKind.SHARE) for device in devices)]
+    if needs_one_of_two_nodes(state):
+        info = _simulated(state.cluster)
+        items[0] = updated(info, votes=3, votes_needed=2, votes_present=info.votes_present + 1)
+        items.append(Witness("witness", NAMES[WitnessKind.SHARE], WitnessKind.SHARE, vote=1))
     return state.with_changes((key_of(item), item) for item in items)
+
+
+def needs_one_of_two_nodes(state: State) -> bool:
+    """Return whether either of two nodes has quorum alone, as with `two_node` of corosync. Windows needs a witness."""
+    info = state.cluster
+    has_witness = any(witness.type is not WitnessKind.NONE for witness in state.all(Witness))
+    return (info.votes, info.votes_needed) == (2, 1) and not has_witness and windows_version(info) is None
 
 
 def _items(state: State) -> Iterator[Item]:

@@ -5,12 +5,15 @@ Items are replaced, never changed.
 """
 
 from collections.abc import Iterable, Set
+from operator import attrgetter
 from typing import cast
 
 from clusters.domain.bookings import Bookings
 from clusters.domain.items import Item, Node, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.state import State
+
+IN_ORDER = attrgetter("kind", "id")  # the order of keys; comparing them takes three times as long
 
 
 class Facts(State):
@@ -94,7 +97,7 @@ class Facts(State):
     def snapshot(self) -> State:
         """Return the present state, immutable; it shares unchanged kinds of items with the snapshot before."""
         if self._changed_keys:
-            changes = ((key, self.get(key)) for key in sorted(self._changed_keys))
+            changes = ((key, self.get(key)) for key in sorted(self._changed_keys, key=IN_ORDER))
             self._last_snapshot = self._last_snapshot.with_changes(changes)
             self._changed_keys.clear()
         return self._last_snapshot
