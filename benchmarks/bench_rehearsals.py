@@ -16,10 +16,6 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
 
-import django
-
-django.setup()
-
 from benchmarks.report import Figures, add_json, show
 from clustermgr.drills import run_drills
 from clusters.domain.drills.results import Verdict
@@ -30,6 +26,7 @@ from vms.backends.simulated import samples
 
 AT = datetime(2026, 1, 1, tzinfo=UTC)
 TICK_SECONDS = 0.05
+TARGET_SECONDS = 600
 TIMEOUT_SECONDS = 7200
 
 
@@ -67,7 +64,8 @@ def main() -> None:
     add_json(parser)
     arguments = parser.parse_args()
     state = with_sites(samples.large(AT, arguments.nodes, arguments.machines).state())
-    show({"rehearsals": asyncio.run(measure(state))}, arguments.json)
+    title = f"rehearsals with {arguments.nodes} nodes and {arguments.machines} machines"
+    show(title, {"this version": asyncio.run(measure(state))}, {"time, s": TARGET_SECONDS}, arguments.json)
 
 
 if __name__ == "__main__":

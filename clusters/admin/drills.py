@@ -1,0 +1,23 @@
+"""Lists the runs of the ready-made rehearsals, their schedules, and accepted losses. They are changed on their page."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters import models
+from clusters.admin.names import call
+from clusters.admin.readonly import ReadOnly, SeenBySuperusers, show
+
+
+class DrillAdmin(ReadOnly, SeenBySuperusers):
+    """Other users see the same on the page of each cluster."""
+
+
+call(models.DrillRun, lazy("run of rehearsals"), lazy("runs of rehearsals"))
+call(models.NightlyDrill, lazy("nightly rehearsal"), lazy("nightly rehearsals"))
+call(models.AcceptedLoss, lazy("accepted loss"), lazy("accepted losses"))
+
+for _model, _columns in (
+    (models.DrillRun, "cluster requested_by_name requested_at ended_at"),
+    (models.NightlyDrill, "cluster hour"),
+    (models.AcceptedLoss, "cluster key reason accepted_by_name accepted_at"),
+):
+    show(_model, DrillAdmin, _columns, "cluster", fields=_columns.split(), readonly_fields=_columns.split())

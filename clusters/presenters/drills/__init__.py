@@ -1,0 +1,1 @@
+"""The report of the ready-made rehearsals: its answer, its findings and its table."""
