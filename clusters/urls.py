@@ -118,6 +118,7 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("clusters/add/<slug:step>/", adding.step, name="add-step"),
     path("clusters/<slug:slug>/", pages.cluster, name="cluster"),
     path("clusters/<slug:slug>/protections/", include("clusters.views.protections")),
+    path("clusters/<slug:slug>/rehearsals/", include("clusters.views.drills")),
     path("clusters/<slug:slug>/connection/", connection.page, name="connection"),
     path("clusters/<slug:slug>/connection/tests/", connection.test, name="connection-tests"),
     path("clusters/<slug:slug>/connection/change/<slug:step>/", connection.change, name="connection-change"),

@@ -12,6 +12,7 @@ from clusters.models.company_account import CompanyAccount, DirectoryGroup
 from clusters.models.copy import Copy
 from clusters.models.credential import Credential
 from clusters.models.directory import Directory
+from clusters.models.drill import AcceptedLoss, DrillRun, NightlyDrill
 from clusters.models.factor import FactorNotice, FactorRule
 from clusters.models.history import Change, LogEntry, Transition
 from clusters.models.incident import Incident
@@ -39,6 +40,7 @@ from clusters.models.total import Total
 from clusters.models.wall import PairingCode, Screen, Wall
 
 __all__ = (
+    "AcceptedLoss",
     "ActiveFault",
     "AffinityRule",
     "AlertAddress",
@@ -62,6 +64,7 @@ __all__ = (
     "Directory",
     "DirectoryGroup",
     "Disk",
+    "DrillRun",
     "FactorNotice",
     "FactorRule",
     "Gauge",
@@ -78,6 +81,7 @@ __all__ = (
     "LogEntry",
     "MaskedNumber",
     "Network",
+    "NightlyDrill",
     "Node",
     "Observed",
     "OpenIdLinkRequest",

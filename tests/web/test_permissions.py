@@ -42,6 +42,8 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(("recordings", "recording-switch"), ()),
     **dict.fromkeys(("recording", "recording-scenario"), ("1",)),
     **dict.fromkeys(("copy", "copy-reset"), ()),
+    **{f"rehearsals{end}": () for end in ("", "-start", "-progress", "-nights")},
+    **{f"rehearsals-{end}": ("1",) for end in ("cancel", "accept", "sheet")},
     "menu": ("role", "dc-02"),
     **dict.fromkeys(("do", "command"), ("live-migrate",)),
     "properties-command": (),

@@ -4,7 +4,7 @@ from datetime import date, datetime, timedelta
 
 
 def latest_night(hour: int, now: datetime) -> date:
-    """Return the last date on which the hour has begun. On the days on which the clock is changed, that happens once."""
+    """Return the last date on which the hour has begun, or was skipped for summer time."""
     return now.date() if now.hour >= hour else now.date() - timedelta(days=1)
 
 

@@ -114,6 +114,7 @@ OBJECT_PAGES: list[ObjectPage] = [
         place=60,
     ),
     _cluster_page("validation", format_lazy("{}…", lazy("Validate cluster")), "stethoscope", "validation", REPORTS, 10),
+    _cluster_page("rehearsals", lazy("What the cluster survives"), "flask", "rehearsals", REPORTS, 30),
     _cluster_page("validation-report", lazy("View validation report"), "file-text", "validation-latest", REPORTS, 20),
     _changes_page("friday", lazy("What has changed since Friday?"), 62, None),
     _changes_page("yesterday", lazy("What has changed since yesterday?"), 24),
