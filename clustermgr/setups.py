@@ -51,6 +51,15 @@ def numbering(state: State, earlier: Mapping[str, int] | None = None) -> dict[st
     return replacements.numbers
 
 
+def replaced_ids(state: State, numbers: Mapping[str, int] | None = None) -> dict[str, str]:
+    """Return the id that each object has in a copy with replaced names, by its real id. If objects of several kinds
+    have the same id, a node counts before a role, and that before a disk."""
+    replacements = Replacements(simulated_state(state), RULES, numbers)
+    replacements.replaced_state()  # numbers the objects in the same order as `write_setup`
+    kinds = ("rule", "set", "resource", "network", "disk", "role", "node")
+    return {item.id: replacements.replaced(item).id for kind in kinds for item in state.kinds.get(kind, {}).values()}
+
+
 def engine_from_setup(text: str) -> Engine:
     """Return the cluster that the first block of a scenario creates. Raises ScenarioError."""
     blocks = parse(text).blocks

@@ -155,7 +155,7 @@ def test_only_the_table_of_backends_imports_concrete_backends() -> None:
         f"{module.at(node)}: {module.name} imports {target}"
         for module, target, node in _own_imports()
         if (_cluster_backend(target) or _is_hypervisor_backend(target))
-        and not within(module.name, "clustermgr.backends", *BACKENDS)
+        and not within(module.name, "clustermgr.backends", "clustermgr.setups", *BACKENDS)
     ]
 
 

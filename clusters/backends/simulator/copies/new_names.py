@@ -159,7 +159,9 @@ RULES: Rules = {
         **like_id(ROLE), "status": kept, "owner": NODE, "target": NODE, "home": NODE, "preferred_owners": NODE,
         "anti_affinity": labelled("group"), "apart_always": labelled("group"), "failed_nodes": _failed_nodes,
     },
-    FileShare: {"name": labelled("share"), "disk": DISK, "path": lambda names, item, _: f"\\{names.label('share', item.name)}"},
+    FileShare: {
+        "name": labelled("share"), "disk": DISK, "path": lambda names, item, _: "\\" + names.label("share", item.name),
+    },
     Resource: {
         "id": RESOURCE, "name": _resource_name, "role": ROLE, "type": lambda names, item, _: _type(item),
         "depends_on": RESOURCE, "depends_on_any": RESOURCE, "possible_owners": NODE, "owner": NODE,

@@ -14,6 +14,7 @@ from clusters.domain.unclustered_disks import UnclusteredDisk
 
 GB = 1024
 A_NODE, A_DISK, A_ROLE = reference("node"), reference("disk"), reference("role")
+WITNESS_TYPE = choice({kind.value: kind for kind in (*NAMES, WitnessKind.NONE)})
 DISK_WORDS = {"owner": "on", "capacity_mb": "size", "used_mb": "used"}
 DISK_SHAPE = Shape(Disk, DISK_WORDS, {"on": A_NODE, "role": A_ROLE})
 NODE_SHAPE = Shape(
@@ -136,7 +137,7 @@ WITNESS = Layout(
     "witness",
     Shape(
         Witness, {"vote": "current_vote"},
-        {"disk": A_DISK, "current_vote": VOTE, "type": choice({kind.value: kind for kind in (*NAMES, WitnessKind.NONE)})},
+        {"disk": A_DISK, "current_vote": VOTE, "type": WITNESS_TYPE},
     ),
     title="type",
     implied=["id"],

@@ -7,12 +7,13 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import MISSING, dataclass, field, fields
 from datetime import datetime
 from functools import cached_property
-from operator import attrgetter
+from operator import attrgetter, itemgetter
 from typing import Any, get_type_hints
 
 from clusters.backends.simulator.scenario.observed.names import Names
 from clusters.backends.simulator.scenario.observed.notations import Notation, of_type
 from clusters.domain.items import Disk, Item
+from clusters.domain.legible import Named
 from clusters.domain.profiles import Profile
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
@@ -54,6 +55,9 @@ class Shape:
         self._fields = {(words or {}).get(part.name, part.name): part.name for part in kept}
         self._notations = notations or {}
         self._read = attrgetter(*self._fields.values())
+        self._left_out = {part.name: part.default for part in fields(item) if part.name in without}
+        self._values_of = itemgetter(*self._fields)
+        self._setters = [getattr(item, name).__set__ for name in (*self._fields.values(), *self._left_out)]
         pairs = zip(self._fields, kept, strict=True)
         self.defaults = {word: part.default for word, part in pairs if part.default is not MISSING}
 
@@ -70,7 +74,14 @@ class Shape:
         return dict(zip(self._fields, self._read(item), strict=True))
 
     def make(self, values: Values, **others: Any) -> Any:
-        return self.item(**{name: values[word] for word, name in self._fields.items()}, **others)
+        """Return the object. Its slots are set directly, because the constructor takes longer."""
+        made = object.__new__(self.item)
+        rest = (self._left_out | others).values()
+        for setter, value in zip(self._setters, (*self._values_of(values), *rest), strict=True):
+            setter(made, value)
+        if isinstance(made, Named):
+            made.__post_init__()
+        return made
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,10 +95,9 @@ class Part:
 
 class Layout:
     """One verb. `usual` has constants, functions that may use the words before them, and `...` for required words.
-    `title` is the word that
-    follows the verb; `always` are written first, also with their usual value. `implied` are never written.
 
-    `select` returns the values of the objects to write, and `build` the objects of a line. `kinds` are those under which
+    `title` is the word after the verb. `always` are written first, also with their usual value, and `implied` never.
+    `select` returns the values of the objects to write, and `build` the objects of a line. Under its `kinds`,
     other lines refer to the object.
     """
 
@@ -115,14 +125,13 @@ class Layout:
         self.notations |= extra or {}
         # Ids are long and seldom of interest, so they are last.
         others = (word for word in self.notations if word not in {title, *self.always})
-        self.ordered = sorted(others, key=lambda word: word in ("id", "uuid"))
+        ordered = sorted(others, key=lambda word: word in ("id", "uuid"))
         given: dict[str, Any] = {"id": same_as("name")} if "id" in self.notations and title == "name" else {}
         given |= usual or {}
         self.derived: dict[str, Usual] = {word: value for word, value in given.items() if callable(value)}
         defaults = {word: value for shape in shapes for word, value in shape.defaults.items()} | given
-        self.constants = {
-            word: value for word, value in defaults.items() if word not in self.derived and value is not ...
-        }
+        self.constants = {word: value for word, value in defaults.items() if not (callable(value) or value is ...)}
+        self.expected = [(word, self.constants.get(word, ...)) for word in ordered]
         self.required = [word for word in self.notations if word not in {title, *self.constants, *self.derived}]
 
 

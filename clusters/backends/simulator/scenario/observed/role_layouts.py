@@ -2,6 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
+from functools import lru_cache
+from operator import itemgetter
 from typing import Any
 
 from clusters.backends.simulator.scenario.observed.hardware_layouts import A_DISK, A_NODE, GB
@@ -18,6 +20,7 @@ from clusters.backends.simulator.scenario.observed.notations import (
 )
 from clusters.backends.simulator.storage.volumes import DISK_TYPE
 from clusters.domain.affinity import AffinityRule
+from clusters.domain.changed import changed
 from clusters.domain.file_shares import FileShare
 from clusters.domain.items import Disk, GroupSet, Item, Resource, Role
 from clusters.domain.lifecycle import ROLE_STATUSES, role_severity
@@ -55,6 +58,7 @@ POLICY_NOTATIONS: Mapping[str, Notation] = {
     word: notation for word, notation in RESOURCE_SHAPE.notations(()).items() if word in POLICY
 }
 USUAL_POLICY = {word: RESOURCE_SHAPE.defaults[word] for word in POLICY}
+_policy_of = itemgetter(*POLICY)
 RESOURCE_STATES = {RoleState.ONLINE: ResourceState.ONLINE, RoleState.UNKNOWN: ResourceState.UNKNOWN}
 USUAL_OF_ROLES: Mapping[str, Any] = {
     **USUAL_POLICY,
@@ -72,7 +76,9 @@ def role_values(scene: Scene, roles: Iterable[Role]) -> Iterator[Values]:
     for role in roles:
         own = in_order(resources[role.id])
         first, *others = [RESOURCE_SHAPE.values(resource) for resource in own] or [USUAL_POLICY]
-        common = {word: first[word] for word in POLICY if all(other[word] == first[word] for other in others)}
+        common = {word: first[word] for word in POLICY}
+        for other in others:
+            common = {word: value for word, value in common.items() if other[word] == value}
         yield ROLE_SHAPE.values(role) | USUAL_POLICY | common | {"resources": own}
 
 
@@ -82,10 +88,15 @@ def in_order(resources: Iterable[Resource]) -> tuple[Resource, ...]:
 
 def usual_resource(role: Values, identity: str, name: str, kind: str, *depends_on: str) -> Resource:
     """Return a resource with the state and the policy of its role."""
-    own = {"id": identity, "name": name, "role": role["id"], "type": kind, "depends_on": depends_on}
-    policy = {word: role[word] for word in POLICY}
-    resource: Resource = RESOURCE_SHAPE.make(RESOURCE_SHAPE.defaults | policy | own | {"state": _state(role)})
-    return resource
+    example = _example(_state(role), _policy_of(role))
+    return changed(example, id=identity, name=name, role=role["id"], type=kind, depends_on=depends_on)
+
+
+@lru_cache(maxsize=100)
+def _example(state: ResourceState, policy: tuple[Any, ...]) -> Resource:
+    values = {"id": "", "name": "", "role": "", "state": state, **dict(zip(POLICY, policy, strict=True))}
+    example: Resource = RESOURCE_SHAPE.make(RESOURCE_SHAPE.defaults | values)
+    return example
 
 
 def role_items(values: Values, scene: Scene, disks: Iterable[str]) -> list[Item]:

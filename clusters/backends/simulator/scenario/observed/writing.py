@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, tzinfo
 
-from clusters.backends.simulator.copies.from_state import simulated_state
 from clusters.backends.simulator.scenario.language import RULE
 from clusters.backends.simulator.scenario.observed import cluster_line
 from clusters.backends.simulator.scenario.observed.layouts import Layout, Scene, Values
@@ -21,8 +20,7 @@ INTRODUCTION = (
 
 
 def write(state: State, at: datetime, zone: tzinfo, layouts: Sequence[Layout]) -> str:
-    """Return the set-up with its transcript. Raises ValueError for a state without nodes."""
-    state = simulated_state(state)
+    """Return the set-up with its transcript. The state has the version and the witness of a simulated cluster."""
     scene = Scene(state, at, PROFILES[state.cluster.profile])
     scene.state = cluster_line.without_usual_votes(scene)
     for kind in {kind for layout in layouts for kind in layout.kinds}:
@@ -75,7 +73,9 @@ def _lines(layout: Layout, values: Values, scene: Scene, indent: str = "") -> li
 
 
 def _words(layout: Layout, values: Values, scene: Scene) -> list[str]:
-    usual = layout.constants | {word: find(values, scene) for word, find in layout.derived.items()}
-    first = [word for word in layout.always if values[word] != "" or usual.get(word) != ""]
-    others = [word for word in layout.ordered if values[word] != usual.get(word, ...)]
+    derived = {word: find(values, scene) for word, find in layout.derived.items()}
+    first = [word for word in layout.always if values[word] != "" or (layout.constants | derived).get(word) != ""]
+    others = [
+        word for word, usual in layout.expected if values[word] != (derived.get(word, ...) if usual is ... else usual)
+    ]
     return [f"{word}={quoted(layout.notations[word].write(values[word], scene.names))}" for word in (*first, *others)]
