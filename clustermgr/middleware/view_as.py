@@ -15,7 +15,7 @@ from clusters.views.access.view_as import ended, refused
 
 AS_SUPERUSER = frozenset({"view-as-stop", "logout", "set_language"})
 GENERAL_PAGES = frozenset(
-    "start find terms document incidents handover columns access approvals approval-count".split()
+    "start find terms document incidents handover columns access approvals approval-count timebar-clusters".split()
 )
 """The only pages outside clusters. Tokens, sessions and second factors of the person stay private."""
 CLUSTER_PAGES = "clusters/<slug:slug>/"

@@ -33,6 +33,7 @@ def as_text(report: Report) -> str:
     parts = [
         _wrap(f"{report.title}. {report.lead}".strip()),
         f"{_('Open in the console')}: {report.url}",
+        *([f"{_('Show this moment')}: {report.moment_url}"] if report.moment_url else []),
         *("\n".join([section.title.upper(), "", *_lines(section)]) for section in report.sections),
         "\n".join(["-- ", _wrap(f"{report.place}, {report.word.lower()}. {report.note}".strip())]),
     ]

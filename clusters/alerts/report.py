@@ -34,6 +34,7 @@ from clusters.presenters.incidents.texts import (
 )
 from clusters.presenters.lists.quorum import quorum_words
 from clusters.presenters.pages.spare_capacity import unplaced
+from clusters.presenters.timebar.addresses import record_address
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names, names_of
@@ -75,6 +76,7 @@ class Report:
     url: str
     sections: tuple[Section, ...] = ()
     note: str = ""
+    moment_url: str = ""  # shows the cluster when the incident began
 
 
 def report(row: Incident, stage: Stage, first_at: datetime | None = None) -> Report:
@@ -97,6 +99,7 @@ def report(row: Incident, stage: Stage, first_at: datetime | None = None) -> Rep
         title=incident_title(incident),
         lead=_lead(incident, snapshot.state, names, ZoneInfo(row.cluster.time_zone)),
         url=incident_url(row),
+        moment_url=settings.CONSOLE_URL + record_address(row.cluster.slug, row.began_at),
         sections=tuple(section for section in sections if section.rows),
         note="" if is_over else _("One more message follows when the incident is over."),
     )

@@ -20,6 +20,7 @@ class Change(models.Model):
     class Meta:
         indexes = [
             models.Index(fields=["cluster", "seq"], name="change_by_seq"),
+            models.Index(fields=["cluster", "at"], name="change_by_time"),
             models.Index(fields=["cluster", "kind", "key", "seq"], name="change_by_object"),
         ]
 

@@ -15,6 +15,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from clusters.live.fragment_cache import render_cached
+from clusters.presenters.timebar.addresses import record_address
 from clusters.presenters.words.states import StateMark
 
 register = template.Library()
@@ -60,6 +61,24 @@ def moment(at: datetime | None, show: str = "clock") -> SafeString:
     # An age needs the browser's clock: a date in its place would read "checked 2026-01-05 12:00:00 ago".
     text = "…" if show in _AGES else f"{at:%Y-%m-%d %H:%M:%S}"
     return format_html('<time datetime="{}" data-show="{}">{}</time>', at.isoformat(), show, text)
+
+
+@register.simple_tag
+def moment_link(slug: str, at: datetime, show: str = "clock", in_grid: bool = False) -> SafeString:
+    """Draw a time that leads to this moment of the cluster; without a slug, only the time.
+
+    A grid has one tab stop. Its users find the same link in the details of the row.
+    """
+    if not slug:
+        return moment(at, show)
+    link = '<a class="to-moment" href="{}" tabindex="-1">{}</a>' if in_grid else '<a class="to-moment" href="{}">{}</a>'
+    return format_html(link, record_address(slug, at, show == "wall"), moment(at, show))
+
+
+@register.simple_tag
+def moment_address(slug: str, at: datetime) -> str:
+    """Return the address of this time of the cluster."""
+    return record_address(slug, at)
 
 
 @register.simple_tag

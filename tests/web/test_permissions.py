@@ -22,7 +22,7 @@ from vms.urls import urlpatterns as machine_patterns
 
 USER_ADDRESSES = {"start": (), "find": (), "incidents": (), "sessions": (), "sessions-end": (), "columns": ("role",)}
 USER_ADDRESSES |= {"query-save": (), "query-delete": (1,), "handover": (), "document": ("terms",), "terms": ("en",)}
-USER_ADDRESSES |= {"access": (), "view-as-stop": ()}
+USER_ADDRESSES |= {"timebar-clusters": (), "access": (), "view-as-stop": ()}
 USER_ADDRESSES |= {"approvals": (), "approval-count": ()}
 USER_ADDRESSES |= {f"approval-{end}": ("ap-1",) for end in ("approve", "reject", "withdraw", "emergency", "forecast")}
 USER_ADDRESSES |= {"view": ("node",), "powershell-module": ()}
@@ -65,6 +65,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "checkpoint": ("apply", "dc-02"),
     "evacuation": ("csv-02",),
     "balancing": (),
+    "timebar-moment": (),
     **dict.fromkeys(("node", "node-roles"), ("ams-hv01",)),
     "dependencies": ("dc-02",),
 }

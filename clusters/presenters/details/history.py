@@ -113,6 +113,7 @@ class History:
     periods: tuple[Period, ...]
     causes: tuple[Reason, ...]
     sheet: str
+    slug: str
 
 
 def history(subject: Subject) -> History:
@@ -139,6 +140,7 @@ def history(subject: Subject) -> History:
         tuple(Period(name, str(label), name == period) for name, (label, *_lengths) in PERIODS.items()),
         _causes(counts, cause),
         _sheet(subject, cause),
+        subject.slug,
     )
 
 

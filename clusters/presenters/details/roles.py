@@ -79,7 +79,7 @@ def why_facts(subject: Subject) -> tuple[Fact, ...]:
     if move:
         facts += [
             Fact(_("Reason"), move.cause, hint=move.evidence, long=bool(move.evidence)),
-            Fact(_("Requested by"), move.who, at=move.at),
+            Fact(_("Requested by"), move.who, at=move.at, slug=subject.slug),
         ]
     if role.home and role.home != role.owner:
         facts.append(Fact(_("Failback to"), subject.names.get(role.home, role.home), hint=_("drained from this node")))
@@ -255,8 +255,8 @@ def event_table(subject: Subject) -> Table:
     entries = LogEntry.objects.filter(happened(subject.cluster), about(subject.state, key), cluster=subject.cluster)
     rows = tuple(
         TableRow((
-            Cell(mark=states.mark(states.LEVEL, entry.level)), Cell(at=entry.at), Cell(str(entry.code), "num"),
-            Cell(events.event_text(entry, subject.names), "info"),
+            Cell(mark=states.mark(states.LEVEL, entry.level)), Cell(at=entry.at, slug=subject.slug),
+            Cell(str(entry.code), "num"), Cell(events.event_text(entry, subject.names), "info"),
         ))
         for entry in entries.order_by("-at", "-id")[:MAX_EVENTS]
     )  # fmt: skip

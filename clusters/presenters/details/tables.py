@@ -1,13 +1,13 @@
 """Creates tabs from a list of facts or columns, so that they need no function of their own."""
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.utils.functional import Promise
 
 from clusters.presenters.details.details import Subject, TabSpec
-from clusters.presenters.lists.definition import Column
+from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, Note, Table, TableRow
 from clusters.presenters.words.fields import value_word
 
@@ -51,7 +51,12 @@ def table_tab(
 
     def build(subject: Subject) -> Table:
         heads = tuple(str(column.label) for column in columns)
-        rows = tuple(TableRow(tuple(column.cell(item, subject.names) for column in columns)) for item in items(subject))
+        rows = tuple(TableRow(tuple(_cell(column, item, subject) for column in columns)) for item in items(subject))
         return Table(str(label), heads, rows, str(empty))
 
     return TabSpec(name, label, TABLE, build)
+
+
+def _cell(column: Column, item: Any, subject: Subject) -> Cell:
+    cell = column.cell(item, subject.names)
+    return replace(cell, slug=subject.slug) if cell.at else cell

@@ -47,6 +47,7 @@ class IncidentLine:
     text: str
     level: StateMark
     cluster: str
+    slug: str
     at: datetime
     contact: Contact
     speed: float
@@ -132,6 +133,7 @@ def present_incident_line(cluster: Cluster, row: Row) -> IncidentLine:
         text=_text(cluster, incident),
         level=level_mark(incident.highest_level if incident.ended_at else incident.level),
         cluster=marked_name(cluster),
+        slug=cluster.slug,
         at=incident.began_at,
         contact=summary.contact,
         speed=summary.info.speed if summary.info else 1.0,

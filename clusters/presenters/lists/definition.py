@@ -25,6 +25,7 @@ class Cell:
     at: datetime | None = None
     show: str = "clock"  # "wall" if the time is by the console's clock, not by the cluster's
     processors: str = ""  # the id of a node whose processor use the page requests
+    slug: str = ""  # in tables: the time leads to its moment in this cluster
     href: str = ""  # only in rows of lists
 
 

@@ -31,6 +31,7 @@ class Fact:
     hint: str = ""
     long: bool = False
     setting: str = ""
+    slug: str = ""  # the time leads to its moment in this cluster
     has_lines: bool = False  # the text keeps its line breaks
 
 

@@ -25,6 +25,7 @@ class Row:
     href: str
     calm: bool
     cells: tuple[Cell, ...]
+    slug: str
 
 
 def present_row(kind: str, item: Any, names: Names, slug: str) -> Row:
@@ -33,7 +34,7 @@ def present_row(kind: str, item: Any, names: Names, slug: str) -> Row:
     key = str(getattr(item, list_kind.key))
     cells = tuple([column.cell(item, names) for column in list_kind.columns])
     name, is_calm = list_kind.name(item, names), list_kind.is_calm(item)
-    return Row(dom_id(Key(kind, key)), kind, key, name, href(kind, slug, key), is_calm, cells)
+    return Row(dom_id(Key(kind, key)), kind, key, name, href(kind, slug, key), is_calm, cells, slug)
 
 
 def href(kind: str, slug: str, key: str) -> str:

@@ -34,9 +34,12 @@ def operation_facts(subject: Subject) -> Facts:
     """Return who requested the operation, when and why, and its result."""
     operation: Operation = subject.item
     op = present_op(operation, subject.names, subject.slug)
-    left = [Fact(_("Requested by"), op.who), Fact(_("Requested"), at=operation.requested_at, show="wall")]
+    left = [
+        Fact(_("Requested by"), op.who),
+        Fact(_("Requested"), at=operation.requested_at, show="wall", slug=subject.slug),
+    ]
     if operation.ended_at:
-        left.append(Fact(_("Ended"), at=operation.ended_at, show="wall"))
+        left.append(Fact(_("Ended"), at=operation.ended_at, show="wall", slug=subject.slug))
     right = [Fact(_("Why"), operation.reason or "–"), Fact(_("Object"), op.subject, op.href)]
     if op.path:
         right.append(Fact(_("To"), op.path))
@@ -101,7 +104,7 @@ def event_facts(subject: Subject) -> Facts:
         (
             (
                 Fact(_("Event ID"), str(entry.code), hint=events.entry_name(entry)),
-                Fact(_("When"), at=entry.at),
+                Fact(_("When"), at=entry.at, slug=subject.slug),
                 Fact(_("Node"), subject.names.get(entry.node, entry.node) or "–"),
                 Fact(_("Task Category"), events.category_name(entry.code)),
                 Fact(_("Source"), events.source_name(entry.code)),

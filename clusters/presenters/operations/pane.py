@@ -53,6 +53,7 @@ class Op:
     undo_until: datetime | None = None  # the browser hides the button then
     again: str = ""  # address to post to; empty if the operation cannot be repeated
     original_href: str = ""  # of its details, if they have an original message
+    slug: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -178,6 +179,7 @@ def present_op(
     return Op(
         dom_id=f"op-{operation.key}",
         key=operation.key,
+        slug=slug,
         mark=_mark(operation),
         group=_GROUPS.get(operation.status, "unknown"),
         action=operation_label(operation.action, operation.command),

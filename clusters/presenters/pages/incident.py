@@ -82,6 +82,7 @@ class IncidentDetails:
     number: int
     title: str
     cluster: str
+    slug: str
     level: StateMark
     is_open: bool
     began_at: datetime
@@ -118,6 +119,7 @@ def present_incident(cluster: Cluster, row: Row) -> IncidentDetails:
         number=row.pk,
         title=incident_title(incident),
         cluster=cluster.name,
+        slug=cluster.slug,
         level=StateMark("running", "calm", _("Over")) if incident.ended_at else level_mark(incident.level),
         is_open=incident.ended_at is None,
         began_at=incident.began_at,

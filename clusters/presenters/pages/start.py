@@ -160,6 +160,7 @@ class RecentMove:
     at: datetime
     href: str
     cluster: str
+    slug: str
     contact: Contact
     speed: float
 
@@ -245,6 +246,7 @@ def _find_moves(cluster: Cluster, summary: Summary) -> Iterator[RecentMove]:
             move.at,
             f"{reverse('role', args=[cluster.slug, move.key])}?tab=history",
             marked_name(cluster),
+            cluster.slug,
             summary.contact,
             summary.info.speed if summary.info else 1.0,
         )

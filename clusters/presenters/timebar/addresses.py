@@ -1,8 +1,11 @@
 """Addresses of earlier moments."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
+from functools import lru_cache
 from urllib.parse import parse_qsl, urlencode
+
+from django.urls import get_script_prefix, reverse
 
 from clusters.domain.moments import PARAMETER, with_moment, write_moment
 from clusters.domain.timebar.windows import LONGEST, Window
@@ -34,3 +37,15 @@ def page_of(address: str) -> Page:
     """Return the page of a path with its query."""
     path, _, query = address.partition("?")
     return Page(path, tuple(pair for pair in parse_qsl(query) if pair[0] not in (PARAMETER, LENGTH, START)))
+
+
+def record_address(slug: str, at: datetime, is_wall: bool = False) -> str:
+    """Return the address that leads to the moment of an event, incident, operation or move. This needs no query."""
+    exact = at.astimezone(UTC).isoformat().replace("+00:00", "Z")
+    return f"{_moment_path(slug, get_script_prefix())}?{'wall' if is_wall else 'time'}={exact}"
+
+
+@lru_cache(maxsize=1000)
+def _moment_path(slug: str, prefix: str) -> str:
+    # Lists need it for each row, and `reverse` is slow.
+    return reverse("timebar-moment", args=[slug])

@@ -66,7 +66,6 @@ class Content:
     """What a bar shows of one cluster or of several. `steps` has the names of the buttons that lead somewhere."""
 
     lanes: Sequence[Lane]
-    counts_label: str
     counts: Sequence[Tally]
     all_counts: Sequence[Tally]  # of the lower bar
     entries: Sequence[Entry]
@@ -105,7 +104,6 @@ def present_bar(cluster: Cluster, moment: past.Moment, address: str) -> Bar:
             drawing.lane(_("Incidents"), incidents, scene, episodes.incidents_name),
             drawing.lane(_("Operations"), work, scene, episodes.operations_name),
         ),
-        counts_label=_("Changes"),
         counts=counts,
         all_counts=stored_tallies([cluster.pk], window_around(LONGEST, at, scene.now)),
         entries=entries(scene, stops, incidents, work),

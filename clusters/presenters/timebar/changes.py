@@ -51,13 +51,30 @@ def read_changes(cluster: Cluster, window: Window, known: Sequence[State]) -> tu
     column = window.length.column
     if column in STORED_SECONDS:
         counts = stored_tallies([cluster.pk], window)
-        return counts, [_counted_stop(tally) for tally in counts if tally.kind == CHANGES]
-    commits = commits_of(cluster.pk, _changes(cluster).filter(at__gte=window.start, at__lt=window.end))
+        return counts, counted_stops(counts)
+    commits = _commits(cluster, window)
     seconds = 1 if len({whole_second(commit.at) for commit in commits}) <= MAX_ROWS else column
     together = defaultdict(list)
     for commit in commits:
         together[commit.at.timestamp() // seconds].append(commit)
     return tallies(commits, column), [_stop(group, known) for group in together.values()]
+
+
+def read_counts(cluster: Cluster, window: Window) -> list[Tally]:
+    """Return the counts for the columns of the window."""
+    column = window.length.column
+    return (
+        stored_tallies([cluster.pk], window) if column in STORED_SECONDS else tallies(_commits(cluster, window), column)
+    )
+
+
+def counted_stops(counts: Sequence[Tally]) -> list[Stop]:
+    """Return the number of changes of each column, at the moment of its last change."""
+    sums: dict[int, Tally] = {}
+    for tally in counts:
+        if tally.kind == CHANGES:
+            sums[tally.slot] = sums[tally.slot].plus(tally) if tally.slot in sums else tally
+    return [_counted_stop(tally) for tally in sums.values()]
 
 
 def last_stop(cluster: Cluster, at: datetime, known: Sequence[State]) -> Stop | None:
@@ -83,6 +100,10 @@ def change_after(cluster: Cluster, at: datetime) -> datetime | None:
 
 def _changes(cluster: Cluster) -> QuerySet[Change]:
     return Change.objects.filter(cluster=cluster)
+
+
+def _commits(cluster: Cluster, window: Window) -> list[Commit]:
+    return commits_of(cluster.pk, _changes(cluster).filter(at__gte=window.start, at__lt=window.end))
 
 
 def _counted_stop(tally: Tally) -> Stop:
