@@ -4,6 +4,7 @@ The figures are processor time of the page's content and of the CSV file, withou
 """
 
 import os
+import shutil
 import sys
 import tempfile
 import time
@@ -14,15 +15,13 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
-FOLDER = tempfile.TemporaryDirectory()
-os.environ.pop("DATABASE_URL", None)
-os.environ |= {"DJANGO_SETTINGS_MODULE": "clustermgr.settings", "CLUSTERMGR_VAR_DIR": FOLDER.name}
+os.environ.update(
+    DJANGO_SETTINGS_MODULE="clustermgr.settings", DATABASE_URL="", CLUSTERMGR_VAR_DIR=tempfile.mkdtemp(prefix="bench-")
+)
 
 import django
 
 django.setup()
-
-from django.core.management import call_command
 
 from benchmarks.report import Figures, add_json, show
 from clusters.backends.base import Observation
@@ -37,6 +36,7 @@ from clusters.presenters.comparison.lines import Comparison, comparison_sheet
 from clusters.presenters.comparison.moments import read_moments
 from clusters.presenters.comparison.page import Choice, present_comparison
 from clusters.presenters.sheets.sheets import csv_text
+from tests.migrated_database import with_database
 from vms.backends.simulated import samples
 
 AT = datetime(2026, 1, 2, 12, tzinfo=UTC)
@@ -61,13 +61,15 @@ def moved(state: State, count: int, at: datetime) -> Observation:
 
 def measure(cluster: Cluster) -> Figures:
     moments = read_moments(cluster, AT.isoformat(), "")
+
+    def sheet() -> list[str]:
+        return list(csv_text(comparison_sheet(Comparison(cluster, moments).matching("", ""))))
+
     return {
         "differences": Comparison(cluster, moments).count,
         "page, ms": milliseconds(lambda: present_comparison(cluster, moments, Choice())),
         "filtered page, ms": milliseconds(lambda: present_comparison(cluster, moments, Choice(query="vm-00"))),
-        "CSV, ms": milliseconds(
-            lambda: list(csv_text(comparison_sheet(Comparison(cluster, moments).matching("", ""))))
-        ),
+        "CSV, ms": milliseconds(sheet),
     }
 
 
@@ -75,7 +77,14 @@ def main() -> None:
     parser = ArgumentParser(description=__doc__)
     add_json(parser)
     arguments = parser.parse_args()
-    call_command("migrate", verbosity=0)
+    folder = with_database(Path(os.environ["CLUSTERMGR_VAR_DIR"]))
+    try:
+        show("comparison", measure_two_days(), {}, arguments.json)
+    finally:
+        shutil.rmtree(folder)
+
+
+def measure_two_days() -> dict[str, Figures]:
     cluster, state, figures = services.add_cluster("large", "Large", "simulator"), samples.large(AT).state(), {}
     term = lease.acquire(cluster.pk, "benchmark", AT) or 0
     ledger.commit(cluster.pk, term, Observation(AT, state), (), AT, Pace())
@@ -83,7 +92,7 @@ def main() -> None:
         observation = moved(state, count, AT + timedelta(days=day))
         ledger.commit(cluster.pk, term, observation, (), observation.at, Pace())
         state, figures[f"{count} roles moved"] = observation.state, measure(cluster)
-    show(figures, arguments.json)
+    return figures
 
 
 if __name__ == "__main__":
