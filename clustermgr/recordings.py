@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 from clustermgr.setups import write_setup
 from clusters.backends.simulator.copies.forecaster import Forecaster
 from clusters.backends.simulator.copies.from_state import engine_from_state
+from clusters.backends.simulator.copies.replacing import Replacements
 from clusters.backends.simulator.recordings import history, repeating
 from clusters.backends.simulator.recordings.scenario_text import write_scenario
 from clusters.backends.simulator.scenario.progress import Progress
@@ -16,6 +17,7 @@ from clusters.domain.recordings.steps import Recorded
 from clusters.domain.state import State
 from vms.backends.simulated import VIRTUAL_MACHINES, copies
 from vms.backends.simulated.command_lines import WRITERS
+from vms.backends.simulated.new_names import RULES
 from vms.backends.simulated.scenario import VOCABULARY
 
 
@@ -30,8 +32,19 @@ def evaluate(recorded: Recorded) -> tuple[str, Evaluation]:
     return text, Evaluation(comparisons, written)
 
 
-def repeat(recorded: Recorded, state: State, at: datetime, zone: str, ids: Mapping[str, str]) -> Repetition:
-    """Return what ends differently on a copy of this state than on one of the recording's first state."""
+def repeat(recorded: Recorded, state: State, at: datetime, zone: str, numbers: Mapping[str, int]) -> Repetition:
+    """Return what ends differently on a copy of this state than on one of the recording's first state.
+
+    `numbers` are those of the replaced names in the recording, if it has any.
+    """
     old = engine_from_state(recorded.state(), recorded.began, VIRTUAL_MACHINES, ZoneInfo(recorded.zone))
     new = engine_from_state(state, at, VIRTUAL_MACHINES, ZoneInfo(zone))
+    ids = _real_ids(state, numbers) if numbers else {}
     return repeating.repeat(old, new, recorded.steps, recorded.duration_ms, ids)
+
+
+def _real_ids(state: State, numbers: Mapping[str, int]) -> dict[str, str]:
+    """Return the ids of the objects by those that they have in a copy with these numbers."""
+    replacements = Replacements(state, RULES, numbers)
+    items = (item for kind in repeating.NAMED_KINDS for item in state.kinds.get(kind, {}).values())
+    return {replacements.replaced(item).id: item.id for item in items if type(item) in RULES}

@@ -139,7 +139,7 @@ def reset_copy(cluster: Cluster, user: User) -> None:
         # The clock goes back, so that the same moments would occur twice in the history.
         for model in HISTORY:
             model._default_manager.filter(cluster=cluster).delete()
-        Recording.objects.filter(cluster=cluster, stopped_at=None).delete()
+        Recording.objects.filter(cluster=cluster, evaluation__isnull=True).delete()
         Cluster.objects.filter(pk=cluster.pk).update(events_reset_at=None)
         record_change(cluster, "reset", {})
 

@@ -45,6 +45,7 @@ def test_a_repetition_lists_what_ends_differently_with_the_real_names(lab, repla
     page = lab.repeat(row)
     assert "3 roles would no longer continue on another node." in page
     assert "db, mail, web" in page
+    assert "<small>N1: " in page
     assert "1 object no longer exists. Its operations were skipped." in page
     assert lab.state == before
     assert "Worse" in lab.browser.get(lab.address("recordings")).content.decode()
@@ -53,7 +54,7 @@ def test_a_repetition_lists_what_ends_differently_with_the_real_names(lab, repla
 def test_a_repetition_shows_an_improvement(lab):
     lab.do(*only_on("N1", "db"))
     row = rehearse(lab)
-    lab.do(*only_on("", "db"))
+    lab.do(*only_on("N1,N2,N3", "db"))
     page = lab.repeat(row)
     assert "No step would end worse." in page
     assert "1 role would now be running afterwards." in page
@@ -62,7 +63,8 @@ def test_a_repetition_shows_an_improvement(lab):
 def test_a_repetition_shows_a_loss_of_quorum_and_a_refused_step(lab):
     row = rehearse(lab)
     lab.do(SetWitness("none"))
-    lab.do(SetNode("N2", (("assigned_vote", "0"),)), SetNode("N3", (("assigned_vote", "0"),)), PauseNode("N3", False))
+    lab.do(SetNode("N2", (("assigned_vote", "0"),)), SetNode("N3", (("assigned_vote", "0"),)))
+    lab.do(PauseNode("N3", False))
     page = lab.repeat(row)
     assert "The cluster would now lose quorum." in page
     assert "1 operation would now fail." in page

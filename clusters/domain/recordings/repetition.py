@@ -47,10 +47,12 @@ class Difference:
 
 @dataclass(frozen=True, slots=True)
 class Repetition:
-    """`absent_nodes` were in service when the recording began, and are not in the new copy."""
+    """`absent_nodes` were in service when the recording began, and are not in the new copy. `real_names` are
+    those of the objects of the steps, by their replaced ids."""
 
     differences: tuple[Difference, ...]
     absent_nodes: tuple[str, ...] = ()
+    real_names: tuple[tuple[str, str], ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from django.utils.translation import gettext as _
@@ -123,6 +123,8 @@ def present_recording(row: Recording) -> RecordingPage | None:
     evaluation: Evaluation = codec.decode_as(Evaluation, row.evaluation)
     steps, repetition, names = decode_steps(row.steps), _repetition(row), names_of(state_of(row.cluster))
     lines = [_line(number, step, names) for number, step in enumerate(steps, start=1)]
+    real = dict(repetition.real_names)
+    repeated = [_line(number, _with_names(step, real), names) for number, step in enumerate(steps, start=1)]
     gaps = zip(lines, map(words.written_lines, evaluation.written), strict=True)
     return RecordingPage(
         _clock(row.duration_ms),
@@ -130,7 +132,7 @@ def present_recording(row: Recording) -> RecordingPage | None:
         tuple(map(_compared, lines, steps, evaluation.comparisons)),
         tuple((line, texts) for line, texts in gaps if texts),
         _verdict(repetition.differences),
-        tuple(_difference(lines[difference.step], difference, names) for difference in repetition.differences),
+        tuple(_difference(repeated[difference.step], difference, names) for difference in repetition.differences),
         ", ".join(repetition.absent_nodes),
     )
 
@@ -143,6 +145,10 @@ def _repetition(row: Recording) -> Repetition:
 def _clock(ms: int) -> str:
     minutes, seconds = divmod(ms // 1000, 60)
     return f"{minutes // 60}:{minutes % 60:02}:{seconds:02}"
+
+
+def _with_names(step: Step, names: Names) -> Step:
+    return replace(step, names=(*step.names, *names.items()), subject_name=names.get(step.subject, step.subject_name))
 
 
 def _line(number: int, step: Step, present: Names) -> StepLine:

@@ -1,6 +1,7 @@
 """Repeats recorded steps on two simulated clusters, also those that scenarios cannot express."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from clusters.backends.simulator.engine import rest
 from clusters.backends.simulator.engine.engine import Engine
@@ -17,6 +18,7 @@ NAMED_KINDS = ("node", "role", "resource", "disk", "network", "set", "rule", "un
 
 def repeat(old: Engine, new: Engine, steps: tuple[Step, ...], duration_ms: int, ids: Mapping[str, str]) -> Repetition:
     """Return what ends differently in the new cluster. `ids` has its ids by those of the old one, where they differ."""
+    real_names = _real_names(steps, new, ids)
     then, now = _Run(old, {}), _Run(new, ids)
     for number, (step, until_ms) in enumerate(zip(steps, ends_of(steps, duration_ms), strict=True), start=1):
         for run in (then, now):
@@ -28,7 +30,13 @@ def repeat(old: Engine, new: Engine, steps: tuple[Step, ...], duration_ms: int, 
             then.send(request, [])
         for run in (then, now):
             run.end(until_ms, is_last=number == len(steps))
-    return compare_runs(then.endings(steps), now.endings(steps), ids)
+    return replace(compare_runs(then.endings(steps), now.endings(steps), ids), real_names=real_names)
+
+
+def _real_names(steps: tuple[Step, ...], new: Engine, ids: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
+    words = dict.fromkeys(word for step in steps for word in step.requests[0].words() if word in ids)
+    items = ((word, new.facts.get(Key(kind, ids[word]))) for word in words for kind in NAMED_KINDS)
+    return tuple((word, item.name) for word, item in items if item)
 
 
 def _missing(request: Request, old: Engine, new: Engine, ids: Mapping[str, str]) -> list[Item]:
