@@ -15,9 +15,9 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
-os.environ.update(
-    DJANGO_SETTINGS_MODULE="clustermgr.settings", DATABASE_URL="", CLUSTERMGR_VAR_DIR=tempfile.mkdtemp(prefix="bench-")
-)
+os.environ["DJANGO_SETTINGS_MODULE"] = "clustermgr.settings"
+os.environ["DATABASE_URL"] = ""
+os.environ["CLUSTERMGR_VAR_DIR"] = tempfile.mkdtemp(prefix="bench-")
 
 import django
 
