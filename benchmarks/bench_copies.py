@@ -6,7 +6,6 @@ from argparse import Namespace
 from contextlib import closing
 from functools import partial
 from pathlib import Path
-from statistics import median
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
@@ -14,7 +13,6 @@ from benchmarks.report import Figures, arguments, report
 from benchmarks.server import Server, Visitor
 
 NODES, MACHINES = 64, 8000
-TIMES = 3
 SETTLE_SECONDS = 5
 PAGE = "/clusters/bench001/copy/"
 TARGETS = {"copy, keep names, processor s": 5, "copy, replace names, processor s": 5}
@@ -26,9 +24,8 @@ def measure(options: Namespace, checkout: Path) -> Figures:
     with Server(checkout, 1, NODES, options.machines) as server:
         visitor = Visitor(server)
         for names in ("keep", "replace"):
-            times = [_copy(server, visitor, f"{names}{number}", names) for number in range(options.times)]
-            figures[f"copy, {names} names, s"] = median(took for took, _ in times)
-            figures[f"copy, {names} names, processor s"] = median(used for _, used in times)
+            took, used = _copy(server, visitor, names, names)
+            figures |= {f"copy, {names} names, s": took, f"copy, {names} names, processor s": used}
     return figures
 
 
@@ -47,7 +44,6 @@ def main() -> None:
     """Read the options, and measure."""
     parser = arguments(str(__doc__))
     parser.add_argument("--machines", type=int, default=MACHINES)
-    parser.add_argument("--times", type=int, default=TIMES)
     options = parser.parse_args()
     report(f"{NODES} nodes, {options.machines:,} machines", options, partial(measure, options), TARGETS)
 

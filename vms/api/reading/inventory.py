@@ -45,9 +45,7 @@ class InventoryMeta(Output):
 
 
 class InventoryQuery(BaseModel):
-    cluster: Values = Field(
-        [], description="The ids of the clusters. Without any: all that the token may read, but no copies."
-    )
+    cluster: Values = Field([], description="The ids of the clusters. Without any: all readable ones but copies.")
     nodes: bool = Field(False, description="Also list the nodes, in the groups `cluster_nodes` and `nodes_CLUSTER`.")
 
 
