@@ -15,7 +15,7 @@ from clusters.domain.drills.cases import serving_nodes
 from clusters.domain.drills.results import Report
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
-from clusters.ledger import processes, snapshots
+from clusters.ledger import processes, snapshots, sources
 from clusters.ledger.database_threads import in_database_thread
 from clusters.models import Cluster, DrillRun
 from clusters.operations.services import Refused
@@ -29,6 +29,8 @@ NIGHTS_S = 120.0
 """Between the checks for nightly runs, and before the first: until then, clusters may not have responded."""
 ABANDONED = timedelta(minutes=1)
 """Without a sign of life for this time, another process takes the run over."""
+MAX_AGE = timedelta(minutes=5)  # of the state that is copied
+RESPONSE_TIME = timedelta(minutes=1)
 MAX_ATTEMPTS = 3  # the run itself may be the reason why the console stops
 TIMEOUT_S = 4 * 3600.0  # on a busy computer, the process gets little time
 
@@ -96,7 +98,7 @@ class DrillWorker:
     def _claim(self, now: datetime) -> DrillRun | None:
         # Users wait for their runs, so these come first.
         for row in DrillRun.objects.filter(ended_at=None).select_related("cluster").order_by("is_nightly", "pk"):
-            if row.process == self._process or not is_running(row, now):
+            if (row.process == self._process or not is_running(row, now)) and not _awaits_response(row, now):
                 unchanged = DrillRun.objects.filter(pk=row.pk, ended_at=None, attempts=row.attempts)
                 row.attempts += 1
                 if unchanged.update(process=self._process, seen_at=now, attempts=row.attempts, progress=0):
@@ -116,11 +118,22 @@ def is_running(row: DrillRun, now: datetime) -> bool:
     return bool(row.seen_at and not pauses.is_over(ABANDONED, row.seen_at, now) and not processes.is_dead(row.process))
 
 
+def _awaits_response(row: DrillRun, now: datetime) -> bool:
+    """Return whether the cluster is so new, or the console has started so recently, that it may respond soon."""
+    may_respond = row.cluster.enabled and not pauses.is_over(RESPONSE_TIME, row.requested_at, now)
+    return may_respond and not _has_responded(row.cluster, now)
+
+
+def _has_responded(cluster: Cluster, now: datetime) -> bool:
+    seen_at = sources.last_response(cluster.pk)
+    return seen_at is not None and not pauses.is_over(MAX_AGE, seen_at, now)
+
+
 def _present_state(cluster: Cluster) -> tuple[State, datetime]:
     """Return the state with its cluster time. Raises Refused if rehearsals on it would say nothing about today."""
-    snapshot = snapshot_of(cluster)
-    if snapshot.at is None or not cluster.enabled or summarize(cluster).contact.old:
+    snapshot, now = snapshot_of(cluster), timezone.now()
+    if snapshot.at is None or not _has_responded(cluster, now) or summarize(cluster).contact.old:
         raise Refused(say("drill-needs-response"))
     if not (snapshot.state.cluster.has_quorum and serving_nodes(snapshot.state)):
         raise Refused(say("drill-needs-quorum"))
-    return snapshot.state, snapshots.cluster_time(snapshot, timezone.now())
+    return snapshot.state, snapshots.cluster_time(snapshot, now)
