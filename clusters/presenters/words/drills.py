@@ -1,7 +1,7 @@
 """The words for the ready-made rehearsals and their outcomes, on pages and in alerts."""
 
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
+from django.utils.translation import ngettext
 
 from clusters.domain.drills.cases import Case, Drill
 from clusters.domain.drills.results import Outcome, Verdict
@@ -49,7 +49,9 @@ def outcome_sentence(outcome: Outcome) -> str:
     elif outcome.verdict is Verdict.BLOCKED:
         text = _("%(condition)s, the run does not reach its end.")
     elif outcome.lost:
-        text = ngettext("%(condition)s, %(count)s role stays offline.", "%(condition)s, %(count)s roles stay offline.", count)
+        text = ngettext(
+            "%(condition)s, %(count)s role stays offline.", "%(condition)s, %(count)s roles stay offline.", count
+        )
     elif outcome.restarted:
         text = ngettext(
             "%(condition)s, %(count)s role restarts within %(time)s, and none is lost.",
@@ -68,8 +70,8 @@ def lost_word(count: int) -> str:
 def outcome_mark(outcome: Outcome) -> StateMark:
     return {
         Verdict.SURVIVES: StateMark("running", "calm", _("Survives")),
-        Verdict.UNKNOWN: StateMark("unknown", "unk", pgettext("rehearsal", "No result")),
+        Verdict.UNKNOWN: StateMark("unknown", "unk", _("No result")),
         Verdict.LOSES: StateMark("warn", "warn", lost_word(outcome.lost)),
-        Verdict.BLOCKED: StateMark("warn", "warn", pgettext("rehearsal", "Blocked")),
+        Verdict.BLOCKED: StateMark("warn", "warn", _("Blocked")),
         Verdict.STOPS: StateMark("crit", "crit", _("Cluster stops")),
     }[outcome.verdict]

@@ -1,0 +1,23 @@
+"""Starting, reading and cancelling the ready-made rehearsals."""
+
+from tests.rehearsals import test_drill_series as states
+from tests.web.test_drills import in_this_process, observe, step  # noqa: F401 (fixture)
+
+RUNS = "clusters/ams/rehearsals"
+
+
+def test_run_is_started_and_read(cluster, api, reader):
+    observe(cluster, states.pinned(states.cluster()))
+    started = api.post(RUNS).json()
+    assert (started["state"], api.post(RUNS).json()["id"]) == ("waiting", started["id"])
+    step()
+    [run] = reader.get(RUNS).json()["items"]
+    assert run == reader.get(f"{RUNS}/{started['id']}").json()
+    assert [result["lost_roles"] for result in run["results"] if result["kind"] == "node"] == [1, 0, 0]
+    assert run["findings"][0]["change"] == "Allow all nodes as possible owners of these roles."
+
+
+def test_run_is_cancelled_once(api):
+    address = f"{RUNS}/{api.post(RUNS).json()['id']}/cancel"
+    answers = [api.post(address).json() for _ in range(2)]
+    assert [(answer["state"], answer["changed"]) for answer in answers] == [("cancelled", True), ("cancelled", False)]

@@ -1,0 +1,37 @@
+"""Functions that are called in a process of their own."""
+
+import asyncio
+import os
+import time
+
+import pytest
+
+from clusters.rehearsals.low_priority import ProcessFailed, call_with_low_priority, report_progress
+
+
+def report_and_wait():
+    print("text that must not mix with the values")
+    report_progress((os.getpid(), os.nice(0)))
+    time.sleep(600)
+
+
+def test_process_has_the_lowest_priority_and_ends_with_its_caller():
+    async def cancel_after_first_report():
+        reports = asyncio.Queue()
+        call = asyncio.create_task(
+            call_with_low_priority(report_and_wait, timeout_s=300, on_progress=reports.put_nowait)
+        )
+        report = await asyncio.wait_for(reports.get(), 300)
+        call.cancel()
+        await asyncio.wait([call])
+        return report
+
+    number, priority = asyncio.run(cancel_after_first_report())
+    assert priority == 19
+    with pytest.raises(ProcessLookupError):
+        os.kill(number, 0)
+
+
+def test_exception_reaches_the_caller():
+    with pytest.raises(ProcessFailed, match="invalid literal"):
+        asyncio.run(call_with_low_priority(int, "no number", timeout_s=300))
