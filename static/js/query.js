@@ -7,7 +7,7 @@
     sent.value = at ? `${at.toISOString().slice(0, 16)}Z` : '';
   };
   const read = () => {
-    for (const input of document.querySelectorAll('[data-moment]')) {
+    for (const input of document.querySelectorAll('input[data-moment]')) {
       const at = new Date(document.getElementById(input.dataset.moment).value);
       if (!input.value && !Number.isNaN(at.getTime())) input.value = local(at);
     }
@@ -16,9 +16,9 @@
   document.addEventListener(
     'change',
     (event) => {
-      if (event.target.matches('[data-moment]')) write(event.target);
+      if (event.target.matches('input[data-moment]')) write(event.target);
       if (event.target.matches('#query [name="last"]'))
-        for (const input of document.querySelectorAll('[data-moment]'))
+        for (const input of document.querySelectorAll('input[data-moment]'))
           document.getElementById(input.dataset.moment).disabled = event.target.value !== 'between';
     },
     true,

@@ -22,6 +22,7 @@ from clusters.presenters.timebar import changes, drawing, episodes
 from clusters.presenters.timebar.addresses import LENGTH, START, page_of
 from clusters.presenters.timebar.changes import Stop
 from clusters.presenters.timebar.drawing import SCREENS, Lane, Scene, percent
+from clusters.presenters.timebar.gaps import Gap, gaps
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
@@ -71,6 +72,8 @@ class Content:
     entries: Sequence[Entry]
     last: Stop | None
     steps: dict[str, Step]
+    gaps: Sequence[Gap] = ()
+    all_gaps: Sequence[Gap] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +90,8 @@ class Bar:
     all_columns: SafeString
     axis: Sequence[tuple[str, str]]
     shortcuts: Sequence[Link]
+    gaps: Sequence[tuple[str, str]]
+    all_gaps: Sequence[tuple[str, str]]
 
 
 def present_bar(cluster: Cluster, moment: past.Moment, address: str) -> Bar:
@@ -98,19 +103,28 @@ def present_bar(cluster: Cluster, moment: past.Moment, address: str) -> Bar:
     counts, stops = changes.read_changes(cluster, window, known)
     incidents = episodes.incidents(cluster, window, scene.now)
     work = [*episodes.operations(cluster, window, scene.now, names_of(known[1])), *episodes.moves(counts, window)]
-    last = changes.last_stop(cluster, at, known)
+    whole, missing = window_around(LONGEST, at, scene.now), gaps(cluster, moment.snapshot, window, scene.now)
+    stops += [_without_data(gap, scene) for gap in missing]
+    present = next((gap for gap in missing if gap.began < at and moment.end <= gap.ended), None)
     content = Content(
         lanes=(
             drawing.lane(_("Incidents"), incidents, scene, episodes.incidents_name),
             drawing.lane(_("Operations"), work, scene, episodes.operations_name),
         ),
         counts=counts,
-        all_counts=stored_tallies([cluster.pk], window_around(LONGEST, at, scene.now)),
+        all_counts=stored_tallies([cluster.pk], whole),
         entries=entries(scene, stops, incidents, work),
-        last=last,
+        last=_without_data(present, scene) if present else changes.last_stop(cluster, at, known),
         steps=steps([cluster], scene),
+        gaps=missing,
+        all_gaps=gaps(cluster, moment.snapshot, whole, scene.now),
     )
     return bar_of(scene, content)
+
+
+def _without_data(gap: Gap, scene: Scene) -> Stop:
+    until = _("The console could not observe the cluster until %(end)s.") % {"end": scene.time_text(gap.ended)}
+    return Stop(whole_second(gap.began), StateMark("unknown", "unk", _("No data")), until)
 
 
 def scene_of(address: str, at: datetime, first: datetime, now: datetime, zone: ZoneInfo) -> Scene:
@@ -170,9 +184,6 @@ def bar_of(scene: Scene, content: Content) -> Bar:
         places={
             "at": percent(window.share(at)),
             "edge": "at-start" if window.share(at) < EDGE else "at-end" if window.share(at) > 1 - EDGE else "",
-            "first": percent(window.share(scene.first)),
-            "now": percent(window.share(scene.now + timedelta(seconds=1))),
-            "all_first": percent(whole.share(scene.first)),
             "all_at": percent(min(whole.share(window.start), 1 - shown)),
             "all_width": percent(shown),
         },
@@ -187,6 +198,8 @@ def bar_of(scene: Scene, content: Content) -> Bar:
         ],
         columns={css: drawing.columns(content.counts, window, screen) for css, screen in SCREENS.items()},
         all_columns=drawing.columns(content.all_counts, whole, WIDE),
+        gaps=drawing.without_data(content.gaps, window, scene),
+        all_gaps=drawing.without_data(content.all_gaps, whole, scene),
         axis=drawing.axis(scene),
         shortcuts=[Link(text, scene.address(time)) for text, time in _shortcuts(scene) if time >= scene.first],
     )

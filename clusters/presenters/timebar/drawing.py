@@ -9,11 +9,13 @@ from django.utils.html import format_html_join
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
+from clusters.domain.moments import end_of
 from clusters.domain.timebar import layout
 from clusters.domain.timebar.counts import CHANGES, Tally, Weight
 from clusters.domain.timebar.layout import PHONE, WIDE, Episode, Screen, Side
 from clusters.domain.timebar.windows import DAY, MINUTE, Window, separating, ticks, window_around
 from clusters.presenters.timebar.addresses import Page
+from clusters.presenters.timebar.gaps import Gap
 
 LANE_HEIGHT = 24
 SCREENS = {"on-wide": WIDE, "on-phone": PHONE}
@@ -127,6 +129,13 @@ def columns(counts: Iterable[Tally], window: Window, screen: Screen) -> SafeStri
         for one in layout.columns((tally for tally in counts if tally.kind == CHANGES), window, screen)
     )
     return format_html_join("", '<rect class="{}" x="{}" y="{}" width="{}" height="{}"/>', shapes)
+
+
+def without_data(gaps: Iterable[Gap], window: Window, scene: Scene) -> list[tuple[str, str]]:
+    """Return the place and width of these gaps, of the time before the history, and of the future."""
+    periods = [(window.start, scene.first), *((gap.began, gap.ended) for gap in gaps), (end_of(scene.now), window.end)]
+    shares = ((window.share(began), window.share(ended)) for began, ended in periods)
+    return [(percent(left), percent(right - left)) for left, right in shares if left < right]
 
 
 def axis(scene: Scene) -> list[tuple[str, str]]:
