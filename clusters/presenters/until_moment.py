@@ -5,6 +5,7 @@ For a page of the present, each function leaves its records as they are.
 
 from collections.abc import Iterable
 from copy import copy
+from dataclasses import replace
 from typing import Any
 
 from django.db.models import Case, F, Q, QuerySet, Value, When
@@ -70,7 +71,10 @@ def incident_then(cluster: Cluster, row: Incident) -> Incident | None:
     moment = moment_of(cluster)
     if moment is None:
         return row
-    incident = incident_before(incident_of(row), moment.end, moment.snapshot.state)
+    stored = incident_of(row)
+    if stored.began_at >= moment.end and row.recorded_at < moment.wall:  # its beginning was corrected later
+        stored = replace(stored, began_at=moment.end - (moment.wall - row.recorded_at))
+    incident = incident_before(stored, moment.end, moment.snapshot.state)
     if incident is None:
         return None
     then = copy(row)
@@ -85,8 +89,13 @@ def open_incidents(cluster: Cluster, rows: QuerySet[Incident]) -> Iterable[Incid
     moment = moment_of(cluster)
     if moment is None:
         return rows.filter(ended_at=None)
-    rows = rows.filter(Q(ended_at=None) | Q(ended_at__gte=moment.end), Q(began_at__lt=moment.end) | Q(times__gt=1))
+    rows = rows.filter(Q(ended_at=None) | Q(ended_at__gte=moment.end), may_have_begun(moment))
     return [then for row in rows if (then := incident_then(cluster, row)) and then.ended_at is None]
+
+
+def may_have_begun(moment: Moment) -> Q:
+    """Return the condition for the incidents that `incident_then` may find."""
+    return Q(began_at__lt=moment.end) | Q(recorded_at__lt=moment.wall) | Q(times__gt=1)
 
 
 def sources_then(cluster: Cluster, moment: Moment) -> list[Source]:

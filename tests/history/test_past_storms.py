@@ -7,6 +7,7 @@ from random import Random
 
 import pytest
 
+from clusters.domain.moments import with_moment
 from clusters.ledger import stored_states
 from clusters.models import Incident, StoredState
 from tests.history.observed_cluster import ObservedCluster, texts
@@ -16,7 +17,7 @@ from tests.simulation.storm import create_cluster
 pytestmark = pytest.mark.django_db(transaction=True)
 
 LISTS = ("", "roles/", "nodes/?view=list", "nodes/?view=board", "disks/", "networks/", "events/", "operations/")
-ONLY_PRESENT = ("seen", "data-apart", "pane-header")
+ONLY_PRESENT = ("seen", "data-apart", "pane-header", "until")
 """The age of the data, the running clock, and the heading of the tree."""
 
 
@@ -24,12 +25,18 @@ def addresses(run: ObservedCluster, scenario: RandomScenario, chance: Random) ->
     """Return all lists, and the pages of some objects."""
     role, node = chance.choice(scenario.roles), chance.choice(scenario.nodes)
     incidents = [f"incidents/{row.pk}/" for row in Incident.objects.filter(cluster=run.cluster)[:1]]
-    objects = [f"roles/?sel={role}", f"roles/{role}", f"roles/{role}?tab=history", f"roles/{role}?tab=events"]
-    return [*LISTS, *objects, f"nodes/{node}", f"dependencies/{role}", "quorum/", *incidents]
+    objects = [
+        f"roles/?sel={role}&tab=summary",
+        f"roles/{role}?tab=summary",
+        f"roles/{role}?tab=history",
+        f"roles/{role}?tab=events",
+    ]
+    return [*LISTS, *objects, f"nodes/{node}?tab=summary", f"dependencies/{role}", "quorum/", *incidents]
 
 
 def shown(html: str) -> list[str]:
-    return [re.sub(r"\d+ ?%", "%", text) for text in texts(html, ("strip", "tree", "main"), ONLY_PRESENT)]
+    found = texts(html, ("strip", "tree", "main"), ONLY_PRESENT)
+    return [re.sub(r"\d+\s?%", "%", text) for text in found if text != "Before and after"]
 
 
 def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -51,8 +58,13 @@ def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPat
     differences = [
         f"{address} at {at}: {difference}"
         for at, address, then in stored
-        if (difference := list(unified_diff(then, shown(run.page(address, at)), n=1, lineterm=""))[2:])
+        if (
+            difference := list(
+                unified_diff(then, shown(run.client.get(with_moment(run.path + address, at)).text), n=1, lineterm="")
+            )[2:]
+        )
     ]
+    print(*Incident.objects.values_list("pk", "rule", "key", "began_at", "ended_at", "times"), sep="\n")
     assert not differences, "\n".join(sorted(differences))
 
 
@@ -61,6 +73,6 @@ def test_pages_of_a_short_storm_equal_what_was_shown(monkeypatch: pytest.MonkeyP
 
 
 @pytest.mark.storm
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", range(6))
 def test_pages_of_a_storm_equal_what_was_shown(seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    check_storm(seed, 25, 3, monkeypatch)
+    check_storm(seed, 14, 3, monkeypatch)

@@ -9,7 +9,7 @@ from clusters.live import page_views
 from clusters.models import Cluster
 from tests.web.test_permissions import CLUSTER_ADDRESSES, address
 
-WITHOUT_PRESENT = {"audit", "compare", "balancing", "selection", "branch", "break-faults"}
+WITHOUT_PRESENT = {"look-back", "look-back-now", "audit", "compare", "balancing", "selection", "branch", "break-faults"}
 """Reports of the past, and parts of other pages."""
 FORECASTS = {"plan", "lost"}
 """They say when they were calculated, and whether the cluster has changed since then."""

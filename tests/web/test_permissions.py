@@ -48,6 +48,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(("do", "command"), ("live-migrate",)),
     "properties-command": (),
     **dict.fromkeys(("compare", "compare-sheet"), ()),
+    **dict.fromkeys(("look-back", "look-back-now"), ()),
     "plan": ("pause-drain",),
     "targets": ("live-migrate",),
     **dict.fromkeys(("cancel", "undo", "again"), ("op-1",)),

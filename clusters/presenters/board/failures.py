@@ -13,7 +13,7 @@ from clusters.incidents.records import affected_roles
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import moment_of, snapshot_of
 from clusters.presenters.incidents.texts import restarted_text, unsettled_text
-from clusters.presenters.until_moment import incident_then
+from clusters.presenters.until_moment import incident_then, may_have_begun
 
 RECENT = timedelta(days=1)
 
@@ -59,6 +59,6 @@ def _incidents(cluster: Cluster, since: datetime) -> list[Incident]:
     moment = moment_of(cluster)
     if moment is None:
         return list(rows.filter(Q(ended_at=None) | Q(began_at__gte=since, acknowledged_at=None)))
-    rows = rows.filter(Q(ended_at=None) | Q(ended_at__gte=since), Q(began_at__lt=moment.end) | Q(times__gt=1))
+    rows = rows.filter(Q(ended_at=None) | Q(ended_at__gte=since), may_have_begun(moment))
     earlier = filter(None, (incident_then(cluster, row) for row in rows))
     return [row for row in earlier if not row.ended_at or (row.began_at >= since and not row.acknowledged_at)]
