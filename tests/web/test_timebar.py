@@ -166,6 +166,13 @@ def test_the_page_and_the_message_of_an_incident_lead_to_its_moment(client, lab)
     assert link in mails.as_text(report(incident, Stage.OVER))
 
 
+def test_an_incident_leads_to_the_moment_at_which_the_node_was_declared_down(client, lab):
+    Incident.objects.filter(key="n2").update(began_at=after(4980))  # its last heartbeat
+    assert client.get(f"/clusters/lab/moment/?time={at(4980)}").url.endswith(at(5000))
+    assert query(href(bar(client, f"{ROLES}?at={at(4990)}"), "next-incident"))["at"] == at(5000)
+    assert query(href(bar(client, f"{ROLES}?at={at(5000)}"), "previous-incident"))["at"] == at(1000)
+
+
 @pytest.mark.parametrize("rest", ["", "time=yesterday", "wall=2026-01-01", "time=0001-01-01T00:00Z"])
 def test_a_broken_link_says_so(client, lab, rest):
     answer = client.get(f"/clusters/lab/moment/?{rest}")

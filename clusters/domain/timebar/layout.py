@@ -70,6 +70,12 @@ class Episode:
     weight: Weight
     name: str = ""
     count: int = 1
+    seen: datetime | None = None
+
+    @property
+    def moment(self) -> datetime:
+        """When pages show it first. A node is declared down some seconds after its last heartbeat."""
+        return max(self.began, self.seen or self.began)
 
 
 def grouped(episodes: Iterable[Episode], window: Window, screen: Screen) -> list[Episode]:

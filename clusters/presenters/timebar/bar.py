@@ -142,7 +142,7 @@ def steps(clusters: Sequence[Cluster], scene: Scene) -> dict[str, Step]:
         found.setdefault("previous_change", []).append((changes.change_before(cluster, scene.at), ""))
         found.setdefault("next_change", []).append((changes.change_after(cluster, scene.at), ""))
         for name, episode in (("previous_incident", earlier), ("next_incident", later)):
-            found.setdefault(name, []).append((episode.began, episode.name) if episode else (None, ""))
+            found.setdefault(name, []).append((episode.moment, episode.name) if episode else (None, ""))
     nearest = {}
     for name, candidates in found.items():
         possible = [(at, text) for at, text in candidates if at and scene.possible(whole_second(at)) != scene.at]
@@ -160,8 +160,8 @@ def entries(scene: Scene, stops: Iterable[Stop], incidents: Iterable[Episode], w
             if episode.began < scene.window.end and episode.ended >= scene.window.start:
                 tone, shape = drawing.tone_and_shape(episode.weight)
                 mark = StateMark(shape, tone, episode.name or name_of_many(episode.count))
-                found.append((kind, Stop(whole_second(episode.began), mark, word)))
-    found.sort(key=lambda pair: pair[1].at)
+                found.append((kind, Stop(whole_second(episode.moment), mark, word)))
+    found.sort(key=lambda pair: (pair[1].at, pair[0] == "change"))
     lines = [
         Entry(kind, _step(scene, stop.at), scene.time_text(stop.at), stop.mark, stop.detail) for kind, stop in found
     ]

@@ -110,7 +110,7 @@ def _mark(episode: Episode, place: layout.Mark, scene: Scene, screen: Screen) ->
         title % times,
         place.side,
         percent(place.right if place.side is Side.RIGHT else place.left),
-        _closer(episode, scene) if episode.count > 1 else scene.address(episode.began),
+        _closer(episode, scene) if episode.count > 1 else scene.address(episode.moment),
         episode.count > 1,
     )
 

@@ -13,53 +13,66 @@ from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.log import Cause
 from clusters.domain.moments import end_of, whole_second
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.timebar.counts import MOVES, Tally, Weight
+from clusters.domain.timebar.counts import MOVES, WEIGHTS, Tally, Weight
 from clusters.domain.timebar.layout import MIN_DISTANCE, WIDE, Episode
 from clusters.domain.timebar.windows import Window
 from clusters.incidents.records import incident_of
-from clusters.models import Change, Cluster, Incident, Operation
+from clusters.models import Change, Cluster, Incident, Operation, Transition
 from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import Names, subject_name
 
 MAX_ROWS = 200
 LONG_OPERATION = timedelta(hours=6)  # operations that began so long before a bar may still reach into it
+SEEN_WITHIN = timedelta(minutes=5)
+_BAD = sorted({value for values in WEIGHTS.values() for value in values})
 _FAILED = Q(status=Status.FAILED)
 
 
 def incidents(cluster: Cluster, window: Window, now: datetime) -> list[Episode]:
     """Return the incidents that were open during the window, with their earlier failures."""
-    rows = Incident.objects.filter(cluster=cluster).defer("roles").order_by("began_at")
+    rows = with_seen_at(cluster).order_by("began_at")
     lasting = rows.filter(Q(ended_at=None) | Q(ended_at__gte=window.start))
     within = lasting.filter(began_at__lt=window.end)
     if within[MAX_ROWS:].exists():
-        counted = _counted(rows, "began_at", window, Q(highest_level=IncidentLevel.CRITICAL), Weight.WARN)
+        plain = Incident.objects.filter(cluster=cluster).order_by("began_at")
+        counted = _counted(plain, "began_at", window, Q(highest_level=IncidentLevel.CRITICAL), Weight.WARN)
         return [*_failures(within.filter(began_at__lt=window.start)[:MAX_ROWS], now), *counted]
     return list(_failures([*within, *rows.filter(times__gt=1, began_at__gte=window.end)[:MAX_ROWS]], now))
 
 
 def neighbours(cluster: Cluster, at: datetime, now: datetime) -> tuple[Episode | None, Episode | None]:
-    """Return the last incident that began before this moment, and the first one that began after it."""
-    rows = Incident.objects.filter(cluster=cluster).defer("roles")
-    since = rows.filter(began_at__gte=whole_second(at)).order_by("began_at")
+    """Return the last incident that was shown first before this moment, and the first one after it."""
+    rows = with_seen_at(cluster)
+    since = rows.filter(began_at__gte=end_of(at)).order_by("began_at")
     near = [
-        *rows.filter(began_at__lt=whole_second(at)).order_by("-began_at")[:1],
-        *since.filter(began_at__gte=end_of(at))[:1],
+        *rows.filter(began_at__lt=at - SEEN_WITHIN).order_by("-began_at")[:1],
+        *rows.filter(began_at__gte=at - SEEN_WITHIN, began_at__lt=end_of(at))[:MAX_ROWS],
+        *since[:10],
         *since.filter(times__gt=1)[:MAX_ROWS],
     ]
-    found = sorted(_failures(near, now), key=lambda episode: episode.began)
-    earlier = [episode for episode in found if episode.began < whole_second(at)]
-    return earlier[-1] if earlier else None, next((episode for episode in found if episode.began >= end_of(at)), None)
+    found = sorted(_failures(near, now), key=lambda episode: episode.moment)
+    earlier = [episode for episode in found if episode.moment < whole_second(at)]
+    return earlier[-1] if earlier else None, next((episode for episode in found if episode.moment >= end_of(at)), None)
 
 
-def _failures(rows: Iterable[Incident], now: datetime) -> Iterator[Episode]:
+def with_seen_at(cluster: Cluster) -> QuerySet[Any]:
+    """Return the incidents of the cluster. `seen_at` is when the failure of the object was stored, or None."""
+    failed = Transition.objects.filter(cluster=cluster, kind=OuterRef("kind"), key=OuterRef("key"), after__in=_BAD)
+    soon = failed.filter(at__gte=OuterRef("began_at"), at__lte=OuterRef("began_at") + SEEN_WITHIN).order_by("at")
+    stored = Change.objects.filter(cluster=cluster, seq=OuterRef("seen_seq")).values("at")[:1]
+    rows = Incident.objects.filter(cluster=cluster).defer("roles")
+    return rows.annotate(seen_seq=Subquery(soon.values("seq")[:1])).annotate(seen_at=Subquery(stored))
+
+
+def _failures(rows: Iterable[Any], now: datetime) -> Iterator[Episode]:
     for row in rows:
         row.roles = []  # there may be thousands, and the title needs none
         title = incident_title(incident_of(row))
         weight = Weight.CRIT if row.highest_level == IncidentLevel.CRITICAL else Weight.WARN
         for failure in (codec.decode_as(EarlierFailure, stored) for stored in row.earlier):
             yield Episode(failure.began_at, failure.ended_at, failure.began_at, weight, title)
-        yield Episode(row.began_at, row.ended_at or now, row.began_at, weight, title)
+        yield Episode(row.began_at, row.ended_at or now, row.began_at, weight, title, seen=row.seen_at)
 
 
 def operations(cluster: Cluster, window: Window, now: datetime, names: Names) -> list[Episode]:

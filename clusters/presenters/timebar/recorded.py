@@ -11,7 +11,8 @@ from django.db.models import Q
 
 from clusters.domain.keys import Key
 from clusters.ledger import snapshots
-from clusters.models import Change, Cluster, Incident, LogEntry, Operation, Transition
+from clusters.models import Change, Cluster, LogEntry, Operation, Transition
+from clusters.presenters.timebar.episodes import with_seen_at
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,11 +25,15 @@ class Found:
 
 def of_cluster_time(cluster: Cluster, at: datetime) -> Found:
     """Return when the state that belongs to an incident, move or event of this time was stored."""
-    incident = Incident.objects.filter(cluster=cluster, began_at=at).values_list("kind", "key").first()
+    incident = with_seen_at(cluster).filter(began_at=at).first()
+    if incident and incident.seen_at:
+        return Found(max(at, incident.seen_at), Key(incident.kind, incident.key))
     transitions = Transition.objects.filter(cluster=cluster, at=at).values_list("seq", "kind", "key")
     events = LogEntry.objects.filter(cluster=cluster, at=at).values_list("seq", "subject_kind", "subject")
     records = [*transitions.order_by("-seq")[:20], *events.order_by("-seq")[:20]]
-    subjects = {Key(*incident)} if incident else {Key(kind, key) for _seq, kind, key in records if kind}
+    subjects = (
+        {Key(incident.kind, incident.key)} if incident else {Key(kind, key) for _seq, kind, key in records if kind}
+    )
     numbers = [seq for seq, _kind, _key in records]
     return Found(_not_before(cluster, at, max(numbers, default=0)), subjects.pop() if len(subjects) == 1 else None)
 

@@ -70,7 +70,7 @@ def _line(cluster: Cluster, scene: Scene, period: tuple[datetime, datetime]) -> 
     marks = [
         StateMark(one.weight.name.lower(), one.weight.name.lower(), one.name or episodes.incidents_name(one.count))
         for one in near
-        if one.began < end_of(scene.at) <= one.ended
+        if one.moment < end_of(scene.at) <= one.ended
     ]
     return ClusterThen(cluster.name, _address(cluster, scene), marks)
 
