@@ -57,20 +57,30 @@ def register(*classes: type) -> None:
 def encode(value: object) -> Json:
     """Return the value as JSON data. Registered dataclasses have their tag in "$"."""
     # Compare types instead of using isinstance, because a StrEnum is also a str.
-    if type(value) in _PLAIN:
+    kind: Any = type(value)
+    if kind in _PLAIN:
         return value
+    if kind in _TAGS:  # first, because the checks below take longer than most objects
+        return _encode_fields(value, {"$": _TAGS[kind]})
+    if kind is tuple and not value:
+        return []
     if isinstance(value, Enum):
-        return value.value
+        return value._value_
     if isinstance(value, datetime):
         return value.isoformat()
     if isinstance(value, (tuple, list)):
         return [encode(part) for part in value]
     if isinstance(value, Mapping):
         return {str(name): encode(part) for name, part in value.items()}
+    return _encode_fields(value, {})
+
+
+def _encode_fields(value: object, body: dict[str, Json]) -> Json:
     kind: Any = type(value)
-    body = {name: encode(getattr(value, name)) for name in _names(kind)}
-    tag = _TAGS.get(kind)
-    return {"$": tag, **body} if tag else body
+    for name in _names(kind):
+        part = getattr(value, name)
+        body[name] = part if type(part) in _PLAIN else encode(part)
+    return body
 
 
 def decode(data: Json) -> Any:

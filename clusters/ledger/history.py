@@ -3,14 +3,18 @@
 A backend may report the same event or transition again: it is stored once.
 """
 
+import json
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+
+from django.db import connection
 
 from clusters.domain import codec, narration
 from clusters.domain import log as domain
 from clusters.domain.changes import Change as DomainChange
 from clusters.domain.keys import Key
 from clusters.ledger import mapping
+from clusters.ledger.upsert import insert
 from clusters.models import Change, LogEntry, Operation, Transition
 
 _FACTS = ("at", "kind", "key", "what", "after")
@@ -55,22 +59,13 @@ def with_causes_of_losses(cluster_id: int, transitions: Sequence[domain.Transiti
 
 def save_changes(cluster_id: int, seq: int, at: datetime, now: datetime, changes: Iterable[DomainChange]) -> None:
     """Store the value of each object after its change, or None if it was deleted."""
-    Change.objects.bulk_create(
-        [
-            Change(
-                cluster_id=cluster_id,
-                seq=seq,
-                at=at,
-                recorded_at=now,
-                kind=change.key.kind,
-                key=change.key.id,
-                after=None if change.after is None else codec.encode(change.after),
-            )
-            for change in changes
-            if mapping.of(change.key.kind).has_history
-        ],
-        batch_size=500,
-    )
+    commit = cluster_id, seq, *map(connection.ops.adapt_datetimefield_value, (at, now))
+    rows = [
+        (*commit, change.key.kind, change.key.id, change.after and json.dumps(codec.encode(change.after)))
+        for change in changes
+        if mapping.of(change.key.kind).has_history
+    ]
+    insert(Change, ("cluster_id", "seq", "at", "recorded_at", "kind", "key", "after"), rows)
 
 
 def save_transitions(cluster_id: int, seq: int, now: datetime, transitions: Sequence[domain.Transition]) -> None:

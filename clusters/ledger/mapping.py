@@ -41,11 +41,12 @@ class Mapping:
     stored: tuple[Convert | None, ...]
     read: tuple[Convert | None, ...]
 
-    def values(self, item: Item) -> Iterator[Any]:
-        """Return the item's values in the order of the columns, as they are stored."""
-        for column, convert in zip(self.columns, self.stored, strict=True):
-            value = getattr(item, "id" if column == "key" else column)
-            yield convert(value) if convert else value
+    def rows(self, items: Sequence[Item]) -> Iterator[tuple[Any, ...]]:
+        """Return the values of each item in the order of the columns, as they are stored."""
+        # Column by column, which takes half the time.
+        plain = (map(attrgetter("id" if column == "key" else column), items) for column in self.columns)
+        pairs = zip(self.stored, plain, strict=True)
+        return zip(*(map(convert, values) if convert else values for convert, values in pairs), strict=True)
 
     def items(self, rows: QuerySet[Any]) -> Iterator[Item]:
         """Return the rows as items. Reads tuples, not model instances, because there may be thousands."""
@@ -96,7 +97,7 @@ def _converters(hint: Any, model: type[Observed], column: str, default: Any) -> 
     if get_origin(hint) in (Union, UnionType):
         hint = next(part for part in get_args(hint) if part is not type(None))
         return (_optional(attrgetter("value")), _optional(hint)) if _is_enum(hint) else (None, None)
-    return (attrgetter("value"), hint) if _is_enum(hint) else (None, None)
+    return (attrgetter("_value_"), hint) if _is_enum(hint) else (None, None)
 
 
 def _optional(convert: Convert) -> Convert:
@@ -106,7 +107,7 @@ def _optional(convert: Convert) -> Convert:
 def _json_writer(default: Any) -> Convert:
     # Most columns contain their default value. Comparing with it is much faster than encoding.
     plain = None if default is MISSING else _json(default)
-    return lambda value: plain if value == default else _json(value)
+    return lambda value: plain if value is default or value == default else _json(value)
 
 
 def _json(value: Any) -> str | None:

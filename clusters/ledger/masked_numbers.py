@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from django.db.models import Max
 
 from clusters.domain.items import Disk, Item, Network, Node, Role
+from clusters.ledger.upsert import insert
 from clusters.models import MaskedNumber
 
 KINDS = frozenset({Disk.kind, Network.kind, Node.kind, Role.kind})
@@ -26,13 +27,9 @@ def add_numbers(cluster_id: int, items: Iterable[Item]) -> None:
     for kind, added in by_kind.items():
         stored = MaskedNumber.objects.filter(cluster_id=cluster_id, kind=kind)
         highest = stored.aggregate(Max("number"))["number__max"] or 0
-        MaskedNumber.objects.bulk_create(
-            (
-                MaskedNumber(cluster_id=cluster_id, kind=kind, key=item.id, number=number)
-                for number, item in enumerate(sorted(added, key=lambda item: (item.name, item.id)), highest + 1)
-            ),
-            ignore_conflicts=True,
-        )
+        numbered = enumerate(sorted(added, key=lambda item: (item.name, item.id)), highest + 1)
+        rows = [(cluster_id, kind, item.id, number) for number, item in numbered]
+        insert(MaskedNumber, ("cluster_id", "kind", "key", "number"), rows)
 
 
 def numbers_of(cluster_id: int, kind: str, keys: Iterable[str]) -> Mapping[str, int]:

@@ -3,10 +3,11 @@
 Django's `bulk_create` takes ten times as long, because it creates a model instance for each row.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from functools import cache
 
 from django.db import connection
+from django.db.models import Model
 
 from clusters.domain.items import Item
 from clusters.ledger.mapping import Mapping
@@ -15,12 +16,23 @@ from clusters.models import Observed
 LEDGER_COLUMNS = ("cluster", "seq", "source", "gone")
 
 
-def upsert(mapping: Mapping, cluster_id: int, seq: int, items: Iterable[tuple[Item, str]]) -> None:
+def upsert(mapping: Mapping, cluster_id: int, seq: int, items: Sequence[tuple[Item, str]]) -> None:
     """Insert or replace the rows of these items. Each item comes with the name of its source."""
-    rows = [(cluster_id, seq, source, False, *mapping.values(item)) for item, source in items]
+    stored = zip(items, mapping.rows([item for item, _ in items]), strict=True)
+    rows = [(cluster_id, seq, source, False, *values) for (_, source), values in stored]
     if rows:
         with connection.cursor() as cursor:
             cursor.executemany(_statement(mapping.model, mapping.columns), rows)
+
+
+def insert(model: type[Model], columns: Sequence[str], rows: Sequence[Sequence[object]]) -> None:
+    """Insert rows of any table, except those that exist. Times and JSON must have the form of the database."""
+    if rows:
+        quote = connection.ops.quote_name
+        names, placeholders = ", ".join(map(quote, columns)), ", ".join(["%s"] * len(columns))
+        statement = f"INSERT INTO {quote(model._meta.db_table)} ({names}) VALUES ({placeholders})"  # noqa: S608
+        with connection.cursor() as cursor:
+            cursor.executemany(f"{statement} ON CONFLICT DO NOTHING", rows)
 
 
 @cache

@@ -25,6 +25,7 @@ from clusters.connecting.forms import SIMULATOR
 from clusters.connecting.registration import Registration
 from clusters.domain.audit_events import AuditEvent
 from clusters.domain.cluster_changes import name_refusal
+from clusters.domain.items import Disk, Item, Network, Node, Role
 from clusters.domain.messages import say
 from clusters.domain.moments import write_moment
 from clusters.domain.state import State
@@ -69,7 +70,7 @@ def create_copy(
     require_free_name(name)
     state, taken_at = state_to_copy(original, at)
     writer = setup_format()
-    numbers = {**(numbers or writer.numbering(state))} if replace_names else {}
+    numbers = writer.numbering(state, numbers) if replace_names else {}
     setup = writer.write_setup(state, taken_at, ZoneInfo(original.time_zone), name, replace_names, numbers or None)
     origin = Copy(
         original=original, original_name=original.name, taken_at=taken_at, names_replaced=replace_names,
@@ -126,6 +127,15 @@ def state_to_copy(original: Cluster, at: datetime | None = None) -> tuple[State,
     if earlier is None or earlier.at is None or not earlier.state.nodes():
         raise Refused(say("copy-moment-before-history"))
     return earlier.state, max(at, earlier.at)
+
+
+def example_names(state: State) -> list[tuple[str, str]]:
+    """Return the real and the replaced name of a node, a role, a disk and a network."""
+    # Objects are numbered by their ids, so that the first of each kind need no others.
+    kinds = (Node, Role, Disk, Network)
+    first: list[Item] = [min(items, key=lambda item: item.id) for kind in kinds if (items := state.all(kind))]
+    new_ids = setup_format().replaced_ids(State.of([state.cluster, *first]))
+    return [(item.name, new_ids[item.id]) for item in first]
 
 
 def reset_copy(cluster: Cluster, user: User) -> None:

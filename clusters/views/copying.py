@@ -6,6 +6,7 @@ from zoneinfo import ZoneInfo
 
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
@@ -14,16 +15,19 @@ from clusters.domain.messages import say
 from clusters.domain.moments import PARAMETER, parse_moment, write_moment
 from clusters.domain.state import State
 from clusters.ledger import past
+from clusters.models import NightlyDrill
 from clusters.operations.services import Refused
 from clusters.presenters.lists.summary import contact_of
 from clusters.presenters.pages.copy import copied_parts
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
-from clusters.rehearsals import copies
+from clusters.rehearsals import copies, drill_nights, drill_runs
 from clusters.rehearsals.copy_form import EARLIER, REPLACE, ChoicesForm, CopyForm
 from clusters.rehearsals.setup_format import setup_format
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
 from clusters.views.visit import Visit
+
+NIGHTLY_HOUR = 2
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -47,7 +51,11 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     except Refused as refused:
         _add_error(form, refused)
         return _show(request, visit, form, 422)
-    return redirect("cluster", added.slug)
+    if "nightly" in request.POST and _may_add_nights(visit):
+        drill_nights.schedule(cluster, NIGHTLY_HOUR, visit.user, timezone.now())
+    if "rehearse" in request.POST:
+        drill_runs.request(added, visit.user, timezone.now())
+    return redirect("rehearsals" if "rehearse" in request.POST else "cluster", added.slug)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -67,12 +75,17 @@ def reset(request: UserRequest, visit: Visit) -> HttpResponse:
     return render_page(request, visit, "copies/reset.html", [Crumb(_("Reset copy"))], content, 409 if error else 200)
 
 
+def _may_add_nights(visit: Visit) -> bool:
+    return not visit.cluster.is_copy and not NightlyDrill.objects.filter(cluster=visit.cluster).exists()
+
+
 def _first_values(request: UserRequest, visit: Visit) -> dict[str, str]:
     asked = request.GET.get(PARAMETER, "")
     at = parse_moment(asked, ZoneInfo(visit.cluster.time_zone))
     return {
         "name": copies.free_name(visit.cluster),
         "state": EARLIER if asked else "",
+        "rehearse": "" if asked else "on",
         "moment": _local(visit, at if asked else past.present_moment(visit.cluster.pk)),
         "opened_at": write_moment(at) if at else "",
     }
@@ -105,6 +118,7 @@ def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 2
         "other_name": copies.numbered(name) if form.has_error("name", "cluster-name-in-use") else "",
         "history_begins": _local(visit, past.first_moment(visit.cluster.pk)).replace("T", " "),
         "contact": contact_of(visit.cluster),
+        "may_add_nights": _may_add_nights(visit),
         "may_create": permissions.may_configure(visit.user),
         **(_contents(state) if state.nodes() else {}),
     }
@@ -116,6 +130,7 @@ def _contents(state: State) -> dict[str, Any]:
     rows = [(one.matters, sentence(one.what, names), sentence(one.effect, names)) for one in found]
     return {
         "parts": copied_parts(state),
+        "examples": copies.example_names(state),
         "differences": [(what, effect) for matters, what, effect in rows if matters],
         "harmless": [(what, effect) for matters, what, effect in rows if not matters],
     }

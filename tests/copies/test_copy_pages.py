@@ -14,7 +14,7 @@ from clusters.domain.commands import StopRole
 from clusters.domain.items import Role
 from clusters.domain.moments import write_moment
 from clusters.domain.scopes import Scope
-from clusters.models import AlertAddress, AuditEntry, Change, Cluster, Copy, Grant, GroupGrant
+from clusters.models import AlertAddress, AuditEntry, Change, Cluster, Copy, DrillRun, Grant, GroupGrant, NightlyDrill
 from clusters.presenters.wall.names import Names
 from clusters.rehearsals.copies import create_copy
 from tests.api.api_client import ApiClient
@@ -76,6 +76,15 @@ def test_a_copy_of_an_earlier_moment_has_the_state_of_then(root):
     copy = Copy.objects.get()
     assert write_moment(copy.taken_at) == write_moment(now - HOUR)
     assert start(copy.cluster).find(Role, "payroll").owner == "N1"
+
+
+def test_the_page_shows_new_names_and_starts_rehearsals(original, root):
+    browser = browser_of(root)
+    assert browser.get(PAGE).context["examples"][0] == ("N1", "NODE-01")
+    answer = browser.post(PAGE, {"name": "Trial", "names": "replace", "rehearse": "on", "nightly": "on"})
+    assert answer.headers["Location"] == "/clusters/trial/rehearsals/"
+    assert (DrillRun.objects.get().cluster.slug, NightlyDrill.objects.get().cluster) == ("trial", original)
+    assert "payroll" not in Copy.objects.get().setup
 
 
 def test_wrong_input_gets_its_reason(original, root):

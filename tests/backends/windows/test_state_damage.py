@@ -78,7 +78,7 @@ def damaged_states(seed, count=30):
 def assert_fits_its_table(item):
     """Check the limits of PostgreSQL, which SQLite does not have."""
     stored = mapping.of(item.kind)
-    for column, value in zip(stored.columns, stored.values(item), strict=True):
+    for column, value in zip(stored.columns, next(stored.rows([item])), strict=True):
         field = stored.model._meta.get_field(column)
         if value is None:
             assert field.null, (item, column)
