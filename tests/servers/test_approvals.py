@@ -2,6 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
+from urllib.error import HTTPError
 
 import pytest
 
@@ -24,12 +25,16 @@ def test_two_simultaneous_approvals_give_one_operation(consoles):
 
         def approve(decider, key):
             together.wait()
-            decider.send(f"/access/requests/{key}/approve")
+            try:
+                return decider.post(f"/access/requests/{key}/approve")
+            except HTTPError as refusal:
+                with refusal:
+                    return refusal.code
 
         for machine in api.items("machines")[:5]:
             asker.post(f"/clusters/{slug}/do/turn-off?kind=role", key=machine["id"], typed=machine["name"])
             key = api.items("approvals")[0]["id"]
-            list(threads.map(approve, deciders, [key, key]))
+            assert sorted(threads.map(approve, deciders, [key, key])) == [200, 409]
             assert len(api.send(f"approvals/{key}")["operations"]) == 1
         assert len(api.items("operations")) == 5
         count = f"print(AuditEntry.objects.filter(cluster={slug!r}, event='approval-given').count())"
