@@ -214,8 +214,11 @@ OPEN_PAGES = {
     for name in "do forecast command properties properties-command machine-settings machine-changes "
     "machine-screen-ticket placement acknowledge-all inquiry-again".split()
 } | {("get", name) for name in "machine-screen-rdp inquiry inquiry-age inquiry-next-loss inquiry-why".split()}
-OPEN_CALLS = re.compile(r"^POST .*/(acknowledge|operations/.*/(cancel|undo|repeat))$|^PATCH .*/machines/.*/settings$")
-"""These check each object. They are examined above, or in `test_requests.py`."""
+OPEN_CALLS = re.compile(
+    r"^POST .*/(acknowledge|operations/.*/(cancel|undo|repeat)|approvals/.*/(approve|reject|withdraw))$"
+    r"|^PATCH .*/machines/.*/settings$"
+)
+"""These check each object. They are examined above, in `test_requests.py`, or in `tests/approvals`."""
 
 
 @pytest.fixture(autouse=True)
