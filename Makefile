@@ -41,6 +41,9 @@ full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, rea
 	$(BIN)/pytest -q -rs -m servers tests/powershell
 	EXAMPLES=30 .ci/powershell $(BIN)/pytest -q -rs -m clients tests/clients
 	.ci/servers $(BIN)/pytest -q -m servers --ignore tests/powershell
+	.ci/servers $(BIN)/pytest -q -n auto --dist worksteal tests/web tests/live tests/ledger tests/api tests/audit tests/approvals \
+		tests/factors tests/openid
+	$(BIN)/python .ci/quickstart.py git
 	$(BIN)/pytest -q -n auto --dist worksteal -m browser tests/browser tests/live
 	$(BIN)/pytest -q -m lab tests/lab tests/contract tests/servers
 	$(BIN)/pytest -q -s -m soak

@@ -94,7 +94,11 @@ class WindowsPages(WizardPages):
 
 
 @pytest.mark.parametrize(
-    ("size", "scheme", "language"), [(WIDE, "light", "en"), (NARROW, "dark", "nl")], ids=["wide", "narrow"]
+    ("size", "scheme", "language"),
+    [
+        pytest.param(WIDE, "light", "en", id="wide", marks=pytest.mark.thorough),
+        pytest.param(NARROW, "dark", "nl", id="narrow"),
+    ],
 )
 def test_a_windows_cluster_is_added_step_by_step(sign_in, console, lab, size, scheme, language):
     forward, add, passed, _read_only = WORDS[language]

@@ -81,7 +81,7 @@ async def interrupted(case, moment, lost, once):
             yield console, task, where
 
 
-@pytest.mark.parametrize("lost", ["connection", "console"])
+@pytest.mark.parametrize("lost", [pytest.param("connection", marks=pytest.mark.thorough), "console"])
 @pytest.mark.parametrize("case", CASES)
 async def test_a_command_succeeds_although_an_answer_is_lost(case, lost, once):
     async for console, task, where in interrupted(case, "after", lost, once):
@@ -90,7 +90,7 @@ async def test_a_command_succeeds_although_an_answer_is_lost(case, lost, once):
         assert case.shown(console), where
 
 
-@pytest.mark.parametrize("lost", ["connection", "console"])
+@pytest.mark.parametrize("lost", [pytest.param("connection", marks=pytest.mark.thorough), "console"])
 @pytest.mark.parametrize("case", CASES)
 async def test_a_call_that_never_arrives_is_repeated_or_reported(case, lost, once):
     async for console, task, where in interrupted(case, "before", lost, once):
