@@ -16,6 +16,7 @@ from clusters.domain.changed import updated
 from clusters.domain.items import key_of
 from clusters.domain.state import State
 from vms.backends.simulated import VIRTUAL_MACHINES
+from vms.backends.simulated.copies import with_all_machines
 from vms.backends.simulated.differences import of_machines
 from vms.backends.simulated.new_names import RULES
 from vms.backends.simulated.scenario import VOCABULARY
@@ -36,7 +37,7 @@ def write_setup(
     `numbers` is the `numbering` of an earlier state: with it, objects get the same replaced names again. If names are
     replaced, so is a `name` that contains that of the original.
     """
-    state = simulated_state(state)
+    state = simulated_state(with_all_machines(state))
     if replace_names:
         name = NEUTRAL_NAME if state.cluster.name and state.cluster.name.casefold() in name.casefold() else name
         state = Replacements(state, RULES, numbers).replaced_state()

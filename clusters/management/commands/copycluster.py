@@ -21,9 +21,7 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("cluster", help="the cluster's name, or its name in the URL")
-        parser.add_argument(
-            "--at", metavar="TIME", help="an earlier moment in the cluster's time zone: 2026-01-05T08:00"
-        )
+        parser.add_argument("--at", metavar="TIME", help="a moment in the cluster's time zone: 2026-01-05T08:00")
         parser.add_argument("--replace-names", action="store_true", help="replace names, ids, addresses and paths")
 
     def handle(self, *args: Any, **options: Any) -> None:

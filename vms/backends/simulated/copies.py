@@ -4,13 +4,17 @@ from collections.abc import Iterator
 
 from clusters.backends.simulator.copies.unknowns import Comparison
 from clusters.backends.simulator.engine.engine import GENERIC_TYPE, Engine
+from clusters.domain.bookings import INACTIVE
 from clusters.domain.changed import updated
-from clusters.domain.items import Disk, Resource, Role, key_of
+from clusters.domain.faults import Fault, FaultType, fault_id
+from clusters.domain.items import ActiveFault, Disk, Resource, Role, key_of
 from clusters.domain.messages import Message, say
 from clusters.domain.name_lists import listed
+from clusters.domain.state import State
 from clusters.domain.states import ResourceState, RoleType
 from vms.backends.simulated import balancer
 from vms.backends.simulated.lookup import MACHINE
+from vms.backends.simulated.storage import MAX_PAUSE_MS
 from vms.domain.items import OfflineAction, Power, StopAction, VirtualMachine
 
 POWERS = {
@@ -42,7 +46,28 @@ def adopt(engine: Engine) -> None:
     for machine in facts.all(VirtualMachine):
         if machine.id not in complete:
             facts.remove(key_of(machine))
+        elif machine.power is Power.PAUSED_CRITICAL:
+            _resume_pause(engine, machine)
     balancer.start(engine)
+
+
+def unread_machines(state: State) -> list[Role]:
+    """Return the roles of virtual machines whose host has not been read."""
+    running = {resource.role for resource in state.all(Resource) if resource.type == MACHINE}
+    roles = (role for role in state.all(Role) if role.type is RoleType.VIRTUAL_MACHINE and role.id in running)
+    return [role for role in roles if state.find(VirtualMachine, role.id) is None]
+
+
+def with_all_machines(state: State) -> State:
+    """Return the state with a machine for each such role. It has only what the role says about it."""
+    machines = (
+        VirtualMachine(
+            role.id, role.name, role.id, owner=role.owner, memory_mb=role.memory_mb, cpus=None,
+            power=Power.OFF if role.state in INACTIVE else Power.RUNNING, is_hardware_known=False,
+        )
+        for role in unread_machines(state)
+    )  # fmt: skip
+    return state.with_changes((key_of(machine), machine) for machine in machines)
 
 
 def assumptions(comparison: Comparison) -> Iterator[Message]:
@@ -54,6 +79,13 @@ def assumptions(comparison: Comparison) -> Iterator[Message]:
             yield say("forecast-assumes-other-disks", names=listed(unread))
     if asked := [machine for machine in _shut_down(comparison) if machine.guest_shutdown is None]:
         yield say("forecast-assumes-shutdown", names=listed(asked))
+
+
+def _resume_pause(engine: Engine, machine: VirtualMachine) -> None:
+    """Let a machine without storage wait for the rest of its time. Only a simulated fault says when that began."""
+    fault = engine.facts.find(ActiveFault, fault_id(Fault(FaultType.VOLUME, machine.disk)))
+    passed_ms = int((engine.moment() - fault.since).total_seconds() * 1000) if fault and fault.since else 0
+    engine.after(MAX_PAUSE_MS - passed_ms, f"storage-given-up:{machine.role}", "storage-given-up", machine.role)
 
 
 def _machine(machine: VirtualMachine, role: Role, resource: Resource) -> VirtualMachine:

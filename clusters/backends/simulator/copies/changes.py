@@ -8,7 +8,7 @@ from clusters.backends.simulator.roles import moves, role_changes, start_order
 from clusters.backends.simulator.roles.free_memory import free_capacity
 from clusters.domain import placement
 from clusters.domain.bookings import INACTIVE
-from clusters.domain.items import Role
+from clusters.domain.items import Resource, Role
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.placement import Capacity
 from clusters.domain.recovery import MoveMethod, by_priority
@@ -29,6 +29,9 @@ def resume(engine: Engine) -> None:
     roles = [role for role in engine.facts.all(Role) if role.id not in engine.role_changes]
     _resume_moves(engine, [role for role in roles if _is_changing(engine, role)])
     _resume_waiting(engine, [role for role in roles if role.status in WAITING and role.state in INACTIVE])
+    for resource in engine.facts.all(Resource):
+        if resource.state is ResourceState.FAILED and engine.wanted.get(resource.id):
+            _resume_attempts(engine, resource)
     for node in engine.facts.nodes():
         service = engine.services[node.id]
         if service is Service.MEMBER and node.drain is DrainState.DRAINING:
@@ -41,6 +44,14 @@ def is_leaving(role: Role) -> bool:
     """Return whether the role is on its way to another node. One that stops but should be online is."""
     is_stopping = role.status in ("saving", "stopping") and role.state is RoleState.PENDING and role.persistent_online
     return bool(role.target) or role.status in MIGRATING or is_stopping
+
+
+def _resume_attempts(engine: Engine, resource: Resource) -> None:
+    """Try again after the retry period. When the resource failed is unknown; its last restart is near that moment."""
+    if resource.retry_period_s is not None and resource.restart_action:
+        passed_s = (engine.moment() - max(resource.restarts, default=engine.moment())).total_seconds()
+        left_s = resource.retry_period_s - passed_s % max(resource.retry_period_s, 1)
+        engine.after(int(left_s * 1000), f"retry:{resource.id}", "resource-retry", resource.id)
 
 
 def _may_run(role: Role) -> bool:

@@ -2,15 +2,17 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import combinations
 
 from clusters.backends.simulator.copies.changes import is_leaving
 from clusters.backends.simulator.copies.from_state import NEWEST, needs_one_of_two_nodes
 from clusters.backends.simulator.engine.engine import Tables
-from clusters.domain.items import Node, Resource, Role, Witness
+from clusters.domain.items import Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.name_lists import listed
+from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.state import State
-from clusters.domain.states import NodeState, RoleState, WitnessKind
+from clusters.domain.states import AccessState, NetworkUse, NodeState, RoleState, WitnessKind
 from clusters.domain.storage_pools import StoragePool
 from clusters.domain.traits import Trait
 from clusters.domain.unread import has_unread_owners
@@ -66,9 +68,30 @@ def _of_real_objects(state: State, tables: Tables) -> Iterator[Difference]:
         yield Difference(say("copy-has-generic-resources", names=listed(others)), say("copy-starts-resources-anywhere"))
     if state.all(StoragePool):
         yield Difference(say("copy-without-pool-disks"), say("copy-keeps-pool-volumes"))
+    if not _share_a_network(state):
+        yield Difference(say("copy-has-routed-network"), say("copy-keeps-routed-contact"))
+    if partial := _partly_mounted(state):
+        yield Difference(say("copy-redirects-volumes", names=listed(partial)), say("copy-starts-without-volume"))
     if ownerless := [role for role in roles if state.find(Node, role.owner) is None]:
         yield Difference(say("copy-gives-owners", names=listed(ownerless)), matters=False)
     yield Difference(say("copy-without-accounts"), matters=False)
+
+
+def _share_a_network(state: State) -> bool:
+    """Return whether every two nodes have an adapter in the same network of the cluster."""
+    used = {network.id for network in state.all(Network) if network.use is not NetworkUse.NONE}
+    networks: dict[str, set[str]] = {node.id: set() for node in state.all(Node)}
+    for adapter in state.all(Interface):
+        networks.get(adapter.node, set()).update(used & {adapter.network})
+    return all(first & second for first, second in combinations(networks.values(), 2))
+
+
+def _partly_mounted(state: State) -> list[Disk]:
+    """Return the volumes that a member cannot use for a reason that the simulator does not have."""
+    members = {node.id for node in state.all(Node) if node.state in IN_SERVICE}
+    missing = (access for access in state.all(VolumeAccess) if access.state is AccessState.UNAVAILABLE)
+    ids = {access.disk for access in missing if access.node in members and not access.reason}
+    return [disk for disk in state.all(Disk) if disk.id in ids]
 
 
 def _of_moment(state: State) -> Iterator[Difference]:

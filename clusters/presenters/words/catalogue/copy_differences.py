@@ -54,15 +54,26 @@ DIFFERENCES = {
     ),
     "copy-ends-changes-differently": lazy("The step may end later, or on another node."),
     "copy-without-failure-causes": lazy(
-        "These roles have failed: %(names)s. The copy has neither the real cause nor the time of the next attempt."
+        "These roles have failed: %(names)s. The copy has only simulated causes, and estimates the next attempt."
     ),
-    "copy-starts-failed-roles": lazy(
-        "These roles stay failed until they are started or moved, and may then start without an error."
-    ),
+    "copy-starts-failed-roles": lazy("These roles may start without an error in the copy."),
     "copy-with-unknown-nodes": lazy("The state of these nodes is unknown: %(names)s."),
     "copy-counts-nodes-as-down": lazy("The copy does not count these nodes as members."),
     "copy-without-quorum": lazy("The cluster has no quorum, so the copy cannot know which nodes could start."),
     "copy-must-be-started": lazy("The copy is stopped. Start it before you rehearse."),
+    "copy-has-routed-network": lazy(
+        "Some nodes have no network in common. The copy connects all nodes by an additional network, Routed."
+    ),
+    "copy-keeps-routed-contact": lazy("Nodes stay in contact when one of the real networks fails."),
+    "copy-redirects-volumes": lazy(
+        "Some nodes cannot use these volumes: %(names)s. In the copy, they can use redirected access."
+    ),
+    "copy-starts-without-volume": lazy("A role may start on a node that does not have its volume in reality."),
+    "copy-without-hardware": lazy("The hardware of these virtual machines has not been read: %(names)s."),
+    "copy-without-protected-networks": lazy(
+        "The copy does not know which network of the cluster a protected virtual switch uses."
+    ),
+    "copy-keeps-disconnected-machines": lazy("Virtual machines stay on a node that loses their network."),
     "copy-without-programs": lazy(
         "Programs in virtual machines are not copied. A machine counts as running after its usual start time."
     ),

@@ -19,6 +19,9 @@ LISTED = {
     "copy-follows-windows": {"cluster.profile", "cluster.properties"},
     "copy-of-nearest-version": {"cluster.profile"},
     "copy-has-share-for-device": {"witness.type"},
+    "copy-has-routed-network": {"network", "interface"},
+    "copy-without-hardware": {"vm"},
+    "copy-redirects-volumes": {"access.state", "access.reason", "disk.state", "disk.owner"},
     "copy-gives-owners": {"role.owner", "vm.owner"},
 }  # fmt: skip
 """By difference that the page lists: the fields, or kinds of objects, that it explains."""
@@ -60,6 +63,8 @@ def _is_completed(field, before, after):
     """Return whether the simulator has only added what the original does not report."""
     if field == "cluster.properties":
         return dict(before).items() <= dict(after).items()
+    if field in ("access.name", "node.paused"):  # the name of its volume; the state "paused" says the same
+        return bool(after)
     return before is None and field in ("host-offer", "access", "vm.guest_shutdown", "vm.stop_action")
 
 
