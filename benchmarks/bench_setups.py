@@ -88,7 +88,7 @@ def main() -> None:
         "replaced": as_setup(detailed, replace_names=True),
         "detailed JSON": as_checkpoint(detailed),
     }
-    show("copies", figures, {"both, s": TARGET_SECONDS}, options.json)
+    show("set-ups", figures, {"both, s": TARGET_SECONDS}, options.json)
 
 
 if __name__ == "__main__":

@@ -21,7 +21,8 @@ from vms.domain.items import VirtualMachine
 
 HOSTILE = (
     "it's", 'say "no"', "both ' and \"", "a\\'b", "line\nbreak\r\n----\nfail power 1", "# no comment", "a=b", "a,b;c:d",
-    " padded ", "none", "ALL", "unknown", "?", "100%41", "“curly”", "no\xa0break", "\u2028", "日本語", "----", "-", "x@y",
+    " padded ", "none", "ALL", "unknown", "?", "100%41", "“curly”", "no\xa0break", "\u2028",
+    "日本語", "----", "-", "x@y",
 )  # fmt: skip
 WORDS_OF_THE_CONSOLE = {
     "cluster.id", "cluster.profile", "witness.id", "role.status", "resource.type", "disk.file_system", "access.reason",
