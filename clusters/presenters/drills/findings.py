@@ -69,7 +69,9 @@ def _title(finding: Finding, outcome: Outcome) -> str:
         Obstacle.OWNERS: ngettext(
             "%(count)s role has too few possible owners", "%(count)s roles have too few possible owners", count
         ),
-        Obstacle.MEMORY: ngettext("Memory is missing for %(count)s role", "Memory is missing for %(count)s roles", count),
+        Obstacle.MEMORY: ngettext(
+            "Memory is missing for %(count)s role", "Memory is missing for %(count)s roles", count
+        ),
         Obstacle.RULES: ngettext(
             "An affinity rule leaves no node for %(count)s role",
             "Affinity rules leave no node for %(count)s roles",
@@ -86,26 +88,34 @@ def _title(finding: Finding, outcome: Outcome) -> str:
 def _why(finding: Finding, compared: Compared) -> str:
     if not finding.count and finding.reason:
         return sentence(finding.reason, compared.names)
-    names = [role.name for role in finding.roles[:MAX_NAMES]] + ["…"] * (finding.count > MAX_NAMES)
-    case = finding.cases[0]
+    case, roles = finding.cases[0], _names(finding)
     first = {
         Obstacle.QUORUM: _("Votes that are left: %(left)s of %(votes)s. That is not enough for quorum."),
-        Obstacle.OWNERS: _("%(condition)s, no possible owner is left. Affected: %(roles)s."),
-        Obstacle.MEMORY: _("%(condition)s, the other nodes have too little free memory. Affected: %(roles)s."),
-        Obstacle.RULES: _("%(condition)s, an enforced rule forbids all other nodes. Affected: %(roles)s."),
+        Obstacle.OWNERS: _("%(condition)s, no possible owner is left."),
+        Obstacle.MEMORY: _("%(condition)s, the other nodes have too little free memory."),
+        Obstacle.RULES: _("%(condition)s, an enforced rule forbids all other nodes."),
         Obstacle.NO_AUTO_START: _("The cluster does not restart roles with the priority No Auto Start: %(roles)s."),
         Obstacle.ONE_VOLUME: _("If this volume fails, these machines stop together: %(roles)s."),
-        Obstacle.OTHER: _("%(condition)s, no other node runs them. Affected: %(roles)s."),
+        Obstacle.OTHER: _("%(condition)s, no other node takes over."),
     }[finding.obstacle] % {
-        "condition": condition(case), "roles": ", ".join(names), "left": finding.votes_left, "votes": finding.votes,
+        "condition": condition(case), "roles": roles, "left": finding.votes_left, "votes": finding.votes,
     }  # fmt: skip
     parts = [first, sentence(finding.reason, compared.names)]
     if finding.obstacle is Obstacle.QUORUM and case.drill is Drill.SITE and compared.report.has_disk_witness:
         parts.append(_("The disk witness counts as lost with the site."))
     if others := len({other.key for other in finding.cases}) - 1:
-        text = ngettext("%(count)s more rehearsal has this cause.", "%(count)s more rehearsals have this cause.", others)
+        text = ngettext(
+            "%(count)s more rehearsal has this cause.", "%(count)s more rehearsals have this cause.", others
+        )
         parts.append(text % {"count": others})
+    if finding.obstacle in (Obstacle.OWNERS, Obstacle.MEMORY, Obstacle.RULES, Obstacle.OTHER):
+        parts.append(_("Affected roles: %(roles)s.") % {"roles": roles})
     return " ".join(filter(None, parts))
+
+
+def _names(finding: Finding) -> str:
+    names, rest = ", ".join(role.name for role in finding.roles[:MAX_NAMES]), finding.count - MAX_NAMES
+    return _("%(names)s and %(count)s more") % {"names": names, "count": rest} if rest > 0 else names
 
 
 def _change(cure: Cure, report: Report) -> str:

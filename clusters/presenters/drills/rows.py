@@ -10,7 +10,7 @@ from clusters.domain.drills.cases import Drill
 from clusters.domain.drills.comparison import ByKey, harm, is_accepted, is_worse
 from clusters.domain.drills.results import Outcome, Report, Verdict, badness
 from clusters.presenters.sheets.sheets import Line
-from clusters.presenters.words.drills import heading, outcome_mark, row_name
+from clusters.presenters.words.drills import heading, lost_word, outcome_mark, row_name
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
@@ -110,7 +110,7 @@ def _before(compared: Compared, outcome: Outcome) -> str:
         return _("Not rehearsed") if compared.earlier else ""
     word = outcome_mark(before).word
     if compared.is_worse(outcome):
-        return _("%(result)s, now worse") % {"result": word}
+        return _("%(result)s, now worse") % {"result": lost_word(0) if before.verdict is Verdict.SURVIVES else word}
     return _("Same") if word == outcome_mark(outcome).word else word
 
 
