@@ -4,7 +4,6 @@ The cluster has 64 nodes and 8,000 virtual machines, which move again and again.
 the process has not read before. All figures are processor time, measured without a server.
 """
 
-import gc
 import os
 import sys
 import tempfile
@@ -83,7 +82,7 @@ def _add_cluster(machines: int, began: datetime) -> int:
     from clusters.ledger.pace import Pace
     from clusters.models import Cluster
 
-    options = {"sample": "sized", "profile": "2025", "nodes": NODES, "machines": machines}
+    options = {"sample": "sized", "profile": "2025", "nodes": NODES, "machines": machines, "began": began.isoformat()}
     cluster = Cluster.objects.create(slug="bench", name="BENCH", backend="simulator", options=options)
     ledger.create(cluster)
     term = lease.acquire(cluster.pk, "benchmark", lease.clock())
@@ -141,12 +140,16 @@ def main() -> None:
         os.environ.update(CLUSTERMGR_VAR_DIR=folder, DATABASE_URL="", REDIS_URL="")
         os.environ["DJANGO_SETTINGS_MODULE"] = "clustermgr.settings"
         import django
+        from django.conf import settings
         from django.core.management import call_command
 
+        from clustermgr.garbage_collection import keep_collections_short
+
         django.setup()
-        call_command("migrate", verbosity=0)
+        settings.MIGRATION_MODULES = {"clusters": None, "vms": None}  # creating the tables directly is faster
+        call_command("migrate", verbosity=0, run_syncdb=True)
         call_command("collectstatic", verbosity=0, interactive=False)
-        gc.set_threshold(20_000, 20, 20)
+        keep_collections_short()  # as the server does
         figures = measure(options)
     name = f"{options.machines:,} machines, {options.changes:,} changes"
     show(name, {"this version": figures}, {f"earlier {page}, ms": TARGET_MS for page in PAGES}, options.json)

@@ -125,7 +125,8 @@ def _first(changes: QuerySet[Change]) -> _Commit | None:
 def _last_before(cluster_id: int, end: datetime) -> _Commit | None:
     """Return the newest commit before this time. The stored states tell where to look."""
     stored = stored_states.stored_states(cluster_id).values_list("seq", flat=True)
-    changes = _changes(cluster_id).filter(at__lt=end).order_by("-seq")
+    # Negated, so that SQLite goes through the numbers instead of sorting all earlier changes.
+    changes = _changes(cluster_id).exclude(at__gte=end).order_by("-seq")
     if recent := _first(changes.filter(seq__gt=stored.first() or 0)):
         return recent
     until = stored.filter(earliest__lt=end).first()

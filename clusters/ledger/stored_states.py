@@ -9,7 +9,7 @@ from collections import defaultdict
 from functools import cache
 from hashlib import sha256
 
-from django.db.models import Min, QuerySet, TextField
+from django.db.models import QuerySet, TextField
 from django.db.models.functions import Cast
 
 from clusters.domain.state import State
@@ -57,7 +57,7 @@ def _store(cluster_id: int, seq: int) -> None:
         return
     parts |= {kind: columns.pack(columns.unpack(kind, parts.get(kind, b""), rows)) for kind, rows in changed.items()}
     changes = Change.objects.filter(cluster_id=cluster_id, seq__gt=since, seq__lte=seq)
-    if earliest := changes.aggregate(at=Min("at"))["at"]:
+    if earliest := min(changes.values_list("at", flat=True), default=None):
         row = StoredState(cluster_id=cluster_id, seq=seq, earliest=earliest, layout=_layout(), body=_joined(parts))
         StoredState.objects.bulk_create([row], ignore_conflicts=True)  # another process may have taken over
 

@@ -51,7 +51,7 @@ def incident(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     context = {
         "incident": details,
         "earlier_href": earlier_incidents_href(visit.cluster, details.subject),
-        "may_acknowledge": not visit.moment and not acknowledging.refusal(row, visit.audience),
+        "may_acknowledge": not acknowledging.refusal(row, visit.audience),
         "max_note": acknowledging.MAX_NOTE,
     }
     return render_page(request, visit, "incidents/incident.html", crumbs, context)

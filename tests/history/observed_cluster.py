@@ -1,6 +1,7 @@
 """A simulated cluster with a controller and incidents, on a wall clock that the test advances."""
 
 from contextlib import suppress
+from dataclasses import replace
 from datetime import datetime, timedelta
 from html.parser import HTMLParser
 from typing import Any
@@ -11,7 +12,7 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
-from clusters.backends.base import Observation
+from clusters.backends.base import MAIN_SOURCE, Observation, Source
 from clusters.backends.simulator.backend import Saved, Simulator
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.domain.moments import whole_second, with_moment
@@ -50,13 +51,15 @@ class ObservedCluster:
         self.cluster = services.add_cluster(slug, slug.upper(), "simulator")
         self.path = f"/clusters/{slug}/"
         began = self.wall
+        monkeypatch.setattr("clusters.backends.simulator.backend.MAX_STEP_S", 3600)
         backend = Simulator(lambda: engine, VIRTUAL_MACHINES, NoStore(), lambda: (self.wall - began).total_seconds())
         observe = backend.observe
 
         async def observe_or_fail(cursor: str) -> Observation:
             if self.error:
                 raise self.error
-            return await observe(cursor)
+            backend._thread_work = None  # it belongs to the event loop of the previous step
+            return replace(await observe(cursor), sources=(Source(MAIN_SOURCE, self.wall),))
 
         monkeypatch.setattr(backend, "observe", observe_or_fail)
         term = lease.acquire(self.cluster.pk, "test", self.wall)

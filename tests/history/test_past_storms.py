@@ -55,16 +55,11 @@ def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPat
     run.advance(300)
     assert StoredState.objects.exists()
     chance.shuffle(stored)
-    differences = [
-        f"{address} at {at}: {difference}"
-        for at, address, then in stored
-        if (
-            difference := list(
-                unified_diff(then, shown(run.client.get(with_moment(run.path + address, at)).text), n=1, lineterm="")
-            )[2:]
-        )
-    ]
-    print(*Incident.objects.values_list("pk", "rule", "key", "began_at", "ended_at", "times"), sep="\n")
+    differences = []
+    for at, address, then in stored:
+        again = shown(run.client.get(with_moment(run.path + address, at)).text)
+        if again != then:
+            differences.append(f"{address} at {at}: {list(unified_diff(then, again, n=1, lineterm=''))[2:]}")
     assert not differences, "\n".join(sorted(differences))
 
 
