@@ -133,6 +133,8 @@ def most_telling(commits: Iterable[Commit]) -> Outcome | None:
         ((outcome.weight, -_ORDER[outcome.key.kind, outcome.what], commit.seq, outcome.is_move, outcome.count), outcome)
         for commit in commits
         for outcome in commit.outcomes
-        if (outcome.key.kind, outcome.what) in WEIGHTS or outcome.is_move
+        if outcome.is_move or (outcome.key.kind, outcome.what) in WEIGHTS
+        # Resources follow their roles, and have long names.
+        if outcome.key.kind != "resource" or outcome.weight
     )
     return max(ranked, key=lambda pair: pair[0], default=(None, None))[1]
