@@ -4,9 +4,10 @@ from collections.abc import Mapping
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from clustermgr.setups import replaced_ids, write_setup
+from clustermgr.setups import write_setup
 from clusters.backends.simulator.copies.forecaster import Forecaster
 from clusters.backends.simulator.copies.from_state import engine_from_state
+from clusters.backends.simulator.copies.replacing import Replacements
 from clusters.backends.simulator.recordings import history, repeating
 from clusters.backends.simulator.recordings.scenario_text import write_scenario
 from clusters.backends.simulator.scenario.progress import Progress
@@ -16,6 +17,7 @@ from clusters.domain.recordings.steps import Recorded
 from clusters.domain.state import State
 from vms.backends.simulated import VIRTUAL_MACHINES, copies
 from vms.backends.simulated.command_lines import WRITERS
+from vms.backends.simulated.new_names import RULES
 from vms.backends.simulated.scenario import VOCABULARY
 
 
@@ -37,5 +39,13 @@ def repeat(recorded: Recorded, state: State, at: datetime, zone: str, numbers: M
     """
     old = engine_from_state(recorded.state(), recorded.began, VIRTUAL_MACHINES, ZoneInfo(recorded.zone))
     new = engine_from_state(state, at, VIRTUAL_MACHINES, ZoneInfo(zone))
-    ids = {replaced: real for real, replaced in replaced_ids(state, numbers).items()} if numbers else {}
+    ids = _real_ids(state, numbers) if numbers else {}
     return repeating.repeat(old, new, recorded.steps, recorded.duration_ms, ids)
+
+
+def _real_ids(state: State, numbers: Mapping[str, int]) -> dict[str, str]:
+    """Return the ids of the objects by those that they have in a copy with these numbers."""
+    # Not the reverse of `replaced_ids`: in Pacemaker, a role and its resource can have the same id.
+    replacements = Replacements(state, RULES, numbers)
+    items = (item for kind in repeating.NAMED_KINDS for item in state.kinds.get(kind, {}).values())
+    return {replacements.replaced(item).id: item.id for item in items if type(item) in RULES}

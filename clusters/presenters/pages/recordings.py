@@ -22,7 +22,7 @@ from clusters.presenters.words.names import Names, names_of, subject_name
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
-MAX_PANEL_STEPS = 8
+MAX_PANEL_STEPS = 5
 
 
 @dataclass(frozen=True, slots=True)
