@@ -115,7 +115,10 @@ def _why(finding: Finding, compared: Compared) -> str:
 
 def _names(finding: Finding) -> str:
     names, rest = ", ".join(role.name for role in finding.roles[:MAX_NAMES]), finding.count - MAX_NAMES
-    return _("%(names)s and %(count)s more") % {"names": names, "count": rest} if rest > 0 else names
+    if rest <= 0:
+        return names
+    text = ngettext("%(names)s and %(count)s more", "%(names)s and %(count)s more", rest)
+    return text % {"names": names, "count": rest}
 
 
 def _change(cure: Cure, report: Report) -> str:

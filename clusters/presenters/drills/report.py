@@ -42,7 +42,11 @@ def present_drills(compared: Compared, slug: str, has_dialogs: bool) -> ShownRep
     report = compared.report
     worse = [outcome for outcome in report.outcomes if compared.is_worse(outcome)]
     count = len(report.outcomes)
-    extent = ngettext("%(count)s rehearsal on a copy, in %(time)s", "%(count)s rehearsals on a copy, in %(time)s", count)
+    extent = ngettext(
+        "%(count)s rehearsal on a copy, in %(time)s",
+        "%(count)s rehearsals on a copy, in %(time)s",
+        count,
+    )
     findings = sorted(present_findings(compared, slug, has_dialogs), key=_urgency)
     return ShownReport(
         extent % {"count": count, "time": duration(max(report.seconds, 1))}, answer_of(compared),
