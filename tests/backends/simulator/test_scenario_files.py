@@ -93,7 +93,7 @@ def test_the_next_file_runs_after_a_refused_one(tmp_path, capsys):
 
 def test_a_file_that_is_too_large_is_refused():
     with pytest.raises(ScenarioError, match="32 MB at most"):
-        decoded(b"#" * 10_000_000)
+        decoded(b"#" * 40_000_000)
 
 
 def test_rewriting_keeps_the_file_if_the_disk_is_full(tmp_path, monkeypatch):

@@ -112,6 +112,7 @@ def parse(text: str) -> Scenario:
     blocks: list[Block] = []
     source: list[str] = []
     lines: list[Line] = []
+    known: dict[str, list[Line]] = {}
     expected: list[str] | None = None
     for number, raw in enumerate([*text.splitlines(), ""], start=1):
         if expected is None and _is_rule(raw):
@@ -123,7 +124,10 @@ def parse(text: str) -> Scenario:
             source, lines, expected = [], [], None
         elif raw.strip() or source:
             source.append(raw.rstrip())
-            lines += _line(number, raw)
+            # Thousands of lines of a copy are the same.
+            same = [Line(number, line.verb, line.words, line.values) for line in known.get(raw, ())]
+            known[raw] = same or _line(number, raw)
+            lines += known[raw]
     if lines:
         blocks.append(Block(tuple(source), tuple(lines)))
     return Scenario(tuple(blocks))
@@ -176,7 +180,9 @@ def _split(raw: str) -> list[str]:
     if not USUAL_LINE.fullmatch(raw):
         return shlex.split(raw, comments=True)
     words = USUAL_WORD.findall(raw)
-    return [QUOTED.sub(r"\1\2", word) if "'" in word or '"' in word else word for word in words]
+    if '"' in raw:
+        return [QUOTED.sub(r"\1\2", word) for word in words]
+    return [word.replace("'", "") for word in words] if "'" in raw else words
 
 
 def _with_values(number: int, verb: str, parts: list[str]) -> Line:

@@ -30,6 +30,7 @@ class Scene:
     at: datetime
     profile: Profile
     names: Names = field(default_factory=Names)
+    repeated: dict[Any, Any] = field(default_factory=dict)  # parts that many machines have, and their lines
 
     @cached_property
     def first_volume(self) -> str:

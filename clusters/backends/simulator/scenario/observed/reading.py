@@ -78,17 +78,27 @@ def values_of(layout: Layout, entry: Entry, scene: Scene, **known: Any) -> Value
         if below := entry.below.get(part.layout.verb):
             if part.layout.kinds == ("resource",):
                 scene.names.declare("resource", map(_identity, below))
-            parts = (values_of(part.layout, child, scene, parent=values) for child in below)
-            values[part.word] = tuple([part.layout.shape.make(child) for child in parts])
+            values[part.word] = tuple([_part(part.layout, child, values, scene) for child in below])
         elif part.word not in given:
             values[part.word] = part.usual(values, scene)
     return values
+
+
+def _part(layout: Layout, entry: Entry, parent: Values, scene: Scene) -> Any:
+    if layout.derived:
+        return layout.shape.make(values_of(layout, entry, scene, parent=parent))
+    key = layout.verb, entry.title, *entry.line.values.items()
+    if key not in scene.repeated:
+        scene.repeated[key] = layout.shape.make(values_of(layout, entry, scene))
+    return scene.repeated[key]
 
 
 def _given(layout: Layout, entry: Entry, scene: Scene) -> Iterator[tuple[str, Any]]:
     line = entry.line
     for name, text in ((layout.title, entry.title), *line.values.items()):
         word = name if name in layout.notations else SYNONYMS.get(name.lower(), name.lower())
+        if word == layout.title and text is not entry.title:
+            raise ScenarioError(line.number, f"{line.verb} has no {name}=; write that after the verb")
         if word in layout.notations:
             try:
                 yield word, layout.notations[word].read(text, scene.names)
@@ -108,6 +118,5 @@ def _entries(line: Line) -> list[Entry]:
 
 def _identity(entry: Entry) -> tuple[str, str]:
     """Return the id and the name of an object."""
-    values = {name.lower(): text for name, text in entry.line.values.items()}
-    name = values.get("name", entry.title)
-    return unescaped(values.get("id", name)), unescaped(name)
+    identity = next((text for name, text in entry.line.values.items() if name.lower() == "id"), entry.title)
+    return unescaped(identity), unescaped(entry.title)

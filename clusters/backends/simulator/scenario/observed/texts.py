@@ -23,14 +23,13 @@ def escaped(text: str, separators: str = "") -> str:
         return text
     # Double quotes cannot contain the other two.
     special = separators + "'" if '"' in text or "\\" in text else separators
-    letters = [
-        _code(sign) if sign in special or not sign.isprintable() else sign for sign in LIKE_ESCAPE.sub("%25", text)
-    ]
-    if letters[0] in (" ", UNCHECKED):
-        letters[0] = _code(letters[0])
-    if letters[-1] == " ":
-        letters[-1] = _code(" ")
-    return "".join(letters)
+    if "%" in text:
+        text = LIKE_ESCAPE.sub("%25", text)
+    if not text.isprintable() or any(sign in text for sign in special):
+        text = "".join([_code(sign) if sign in special or not sign.isprintable() else sign for sign in text])
+    if text[0] in (" ", UNCHECKED):
+        text = _code(text[0]) + text[1:]
+    return text[:-1] + _code(" ") if text[-1] == " " else text
 
 
 def unescaped(word: str) -> str:

@@ -67,9 +67,16 @@ def _lines(layout: Layout, values: Values, scene: Scene, indent: str = "") -> li
             words.append(f"{part.word}={NONE}")
         if part.layout.kinds == ("resource",):
             scene.names.declare("resource", ((resource.id, resource.name) for resource in objects))
-        for item in objects:
-            below += _lines(part.layout, part.layout.shape.values(item) | {"parent": values}, scene, INDENT)
+        below += [_part(part.layout, item, values, scene) for item in objects]
     return [" ".join(words), *below]
+
+
+def _part(layout: Layout, item: object, parent: Values, scene: Scene) -> str:
+    if layout.derived:
+        return _lines(layout, layout.shape.values(item) | {"parent": parent}, scene, INDENT)[0]
+    if item not in scene.repeated:
+        scene.repeated[item] = _lines(layout, layout.shape.values(item), scene, INDENT)[0]
+    return str(scene.repeated[item])
 
 
 def _words(layout: Layout, values: Values, scene: Scene) -> list[str]:
