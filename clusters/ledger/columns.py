@@ -9,7 +9,7 @@ import zlib
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence, ValuesView
 from dataclasses import MISSING, dataclass, fields
-from functools import cache, cached_property, partial
+from functools import cache, cached_property, lru_cache, partial
 from itertools import compress, repeat
 from typing import Any, get_type_hints
 
@@ -24,6 +24,7 @@ Columns = dict[str, list[Any]]
 Changed = Mapping[str, str | None]
 """By id: the JSON text of the object after its last change, or None if it was deleted."""
 
+MAX_CELLS = 20_000  # decoded cells that are kept, because most are the same at the next moment
 _PLAIN = (str, int, bool, str | None, int | None, bool | None)
 
 
@@ -49,10 +50,12 @@ def fields_of(kind: str) -> tuple[Field, ...]:
     return tuple(found)
 
 
+@lru_cache(maxsize=MAX_CELLS)
 def _read(hint: Any, cell: str) -> Any:
     return codec.decode_as(hint, json.loads(cell))
 
 
+@lru_cache(maxsize=MAX_CELLS)
 def _read_texts(cell: str) -> tuple[str, ...]:
     return tuple(json.loads(cell))
 
@@ -128,6 +131,12 @@ class StoredItems(Mapping[Key, Item]):
     def items(self) -> Any:
         """Return all objects with their keys."""
         return self._by_key.items()
+
+    def having(self, name: str) -> Mapping[Key, Item]:
+        """Return the objects in which this field, whose cells are JSON text, is not None."""
+        ids = compress(self._columns["id"], map("null".__ne__, self._columns[name]))
+        keys = [Key(self._kind, identity) for identity in ids]
+        return self if len(keys) > len(self) // 4 else {key: self[key] for key in keys}
 
     @cached_property
     def _columns(self) -> Columns:

@@ -62,6 +62,8 @@ def snapshot_at(cluster_id: int, at: datetime) -> Snapshot | None:
         # A reset deletes all objects, and gives this the time of the commit before it.
         last = _first(_changes(cluster_id).filter(seq__lt=last.seq).order_by("-seq")) or last
         state = _state(cluster_id, head.epoch, last)
+    elif state.cluster.has_quorum is None and (before := _before_failure(cluster_id, last, at, state.cluster.speed)):
+        last, state = before, _state(cluster_id, head.epoch, before)
     return Snapshot(head.epoch, last.seq, last.at, state, last.recorded_at)
 
 
@@ -131,6 +133,17 @@ def _last_before(cluster_id: int, end: datetime) -> _Commit | None:
         return recent
     until = stored.filter(earliest__lt=end).first()
     return None if until is None else _first(changes.filter(seq__lte=until))
+
+
+def _before_failure(cluster_id: int, commit: _Commit, at: datetime, speed: float) -> _Commit | None:
+    """Return the previous commit if this one says that the cluster does not respond, and was written after the moment.
+
+    Without an observation, a commit has the time of the one before it, which may be days ago.
+    """
+    before = _first(_changes(cluster_id).filter(seq__lt=commit.seq).order_by("-seq"))
+    if not before or not speed or _changes(cluster_id).filter(seq=commit.seq).exclude(kind=ClusterInfo.kind).exists():
+        return None
+    return before if before.recorded_at + (end_of(at) - before.at) / speed <= commit.recorded_at else None
 
 
 @lru_cache(maxsize=MAX_STATES)

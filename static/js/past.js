@@ -1,6 +1,7 @@
 /* A page of an earlier moment: disables what would change something, and says why. The server refuses it in any case. */
 (() => {
-  const CHANGING = '[data-operator], #main [hx-target="#dialog"], #details [hx-target="#dialog"]';
+  const CHANGING =
+    '[data-operator], a:has(> .creation-label), #main [hx-target="#dialog"], #details [hx-target="#dialog"]';
   const disable = () => {
     for (const button of document.querySelectorAll(CHANGING)) {
       button.setAttribute('aria-disabled', 'true');

@@ -60,6 +60,8 @@ def test_page_keeps_its_moment_and_changes_nothing(run: ObservedCluster) -> None
 def test_moments_without_a_state_say_why(run: ObservedCluster) -> None:
     at, role = run.at, SCENARIO.files[0]
     run.advance(5)
+    run.request(f"stop {role}")
+    run.advance(60)
     run.request(f"remove-role {role}")
     run.advance(60)
     run.advance(60)

@@ -17,8 +17,8 @@ from tests.simulation.storm import create_cluster
 pytestmark = pytest.mark.django_db(transaction=True)
 
 LISTS = ("", "roles/", "nodes/?view=list", "nodes/?view=board", "disks/", "networks/", "events/", "operations/")
-ONLY_PRESENT = ("seen", "data-apart", "pane-header", "until")
-"""The age of the data, the running clock, and the heading of the tree."""
+NOT_COMPARED = ("seen", "data-apart", "pane-header", "until")
+"""The age of the data, the running clock, the heading of the tree, and the column that only earlier moments have."""
 
 
 def addresses(run: ObservedCluster, scenario: RandomScenario, chance: Random) -> list[str]:
@@ -35,7 +35,7 @@ def addresses(run: ObservedCluster, scenario: RandomScenario, chance: Random) ->
 
 
 def shown(html: str) -> list[str]:
-    found = texts(html, ("strip", "tree", "main"), ONLY_PRESENT)
+    found = texts(html, ("strip", "tree", "main"), NOT_COMPARED)
     return [re.sub(r"\d+\s?%", "%", text) for text in found if text != "Before and after"]
 
 

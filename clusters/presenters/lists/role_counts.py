@@ -7,6 +7,7 @@ successive states, so only the others are counted again.
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from operator import attrgetter
 from typing import Any
 
 from clusters.domain.changes import Change
@@ -83,7 +84,15 @@ snapshots.on_removal(forget)
 
 def count(state: State) -> RoleCounts:
     """Count all roles."""
-    return _updated(RoleCounts(Counter(), Counter(), Counter(), Counter(), {}), (), state.all(Role))
+    roles = [role for role in state.all(Role) if role.type not in INTERNAL_ROLES]
+    severities = list(map(role_severity, roles))
+    return RoleCounts(
+        Counter(map(attrgetter("status"), roles)),
+        Counter(map(attrgetter("owner"), roles)),
+        Counter(severities),
+        +Counter({chip.name: sum(map(chip.shows, roles)) for chip in KINDS["role"].chips}),
+        {role.id: role for role, severity in zip(roles, severities, strict=True) if severity >= NEEDS_ATTENTION},
+    )
 
 
 def apply_changes(counts: RoleCounts, changes: Sequence[Change]) -> RoleCounts:
