@@ -16,7 +16,7 @@ from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
-MAX_PRINTED = {Drill.NODE: 8, Drill.VOLUME: 6, Drill.SITE: 4}
+MAX_PRINTED = {Drill.NODE: 6, Drill.VOLUME: 4, Drill.SITE: 2}
 """Rows of each kind that fit on one sheet of paper. The worst are printed."""
 
 
@@ -78,7 +78,7 @@ def drill_lines(compared: Compared) -> Iterator[Line]:
     """Yield the headings and all rows."""
     yield (
         _("Rehearsal"), _("What fails"), _("Result"), _("Roles that restart"), _("Roles that are lost"),
-        _("Interruption in seconds"), _("Before"), _("Note"),
+        _("Interruption in seconds"), _("Earlier run"), _("Note"),
     )  # fmt: skip
     for outcome in compared.report.outcomes:
         row, figures = _row(compared, outcome), (outcome.restarted, outcome.lost, outcome.interruption_s)
