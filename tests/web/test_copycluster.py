@@ -22,7 +22,9 @@ def test_the_printed_cluster_is_a_scenario(cluster, tmp_path):
     file.write_text(printed("copycluster", f" {cluster.name.lower()} "))
     assert printed("scenario", str(file)).endswith("----\nok\n")
     original, copy = snapshots.current(cluster.pk).state, engine_from_setup(file.read_text()).state()
-    assert {role.name: role.owner for role in copy.all(Role)} == {role.name: role.owner for role in original.all(Role)}
+    assert {role.name for role in copy.all(Role)} == {role.name for role in original.all(Role)}
+    # A node of this cluster is being drained, which immediately moves a machine that is off.
+    assert all(copy.find(Role, role.id).owner == role.owner for role in original.all(Role) if role.status == "running")
 
 
 def test_an_earlier_moment_with_replaced_names(cluster):
