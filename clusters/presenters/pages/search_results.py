@@ -29,6 +29,7 @@ from clusters.presenters.lists.facts import Meter
 from clusters.presenters.lists.role_counts import count_roles
 from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.words import states, values
+from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.events import entry_name, event_text
 from clusters.presenters.words.names import names_of
@@ -186,24 +187,26 @@ def _role(cluster: Cluster, role: Role) -> Hit:
     where = reverse("role", args=[cluster.slug, role.id])
     owner = state_of(cluster).find(Node, role.owner)
     icon = values.ROLE_ICONS.get(role.type, "box")
-    return Hit(role.name, icon, states.role_mark(role), cluster.name, where, owner.name if owner else "")
+    return Hit(role.name, icon, states.role_mark(role), marked_name(cluster), where, owner.name if owner else "")
 
 
 def _node(cluster: Cluster, node: Node) -> Hit:
     where = reverse("node", args=[cluster.slug, node.id])
     count = count_roles(cluster.pk, state_of(cluster)).owners[node.id]
-    return Hit(node.name, "server", states.node_mark(node), cluster.name, where, count_text("roles", count))
+    return Hit(node.name, "server", states.node_mark(node), marked_name(cluster), where, count_text("roles", count))
 
 
 def _disk(cluster: Cluster, disk: Disk) -> Hit:
     where = selected("storage", cluster.slug, disk.id)
     free = _("%(free)s free") % {"free": values.size(disk.space.free_mb)} if disk.space else ""
-    return Hit(disk.name, "database", states.mark(states.DISK, disk.state), cluster.name, where, free)
+    return Hit(disk.name, "database", states.mark(states.DISK, disk.state), marked_name(cluster), where, free)
 
 
 def _network(cluster: Cluster, network: Network) -> Hit:
     where = selected("networks", cluster.slug, network.id)
-    return Hit(network.name, "network", states.mark(states.NETWORK, network.state), cluster.name, where, network.subnet)
+    return Hit(
+        network.name, "network", states.mark(states.NETWORK, network.state), marked_name(cluster), where, network.subnet
+    )
 
 
 PRESENTERS: dict[type[Any], Callable[[Cluster, Any], Hit]] = {
@@ -240,4 +243,4 @@ def _event(cluster: Cluster, entry: LogEntry) -> Hit:
     title = entry_name(entry)
     name = _("Event %(code)s") % {"code": entry.code} + f": {title or text}"
     mark = states.mark(states.LEVEL, entry.level)
-    return Hit(name, "calendar-event", mark, cluster.name, where, at=entry.at, note=text if title else "")
+    return Hit(name, "calendar-event", mark, marked_name(cluster), where, at=entry.at, note=text if title else "")
