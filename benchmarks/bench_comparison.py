@@ -23,6 +23,7 @@ import django
 
 django.setup()
 
+# ruff: noqa: E402 (Django is set up before the models are imported)
 from benchmarks.report import Figures, add_json, show
 from clusters.backends.base import Observation
 from clusters.domain.items import Resource, Role, key_of

@@ -9,6 +9,7 @@ from unittest.mock import patch
 from django.utils import timezone
 
 from clustermgr import first_hour
+from clusters.backends.simulator import backend
 from clusters.domain.commands import SetResource
 from clusters.domain.items import Role
 from clusters.operations import services
@@ -16,6 +17,7 @@ from tests.alerts.conftest import add_address
 from vms.backends.simulated import samples
 
 MACHINE, REASON = "BUILD-01", "Licence is tied to this server"
+STEP = timedelta(hours=2)
 NODE = samples.amsterdam(timezone.now()).state().find(Role, MACHINE).owner
 
 
@@ -29,5 +31,8 @@ def add(webhook):
     )
     limit = first_hour.Request(timedelta(hours=16), SetResource(f"{MACHINE}.vm", (("possible_owners", NODE),)), REASON)
     requests = {"amsterdam": (limit,)}
-    with patch.multiple(first_hour, REQUESTS=requests, IDLE_STEP=timedelta(hours=2), REQUESTER="operator"):
+    with (
+        patch.multiple(first_hour, REQUESTS=requests, IDLE_STEP=STEP, REQUESTER="operator"),
+        patch.object(backend, "MAX_STEP_S", STEP.total_seconds()),
+    ):
         first_hour.simulate(cluster, first_hour.acquire_lease(cluster), began)

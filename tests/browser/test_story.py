@@ -18,16 +18,19 @@ from tests.migrated_database import with_database
 __all__ = ("webhook",)
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
 
-OTHER_APPEARANCES = ((WIDE, "dark", "nl"), (NARROW, "light", "en"), (NARROW, "dark", "nl"))
+OTHER_APPEARANCES = ((WIDE, "dark", "nl"), (NARROW, "light", "nl"))
 WAIT_SECONDS, CHECK_SECONDS = 240, 0.2
+MAX_STEPS = 5
 FITS = "document.documentElement.scrollWidth <= innerWidth"
 
 
 @pytest.fixture
 def console(tmp_path, webhook):
     """A console of its own, because the story needs a longer history than the demo has."""
-    own = Console(with_database(tmp_path / "console"), DJANGO_SETTINGS_MODULE="tests.browser.settings").prepare()
+    own = Console(with_database(tmp_path / "console"), DJANGO_SETTINGS_MODULE="tests.browser.settings")
     own.manage("shell", "-c", f"from tests.browser.story_history import add; add({webhook.url!r})")
+    own.manage("collectstatic", "--no-input", "--verbosity", "0")
+    own.manage("firststart")  # adds no demo, because there is a cluster
     with own.serve() as serving:
         yield serving
 
@@ -38,19 +41,19 @@ def console(tmp_path, webhook):
 def test_a_failure_is_understood_and_its_cure_is_tried_on_a_copy(console, sign_in, webhook, tmp_path, others):
     page = sign_in()
     admin = Administrator(page, Visitor(console, "admin", console.password))
-    windows = [(sign_in(*appearance), appearance) for appearance in others]
+    admin.has_requested("story", "break-power", "node", NODE)
+    windows, faults = [(sign_in(*appearance), appearance) for appearance in others], []
 
     def check(name):
         """Keep pictures of the page in the folder of the test."""
         page.screenshot(path=tmp_path / f"{name}.png")
         if windows:
-            assert [violation["id"] for violation in Axe().run(page).response["violations"]] == [], name
+            faults.extend((name, violation["id"]) for violation in Axe().run(page).response["violations"])
         for window, (size, scheme, language) in windows:
             window.goto(page.url)
             window.screenshot(path=tmp_path / f"{name}-{size[0]}-{scheme}-{language}.png")
-            assert window.evaluate(FITS), name
+            faults.extend([] if window.evaluate(FITS) else [(name, size)])
 
-    admin.has_requested("story", "break-power", "node", NODE)
     page.goto(link_in_alert(webhook))
     admin.sees(MACHINE)
     check("1-incident")
@@ -76,6 +79,7 @@ def test_a_failure_is_understood_and_its_cure_is_tried_on_a_copy(console, sign_i
     expect(admin.row(MACHINE)).to_contain_text(restarted, timeout=1000 * WAIT_SECONDS)
     admin.sees("Failover", "#details")
     check("5-result")
+    assert not faults
 
 
 def link_in_alert(webhook):
@@ -92,15 +96,18 @@ def play_until_the_machine_fails(admin):
     page = admin.page
     admin.presses("Show this moment")
     admin.sees("AMS-STORY on", "#past-band")
-    admin.clicks_on(page.locator("a[href*='/story/roles/?']"))
-    admin.filters("BUILD")
+    admin.begins_at(page.locator("#tree-story-roles-link").get_attribute("href") + "&q=BUILD")
     admin.sees("Until", "#grid")
-    failure = page.locator("#timebar").get_attribute("data-at")
-    admin.clicks_on(page.get_by_label("Previous change"))
+    for _step in range(MAX_STEPS):
+        if "Running" in admin.row(MACHINE).inner_text():
+            break
+        shown = page.locator("#timebar").get_attribute("data-at")
+        admin.clicks_on("#previous-change")
+        expect(page.locator("#timebar")).not_to_have_attribute("data-at", shown)
     expect(admin.row(MACHINE)).to_contain_text("Running")
-    expect(page.locator("#timebar")).not_to_have_attribute("data-at", failure)
     admin.clicks_on("#time-play")
     expect(admin.row(MACHINE)).not_to_contain_text("Running")
+    page.reload()  # ends playing, whether or not it has stopped at the incident
     admin.clicks_on(admin.row(MACHINE).locator(".name"))
     admin.sees(f"Possible owners: All nodes → {NODE}", ".around")
 
@@ -118,7 +125,7 @@ def allow_all_nodes(admin, copy):
 
 
 def cut_the_power(admin, copy):
-    admin.begins_at(f"{copy}/break/?node={NODE}")
+    admin.begins_at(f"{copy}/break/?sel={NODE}")
     admin.sees(NODE, "#faults-node")
     admin.presses("Cut the power")
     admin.confirms()

@@ -10,9 +10,9 @@ from clusters.domain.affinity import AffinityRule, Strength
 from clusters.domain.comparison.differences import differences
 from clusters.domain.comparison.periods import read_moment
 from clusters.domain.comparison.weakness import weaknesses
-from clusters.domain.items import ClusterInfo, Node, Resource, Role, Witness, key_of
+from clusters.domain.items import ClusterInfo, Interface, Node, Resource, Role, Witness, key_of
 from clusters.domain.state import State
-from clusters.domain.states import NodeState, RoleState, WitnessKind, WitnessState
+from clusters.domain.states import NetworkState, NodeState, RoleState, WitnessKind, WitnessState
 from vms.domain.hardware import NetworkAdapter, VirtualDisk
 from vms.domain.items import VirtualMachine
 
@@ -65,6 +65,14 @@ def test_hardware_that_was_not_read_is_not_shown_as_removed():
     after = changed(replace(MACHINE, disks=(), is_hardware_known=False, memory_mb=None), replace(N1, memory_mb=None))
     assert not listed(after)
     assert {"disks", "memory_mb"} <= {one.field for one in differences(BEFORE, after)}
+
+
+def test_adapters_that_go_down_with_their_node_are_not_listed():
+    adapter = Interface("i", "i", "n1", "net")
+    down = replace(adapter, state=NetworkState.UNAVAILABLE)
+    assert [one.item for one in differences(changed(adapter), changed(down))] == [down]
+    lost = replace(N1, state=NodeState.DOWN)
+    assert [one.item for one in differences(changed(adapter), changed(down, lost))] == [lost]
 
 
 def test_a_removed_role_is_one_difference():

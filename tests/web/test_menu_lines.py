@@ -47,9 +47,16 @@ def test_the_line_power_names_the_first_possible_actions(alice: Client) -> None:
     assert "<small>Shut down, Save</small>" in alice.get(MACHINE).content.decode()
 
 
-@pytest.mark.parametrize("path", ["cluster/self", "node/ams-hv01", "role/sofs-01", "disk/csv-02", "network/net-1"])
+@pytest.mark.parametrize("path", ["node/ams-hv01", "role/sofs-01", "disk/csv-02", "network/net-1"])
 def test_other_objects_have_at_most_ten_lines(alice: Client, path: str) -> None:
     assert 1 < len(lines_of(alice.get(f"/clusters/ams/menu/{path}").content.decode())) <= 10
+
+
+def test_a_cluster_has_three_more_lines_for_its_history_and_its_copy(alice: Client) -> None:
+    lines = lines_of(alice.get("/clusters/ams/menu/cluster/self").content.decode())
+    added = {"Look back…", "What has changed since Friday?", "Copy as a simulated cluster…"}
+    assert added <= set(lines)
+    assert len(lines) - len(added) <= 10
 
 
 def test_every_action_is_in_the_menu_or_in_a_submenu(alice: Client, cluster: Cluster) -> None:

@@ -60,7 +60,13 @@ def differences(old: State, new: State) -> list[Difference]:
         is_shared = difference.field in ("possible_owners", "name")
         values = (difference.subject, difference.field, difference.before, difference.after)
         distinct.setdefault(values if is_shared else difference, difference)
-    return list(distinct.values())
+    # The adapters of a node go down and come up with it.
+    nodes = {one.key for one in distinct.values() if (one.item.kind, one.field) == ("node", "state")}
+    return [one for one in distinct.values() if not (one.item.kind == "interface" and _follows(one, nodes))]
+
+
+def _follows(difference: Difference, nodes: set[Key]) -> bool:
+    return difference.field == "state" and difference.subject in nodes
 
 
 def of_change(change: Change) -> Iterator[Difference]:

@@ -23,6 +23,8 @@ EXISTENCE = "exists"
 """Instead of a field: the object was added or removed."""
 PROPERTY = "properties."
 """Each property of the cluster is a field of its own, whose name begins so."""
+DERIVED = ("DynamicQuorum", "WitnessDynamicWeight")
+"""Properties that repeat another field, or that the cluster sets itself."""
 UNREAD = object()
 """The value of a field that the cluster had not reported at that moment."""
 
@@ -64,8 +66,7 @@ PARENTS = {"resource": ("role", "role"), "interface": ("node", "node")}
 
 
 def _of_cluster(info: ClusterInfo) -> dict[str, Any]:
-    # Another field has the same value.
-    return {PROPERTY + name: value for name, value in info.properties if name != "DynamicQuorum"}
+    return {PROPERTY + name: value for name, value in info.properties if name not in DERIVED}
 
 
 def _of_node(node: Node) -> dict[str, Any]:
