@@ -98,7 +98,9 @@
     event.preventDefault();
     const all = panes();
     const current = all.findIndex((element) =>
-      (element.closest('.tree, .list, .details, .actions, .tray, .timebar, #main') || element).contains(document.activeElement),
+      (element.closest('.tree, .list, .details, .actions, .tray, .timebar, #main') || element).contains(
+        document.activeElement,
+      ),
     );
     all[(current + (event.shiftKey ? all.length - 1 : 1)) % all.length]?.focus();
   });

@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.presenters.documents.rendering import SECTION, render
 
 GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
-    (lazy("Clusters"), ("terms", "actions", "machines", "walls", "alerts", "behaviours", "parity")),
+    (lazy("Clusters"), ("terms", "actions", "machines", "walls", "alerts", "history", "behaviours", "parity")),
     (
         lazy("Real clusters"),
         (
@@ -24,7 +24,7 @@ GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
         ),
     ),
     (lazy("Programs"), ("api", "command-line", "powershell", "ansible")),
-    (lazy("Training"), ("simulator", "scenarios")),
+    (lazy("Training"), ("rehearsals", "simulator", "scenarios")),
     (lazy("Console"), ("operations", "access", "monitoring", "benchmarks")),
     (lazy("For developers"), ("architecture", "live", "states", "usability")),
 )
@@ -38,6 +38,8 @@ OF_PAGES: Mapping[str, str] = {
     "connection-self-test": "windows#run-the-self-test",
     "patching": "actions#patch-several-nodes", "patching-run": "actions#patch-several-nodes",
     "new-machine": "machines", "machine-settings": "machines",
+    "copy": "rehearsals#copy-a-cluster", "rehearsals": "rehearsals#ready-made-rehearsals",
+    "compare": "history#compare-two-moments",
     "health": "monitoring",
     **dict.fromkeys("tokens token-new token-renew program program-new program-token".split(), "api#tokens"),
     **dict.fromkeys("access access-give access-change access-person access-group".split(), "access#the-page-access"),
