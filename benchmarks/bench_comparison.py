@@ -40,7 +40,7 @@ from clusters.presenters.sheets.sheets import csv_text
 from tests.migrated_database import with_database
 from vms.backends.simulated import samples
 
-AT = datetime(2026, 1, 2, 12, tzinfo=UTC)
+AT = datetime.now(UTC).replace(microsecond=0) - timedelta(days=3)
 
 
 def milliseconds(function: Callable[[], object]) -> float:

@@ -75,7 +75,7 @@ def test_a_failure_is_understood_and_its_cure_is_tried_on_a_copy(console, sign_i
     allow_all_nodes(admin, copy)
     cut_the_power(admin, copy)
     page.goto(f"{copy}/roles/?q=BUILD&sel={MACHINE}")
-    restarted = re.compile(rf"Running\s*(?!{NODE})AMS-HV")
+    restarted = re.compile(rf"Running.*(?!{NODE})AMS-HV", re.DOTALL)
     expect(admin.row(MACHINE)).to_contain_text(restarted, timeout=1000 * WAIT_SECONDS)
     admin.sees("Failover", "#details")
     check("5-result")

@@ -33,8 +33,9 @@ PERIOD = {"from": "2026-11-22T12:00:00Z", "to": "2026-11-22T13:00:00Z"}
 
 
 @pytest.fixture
-def change(cluster):
+def change(cluster, settings):
     """Return a function that stores other values of an object some minutes after noon; without values, its removal."""
+    settings.HISTORY_DAYS = 36_500  # the sample cluster has a fixed date
     Cluster.objects.update(time_zone="Europe/Amsterdam")
     term = lease.acquire(cluster.pk, "a-test", NOON + timedelta(days=900))
 
