@@ -100,11 +100,13 @@ def _happening(subject: Subject, steps: list[Step], moment: datetime) -> Happeni
             texts.append(after if difference.field == EXISTENCE else f"{wording.what(difference)}: {before} → {after}")
     distance = duration(abs(whole_second(first.at) - moment))
     remark = (_("%(time)s later") if whole_second(first.at) > moment else _("%(time)s earlier")) % {"time": distance}
+    remarks = [] if whole_second(first.at) == moment else [remark]
     if setting := next((step.difference for step in steps if not _is_routine(step)), None):
         found = origins(Span(cluster.pk, first.seq - 1, first.seq), [setting])
-        remark = " · ".join((remark, *(author.name for author in authors(cluster, found, subject.names).values())))
+        remarks += [author.name for author in authors(cluster, found, subject.names).values()]
     href = with_moment(subject_href(cluster, Key(subject.kind, subject.id)), first.at)
-    return Happening(short_time(cluster, first.at, moment), href, mark, tuple(dict.fromkeys(texts)), remark)
+    time = short_time(cluster, first.at, moment)
+    return Happening(time, href, mark, tuple(dict.fromkeys(texts)), " · ".join(remarks))
 
 
 TAB = TabSpec(
