@@ -14,6 +14,8 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+from clusters.domain.items import Item
+
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 os.environ["DJANGO_SETTINGS_MODULE"] = "clustermgr.settings"
 os.environ["DATABASE_URL"] = ""
@@ -55,7 +57,7 @@ def moved(state: State, count: int, at: datetime) -> Observation:
     following = dict(zip(nodes, [*nodes[1:], nodes[0]], strict=True))
     roles = [role for role in state.all(Role) if role.owner][:count]
     limited = [replace(resource, possible_owners=(nodes[0],)) for resource in state.all(Resource)[-3:]]
-    items = (*(replace(role, owner=following[role.owner]) for role in roles), *limited)
+    items: list[Item] = [*(replace(role, owner=following[role.owner]) for role in roles), *limited]
     moves = (Transition(at, key_of(role), "owner", role.owner, following[role.owner], Cause.BALANCER) for role in roles)
     return Observation(at, state.with_changes((key_of(item), item) for item in items), transitions=tuple(moves))
 

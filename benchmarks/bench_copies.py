@@ -20,7 +20,7 @@ TARGETS = {"copy, keep names, processor s": 5, "copy, replace names, processor s
 
 def measure(options: Namespace, checkout: Path) -> Figures:
     """Measure the whole server, which also controls the original and the earlier copies."""
-    figures: Figures = {}
+    figures: dict[str, float] = {}
     with Server(checkout, 1, NODES, options.machines) as server:
         visitor = Visitor(server)
         for names in ("keep", "replace"):

@@ -99,7 +99,7 @@ def _add_history(cluster_id: int, changes: int, began: datetime) -> None:
     from clusters.models import Change, Ledger, LogEntry
 
     first = Change.objects.filter(cluster_id=cluster_id)
-    roles, machines = (dict(first.filter(kind=kind).values_list("key", "after")) for kind in ("role", "vm"))
+    roles, machines = ({row.key: dict(row.after or {}) for row in first.filter(kind=kind)} for kind in ("role", "vm"))
     nodes, keys, chance = sorted({role["owner"] for role in roles.values()}), sorted(machines), Random(0)
     moves, head = changes // 2, Ledger.objects.get(cluster_id=cluster_id)
     numbers, at = count(head.seq + 1), began

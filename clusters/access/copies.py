@@ -25,7 +25,8 @@ def withdraw_ineffective(original: Cluster) -> None:
     limited = LimitedPermission.objects.filter(cluster__in=copies)
     GroupGrant.objects.filter(cluster__in=copies).exclude(group__in=groups).delete()
     limited.exclude(group=None).exclude(group__in=groups).delete()
-    for row in (*Grant.objects.filter(cluster__in=copies), *limited):
+    rows: list[Grant | LimitedPermission] = [*Grant.objects.filter(cluster__in=copies), *limited]
+    for row in rows:
         if row.user and not permissions.audience(row.user).may_read(original.pk):
             row.delete()
 

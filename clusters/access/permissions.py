@@ -3,7 +3,7 @@
 Users with the same permissions are the same Audience, so that a page fragment is rendered once for all of them.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from copy import copy
 from dataclasses import dataclass
 from datetime import datetime
@@ -150,7 +150,7 @@ def _own_audience(user: User) -> Audience:
     )
 
 
-def _closed_copies(found: list[tuple[int | None, int]]) -> set[int | None]:
+def _closed_copies(found: Sequence[tuple[int | None, int]]) -> set[int | None]:
     """Return the copies that show the names of a cluster that the user may not read."""
     granted = {cluster for cluster, tier in found if tier >= LIMITED}
     closed: set[int | None] = set()

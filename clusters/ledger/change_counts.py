@@ -96,8 +96,18 @@ def _lowest_counted(cluster_id: int, at_most: int) -> int:
 def _add(cluster_id: int, commits: Sequence[Commit]) -> None:
     time = connection.ops.adapt_datetimefield_value
     rows = [
-        (cluster_id, seconds, tally.kind, tally.slot, tally.count, tally.weight.value)
-        + (time(tally.first_at), time(tally.last_at), tally.first_seq, tally.last_seq)
+        (
+            cluster_id,
+            seconds,
+            tally.kind,
+            tally.slot,
+            tally.count,
+            tally.weight.value,
+            time(tally.first_at),
+            time(tally.last_at),
+            tally.first_seq,
+            tally.last_seq,
+        )
         for seconds in STORED_SECONDS
         for tally in tallies(commits, seconds)
     ]

@@ -50,7 +50,7 @@ def ends_of_states(cluster_id: int, seq: int, kind: str, items: Iterable[Item]) 
 
 def steps_around(cluster_id: int, seq: int, parts: Sequence[Item], count: int) -> tuple[list[Step], list[Step]]:
     """Return up to `count` changes of each part up to that number, and after it, oldest first."""
-    before, after = [], []
+    before, after = list[Step](), list[Step]()
     for part in parts:
         key = key_of(part)
         rows = Change.objects.filter(cluster_id=cluster_id, kind=key.kind, key=key.id).values_list("seq", "at", "after")

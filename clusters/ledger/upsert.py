@@ -5,6 +5,7 @@ Django's `bulk_create` takes ten times as long, because it creates a model insta
 
 from collections.abc import Sequence
 from functools import cache
+from typing import Any
 
 from django.db import connection
 from django.db.models import Model
@@ -25,7 +26,7 @@ def upsert(mapping: Mapping, cluster_id: int, seq: int, items: Sequence[tuple[It
             cursor.executemany(_statement(mapping.model, mapping.columns), rows)
 
 
-def insert(model: type[Model], columns: Sequence[str], rows: Sequence[Sequence[object]]) -> None:
+def insert(model: type[Model], columns: Sequence[str], rows: Sequence[Sequence[Any]]) -> None:
     """Insert rows of any table, except those that exist. Times and JSON must have the form of the database."""
     if rows:
         quote = connection.ops.quote_name

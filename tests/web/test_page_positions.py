@@ -16,7 +16,9 @@ from clusters.models import Cluster, PatchingRun, ValidationRun
 from tests.web import sample_incident
 from tests.web.test_permissions import CLUSTER_ADDRESSES, FIELDS, address
 
-PERMISSIONS = re.compile(r"django_session|auth_\w+|clusters_(cluster|grant|groupgrant|limitedpermission|factorrule)")
+PERMISSIONS = re.compile(
+    r"django_session|auth_\w+|clusters_(cluster|grant|groupgrant|limitedpermission|factorrule|copy)"
+)
 """The tables that say who the user is and which clusters he may read."""
 
 

@@ -30,7 +30,5 @@ PROTECTIONS = {
 # These are names, not ids: a comma or a number in them has no meaning.
 _WITH_NAME = ("is-protected", "affects-protected-object", "cluster-has-protected-objects", "removal-in-progress")
 _WITH_PERSON = ("is-protected", "affects-protected-object", "cluster-is-protected")
-add(
-    {**PROTECTIONS},
-    {(code, "name"): legible for code in _WITH_NAME} | {(code, "person"): legible for code in _WITH_PERSON},
-)
+_NAMES = [*((code, "name") for code in _WITH_NAME), *((code, "person") for code in _WITH_PERSON)]
+add({**PROTECTIONS}, dict.fromkeys(_NAMES, legible))
