@@ -14,8 +14,6 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from clusters.domain.items import Item
-
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 os.environ["DJANGO_SETTINGS_MODULE"] = "clustermgr.settings"
 os.environ["DATABASE_URL"] = ""
@@ -28,7 +26,7 @@ django.setup()
 # ruff: noqa: E402 (Django is set up before the models are imported)
 from benchmarks.report import Figures, add_json, show
 from clusters.backends.base import Observation
-from clusters.domain.items import Resource, Role, key_of
+from clusters.domain.items import Item, Resource, Role, key_of
 from clusters.domain.log import Cause, Transition
 from clusters.domain.state import State
 from clusters.ledger import lease, ledger
