@@ -1,4 +1,4 @@
-"""Calls a function in a process of its own with the lowest priority, so that it never delays the control of clusters.
+"""Calls a function in a process of its own with low priority, so that it never delays the control of clusters.
 
 Both processes exchange pickled values through pipes, each after its length. The process ends when its caller is
 cancelled or killed.
@@ -18,7 +18,7 @@ import django
 
 T = TypeVar("T")
 
-LOWEST_PRIORITY = 19
+NICENESS = 10  # a tenth of what other processes get; with 19, a job on a busy computer would never end
 LENGTH_BYTES = 8
 PROGRESS, RESULT, FAILURE = "progress", "result", "failure"
 
@@ -39,7 +39,7 @@ async def call_with_low_priority(
     """
     request = await asyncio.to_thread(_frame, (function, args))
     process = await asyncio.create_subprocess_exec(
-        sys.executable, "-c", f"import os; os.nice({LOWEST_PRIORITY}); from {__name__} import serve; serve()",
+        sys.executable, "-c", f"import os; os.nice({NICENESS}); from {__name__} import serve; serve()",
         stdin=asyncio.subprocess.PIPE, stdout=asyncio.subprocess.PIPE,
         env={**os.environ, "PYTHONPATH": os.pathsep.join(filter(None, sys.path))},
     )  # fmt: skip

@@ -149,9 +149,11 @@
   };
   /* Mark the link of the open page, or else of the nearest page above it. Return its item. */
   const markCurrent = () => {
+    const links = [...document.querySelectorAll('.tree-box a.tree-item')];
     let link = null;
+    /* Only the path counts, because links of an earlier moment have a query. */
     for (let path = location.pathname; path.length > 1 && !link; path = path.replace(/[^/]+\/?$/, ''))
-      link = document.querySelector(`.tree-box a.tree-item[href="${CSS.escape(path)}"]`);
+      link = links.find((candidate) => candidate.pathname === path);
     for (const other of document.querySelectorAll('.tree-box [aria-current]'))
       if (other !== link) other.removeAttribute('aria-current');
     link?.setAttribute('aria-current', 'page');

@@ -16,7 +16,7 @@ from tests.console_process import Console, Visitor
 from tests.migrated_database import with_database
 
 __all__ = ("webhook",)
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.browser, pytest.mark.thorough, pytest.mark.timeout(900)]
 
 OTHER_APPEARANCES = ((WIDE, "dark", "nl"), (NARROW, "light", "nl"))
 WAIT_SECONDS, CHECK_SECONDS = 240, 0.2
@@ -35,20 +35,16 @@ def console(tmp_path, webhook):
         yield serving
 
 
-@pytest.mark.parametrize(
-    "others", [(), pytest.param(OTHER_APPEARANCES, marks=pytest.mark.thorough)], ids=["one", "all"]
-)
-def test_a_failure_is_understood_and_its_cure_is_tried_on_a_copy(console, sign_in, webhook, tmp_path, others):
+def test_a_failure_is_understood_and_its_cure_is_tried_on_a_copy(console, sign_in, webhook, tmp_path):
     page = sign_in()
     admin = Administrator(page, Visitor(console, "admin", console.password))
     admin.has_requested("story", "break-power", "node", NODE)
-    windows, faults = [(sign_in(*appearance), appearance) for appearance in others], []
+    windows, faults = [(sign_in(*appearance), appearance) for appearance in OTHER_APPEARANCES], []
 
     def check(name):
         """Keep pictures of the page in the folder of the test."""
         page.screenshot(path=tmp_path / f"{name}.png")
-        if windows:
-            faults.extend((name, violation["id"]) for violation in Axe().run(page).response["violations"])
+        faults.extend((name, violation["id"]) for violation in Axe().run(page).response["violations"])
         for window, (size, scheme, language) in windows:
             window.goto(page.url)
             window.screenshot(path=tmp_path / f"{name}-{size[0]}-{scheme}-{language}.png")

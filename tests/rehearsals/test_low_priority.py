@@ -15,7 +15,7 @@ def report_and_wait():
     time.sleep(600)
 
 
-def test_process_has_the_lowest_priority_and_ends_with_its_caller():
+def test_process_has_low_priority_and_ends_with_its_caller():
     async def cancel_after_first_report():
         reports = asyncio.Queue()
         call = asyncio.create_task(
@@ -27,7 +27,7 @@ def test_process_has_the_lowest_priority_and_ends_with_its_caller():
         return report
 
     number, priority = asyncio.run(cancel_after_first_report())
-    assert priority == 19
+    assert priority == min(19, os.nice(0) + 10)
     with pytest.raises(ProcessLookupError):
         os.kill(number, 0)
 
