@@ -26,8 +26,8 @@ def test_the_answer_follows_the_entered_values(bob):
 
 def test_an_unchanged_answer_is_not_sent_again(bob):
     first = bob.get(PAGE, {"lost": "ams-hv01"}, headers={"HX-Request": "true"}).content.decode()
-    version = first.partition('name="at" value="')[2].partition('"')[0]
-    again = bob.get(PAGE, {"lost": "ams-hv01", "at": version}, headers={"HX-Request": "true"})
+    version = first.partition('name="version" value="')[2].partition('"')[0]
+    again = bob.get(PAGE, {"lost": "ams-hv01", "version": version}, headers={"HX-Request": "true"})
     assert again.status_code == 204
 
 

@@ -19,10 +19,10 @@ from vms.forms.capacity_answer import present_capacity
 def page(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the page, or only the answer if the page requests it for changed fields, and again every few seconds."""
     cluster, snapshot, query = visit.cluster, visit.snapshot, request.GET.copy()
-    query.pop("at", None)
+    query.pop("version", None)
     # Without the answer itself, because it takes up to a second to calculate for thousands of machines.
     version = sha256(repr((snapshot.epoch, snapshot.seq, query.urlencode())).encode()).hexdigest()[:16]
-    if request.htmx and version == request.GET.get("at"):
+    if request.htmx and version == request.GET.get("version"):
         return HttpResponse(status=204)
     form = CapacityForm(snapshot.state, query)
     context = {"cluster": cluster, "form": form, "capacity": present_capacity(cluster.slug, form), "version": version}

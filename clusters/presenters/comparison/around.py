@@ -15,13 +15,13 @@ from clusters.domain.moments import whole_second, with_moment
 from clusters.ledger.last_changes import Span, origins
 from clusters.ledger.later_changes import Step, steps_around
 from clusters.presenters.comparison.authors import authors
-from clusters.presenters.comparison.moments import short_time
 from clusters.presenters.comparison.words import Wording
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TABS, Subject, TabSpec
 from clusters.presenters.incidents.steps import subject_href
 from clusters.presenters.words import states
 from clusters.presenters.words.durations import duration
+from clusters.presenters.words.moments import short_time
 from clusters.presenters.words.states import StateMark
 
 BEFORE, AFTER = 4, 2
@@ -61,7 +61,7 @@ def around(subject: Subject) -> Around:
     earlier = [settings[-1], *earlier[1 - BEFORE :]] if settings else earlier[-BEFORE:]
     happenings = (
         *(_happening(subject, steps, moment.at) for steps in earlier),
-        Happening(short_time(subject.cluster, moment.at, moment.at)),
+        Happening(short_time(moment.at, moment.at, subject.cluster.time_zone)),
         *(_happening(subject, steps, moment.at) for steps in later[:AFTER]),
     )
     return Around(happenings, bool(later))
@@ -105,7 +105,7 @@ def _happening(subject: Subject, steps: list[Step], moment: datetime) -> Happeni
         found = origins(Span(cluster.pk, first.seq - 1, first.seq), [setting])
         remarks += [author.name for author in authors(cluster, found, subject.names).values()]
     href = with_moment(subject_href(cluster, Key(subject.kind, subject.id)), first.at)
-    time = short_time(cluster, first.at, moment)
+    time = short_time(first.at, moment, cluster.time_zone)
     return Happening(time, href, mark, tuple(dict.fromkeys(texts)), " · ".join(remarks))
 
 

@@ -87,10 +87,3 @@ def time_text(cluster: Cluster, at: datetime, pattern: str = "j F, H:i") -> str:
     local = at.astimezone(ZoneInfo(cluster.time_zone))
     is_repeated = local.replace(fold=0).utcoffset() != local.replace(fold=1).utcoffset()
     return format_date(local, pattern) + (f" {local.tzname()}" if is_repeated else "")
-
-
-def short_time(cluster: Cluster, at: datetime, moment: datetime) -> str:
-    """Return a time, with its day if that is not the day of the moment."""
-    zone = ZoneInfo(cluster.time_zone)
-    is_same_day = at.astimezone(zone).date() == moment.astimezone(zone).date()
-    return time_text(cluster, at, "H:i:s" if is_same_day else "j M, H:i")

@@ -9,12 +9,12 @@ from django.urls import reverse
 from clusters.domain.moments import with_moment
 from clusters.ledger.later_changes import STATE_FIELDS, ends_of_states
 from clusters.models import Cluster
-from clusters.presenters.comparison.moments import short_time
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.rows import Row
 from clusters.presenters.lists.specification import ListSpec
+from clusters.presenters.words.moments import short_time
 
 UNTIL = "until"
 
@@ -30,7 +30,7 @@ def with_until(cluster: Cluster, spec: ListSpec, rows: Sequence[Row], items: Map
     assert moment
     ends = ends_of_states(cluster.pk, moment.snapshot.seq, spec.kind, (items[row.id] for row in rows))
     page = reverse(KINDS[spec.kind].page, args=[cluster.slug]) + spec.url()
-    times = {at: short_time(cluster, at, moment.at) for at in set(ends.values())}
+    times = {at: short_time(at, moment.at, cluster.time_zone) for at in set(ends.values())}
     cells = {at: Cell(text, UNTIL, href=with_moment(page, at)) for at, text in times.items()}
     return tuple(
         replace(row, cells=(*row.cells, cells[ends[row.id]] if row.id in ends else Cell(css=UNTIL))) for row in rows

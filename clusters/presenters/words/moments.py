@@ -1,4 +1,4 @@
-"""Earlier moments in words, in the time zone of their cluster."""
+"""Writes earlier moments as text, in the time zone of their cluster."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -18,3 +18,9 @@ def moment_text(at: datetime, time_zone: str) -> str:
     """Return a text such as "19 December 2026 at 03:12:40"."""
     day = format_date(at.astimezone(ZoneInfo(time_zone)).date(), "j F Y")
     return _("%(day)s at %(time)s") % {"day": day, "time": clock_text(at, time_zone)}
+
+
+def short_time(at: datetime, moment: datetime, time_zone: str) -> str:
+    """Return a time, with its day if that is not the day of the moment."""
+    local, day = at.astimezone(ZoneInfo(time_zone)), moment.astimezone(ZoneInfo(time_zone)).date()
+    return format_date(local, "H:i:s" if local.date() == day else "j M, H:i")

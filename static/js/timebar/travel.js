@@ -34,7 +34,7 @@
       flag = element('time-flag'),
       text = timeText(second);
     flag.setAttribute('x', `${100 * Math.max(0, Math.min(1, share))}%`);
-    flag.classList.toggle('with-day', text.length > 8);
+    flag.classList.toggle('dated', text.length > 8);
     flag.classList.toggle('at-start', share < EDGE);
     flag.classList.toggle('at-end', share > 1 - EDGE);
     flag.lastElementChild.textContent = text;
