@@ -23,6 +23,7 @@ LAYERS: tuple[frozenset[str], ...] = tuple(
         "presenters",
         "connecting",
         "alerts logs forwarding",
+        "rehearsals",
         "people approvals",
         "walls forms",
         "live",
@@ -35,6 +36,9 @@ LAYERS: tuple[frozenset[str], ...] = tuple(
 APPS = ("clusters", "vms")
 DOMAINS = ("clusters.domain", "vms.domain")
 BACKENDS = ("clusters.backends", "vms.backends")
+RUN_THE_SIMULATOR = tuple(
+    f"clustermgr.{name}" for name in "copied_clusters drills recordings setup_check setups".split()
+)
 
 IMPURE_MODULES = frozenset(
     "asyncio io logging multiprocessing os pathlib random secrets shutil socket subprocess tempfile threading time "
@@ -155,7 +159,7 @@ def test_only_the_table_of_backends_imports_concrete_backends() -> None:
         f"{module.at(node)}: {module.name} imports {target}"
         for module, target, node in _own_imports()
         if (_cluster_backend(target) or _is_hypervisor_backend(target))
-        and not within(module.name, "clustermgr.backends", "clustermgr.setups", *BACKENDS)
+        and not within(module.name, "clustermgr.backends", *RUN_THE_SIMULATOR, *BACKENDS)
     ]
 
 

@@ -39,7 +39,7 @@ FORBIDDEN = {
     "vouch": r"\bvouch\b",
     "silent": r"\bsilent\b",
     "likes": r"\blikes\b",
-    "subject without a name": r"^(it|who|what) (it|has|moved|carries|still|owns|runs|takes|does|holds)\b",
+    "subject without a name": r"^(it|who|what) (it|has(?! changed)|moved|carries|still|owns|runs|takes|does|holds)\b",
     "nothing runs": r"\bnothing (runs|deviates|deserves)\b",
     "all the same": r"\ball the same\b",
     "is no": r"\bis no (name|address|number)\b",
@@ -104,7 +104,7 @@ def test_loop_variables_are_named_by_their_noun():
 
 
 SHORT_WORDS = frozenset(
-    "age all and any as ask at bad bar big box btn by cut dot end far fit for go hit ids if ink is js key lg log new "
+    "age ago all and any as ask at bad bar big box btn by cut dot end far fit for go hit ids if ink is js key lg log new "
     "no not now num off old on row sm sr tab tag tee to top two up vnc was way why".split()
 )
 """Words of fewer than four letters that names may contain: English words, and abbreviations that everybody knows."""

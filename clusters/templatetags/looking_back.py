@@ -27,7 +27,7 @@ def in_present(address: str) -> str:
 
 @register.simple_tag(takes_context=True)
 def why_absent(context: Context) -> Absence | None:
-    """Return why the one object that the page was asked for is missing at its moment."""
+    """Return why the object of the page is missing at its moment."""
     request = context["request"]
     ids = [context["selected"]] if context.get("selected") else request.GET.getlist("sel")
     kind = request.GET.get("kind") or context.get("selects") or context.get("kind")

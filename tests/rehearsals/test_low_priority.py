@@ -2,7 +2,7 @@
 
 import asyncio
 import os
-import time
+import threading
 
 import pytest
 
@@ -12,7 +12,7 @@ from clusters.rehearsals.low_priority import ProcessFailed, call_with_low_priori
 def report_and_wait():
     print("text that must not mix with the values")
     report_progress((os.getpid(), os.nice(0)))
-    time.sleep(600)
+    threading.Event().wait()
 
 
 def test_process_has_low_priority_and_ends_with_its_caller():

@@ -10,7 +10,8 @@ from clusters.models import Cluster
 from tests.web.test_permissions import CLUSTER_ADDRESSES, address
 
 WITHOUT_PRESENT = {"look-back", "look-back-now", "audit", "compare", "balancing", "selection", "branch", "break-faults"}
-"""Reports of the past, and parts of other pages."""
+WITHOUT_PRESENT |= {"recordings", "rehearsals", "copy"}
+"""Reports of the past, the form that copies one moment, and parts of other pages."""
 FORECASTS = {"plan", "lost"}
 """They say when they were calculated, and whether the cluster has changed since then."""
 

@@ -111,7 +111,7 @@ def test_only_a_changed_update_interval_is_stored(cluster: Cluster) -> None:
     slow = Seen("engine", now, every_s=30.0, pushed=True)
     news = changed_sources(cluster.pk, [slow], now)
     assert [(row.every_s, row.pushed) for row in news] == [(30.0, True)]
-    save(9, news)
+    save(9, news, now)
     assert changed_sources(cluster.pk, [slow], now) == []
 
 

@@ -148,7 +148,7 @@ def _tried(cure: Cure) -> str:
     if cure.after.verdict is Verdict.SURVIVES:
         return outcome_sentence(cure.after)
     if cure.before.verdict is not Verdict.LOSES:
-        return f"{_('This cause is solved, but another one remains.')} {outcome_sentence(cure.after)}"
+        return " ".join((_("This cause is solved, but another one remains."), outcome_sentence(cure.after)))
     text = _("%(condition)s, fewer roles are lost: %(after)s instead of %(before)s.")
     return text % {"condition": condition(cure.after.case), "after": cure.after.lost, "before": cure.before.lost}
 
