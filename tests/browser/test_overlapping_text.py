@@ -129,3 +129,14 @@ def test_long_names_of_operations_are_not_printed_over_each_other(sign_in: Calla
     for width in WIDTHS:
         page.set_viewport_size({"width": width, "height": TALL})
         assert not page.evaluate(OVERLAPS), width
+
+
+def test_the_header_fits_the_smallest_phone_while_the_page_connects(sign_in: Callable[..., Page]) -> None:
+    page = sign_in((WIDTHS[0], TALL), language="nl")
+    widest = """() => Math.max(...['wait', 'gone'].map((state) => {
+      const word = document.querySelector('[data-live-word]');
+      word.textContent = word.dataset[state];
+      return document.documentElement.scrollWidth;
+    }))"""
+    page.goto("/clusters/amsterdam/networks/")
+    assert page.evaluate(widest) <= WIDTHS[0]
