@@ -72,9 +72,7 @@ def _abilities(right: Right) -> str:
         return _("Allows every action, including turning off and deleting machines.")
     return {
         AccessRole.READER: _("Allows no changes."),
-        AccessRole.USE: _(
-            "Allows using machines, but not moving, changing or deleting them."
-        ),
+        AccessRole.USE: _("Allows using machines, but not moving, changing or deleting them."),
         AccessRole.OPERATE_MACHINES: _("Allows all actions on machines, except those that cannot be undone."),
         AccessRole.OPERATOR: _("Allows all actions within this limit, including those that cannot be undone."),
         AccessRole.CHOSEN: _("Allows only the chosen actions."),
