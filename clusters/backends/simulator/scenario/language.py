@@ -19,8 +19,9 @@ CURLY = frozenset("“”„‘")
 UNITS = {"ms": 1, "s": 1_000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 DURATION = re.compile(r"(\d{1,15}(?:\.\d{1,15})?)(ms|s|m|h|d)?", re.ASCII)
 QUOTED = re.compile(r"""'([^']*)'|"([^"\\]*)\"""")
-USUAL_WORD = re.compile(r"""(?:[^ \t\r\n'"\\#]++|'[^']*+'|"[^"\\]*+")++""")
-USUAL_LINE = re.compile(r"""(?:[^'"\\#]++|'[^']*+'|"[^"\\]*+")*+""")
+# Without possessive quantifiers, which match wrongly in Python 3.11.2.
+USUAL_WORD = re.compile(r"""(?:[^ \t\r\n'"\\#]+|'[^']*'|"[^"\\]*")+""")
+USUAL_LINE = re.compile(r"""[^'"\\#]*(?:(?:'[^']*'|"[^"\\]*")[^'"\\#]*)*""")
 YEAR_MS = 366 * 86_400_000
 MAX_DURATION_MS = 100 * YEAR_MS
 
