@@ -26,11 +26,11 @@ class Problem(StrEnum):
     OTHER_ISSUER = "other-issuer"
     INSECURE = "insecure-address"
     CLIENT_REFUSED = "client-refused"
-    SECRET_UNREADABLE = "secret-unreadable"  # noqa: S105
+    SECRET_UNREADABLE = "secret-unreadable"  # noqa: S105 (no secret)
     GRANT_REFUSED = "grant-refused"
     DENIED = "denied-by-provider"
     EXPIRED = "attempt-expired"
-    INVALID_TOKEN = "invalid-token"  # noqa: S105
+    INVALID_TOKEN = "invalid-token"  # noqa: S105 (no secret)
     CLOCK = "clocks-differ"
     NO_GROUPS_CLAIM = "no-groups-claim"
     TOO_MANY_GROUPS = "too-many-groups"

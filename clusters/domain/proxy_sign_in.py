@@ -51,7 +51,7 @@ class Flaw(StrEnum):
     """Why a request from the proxy names no person."""
 
     NO_NAME = "the proxy sent no name"
-    WRONG_SECRET = "the secret of the proxy is missing or wrong"  # noqa: S105
+    WRONG_SECRET = "the secret of the proxy is missing or wrong"  # noqa: S105 (no secret)
     UNREADABLE = "a header of the proxy is repeated or not valid"
 
 
