@@ -36,9 +36,11 @@ LAYERS: tuple[frozenset[str], ...] = tuple(
 APPS = ("clusters", "vms")
 DOMAINS = ("clusters.domain", "vms.domain")
 BACKENDS = ("clusters.backends", "vms.backends")
+SIMULATORS = ("clusters.backends.simulator", "vms.backends.simulated")
 RUN_THE_SIMULATOR = tuple(
     f"clustermgr.{name}" for name in "copied_clusters drills recordings setup_check setups".split()
 )
+"""They may import the simulators, but no backend that reaches a real cluster."""
 
 IMPURE_MODULES = frozenset(
     "asyncio io logging multiprocessing os pathlib random secrets shutil socket subprocess tempfile threading time "
@@ -159,7 +161,8 @@ def test_only_the_table_of_backends_imports_concrete_backends() -> None:
         f"{module.at(node)}: {module.name} imports {target}"
         for module, target, node in _own_imports()
         if (_cluster_backend(target) or _is_hypervisor_backend(target))
-        and not within(module.name, "clustermgr.backends", *RUN_THE_SIMULATOR, *BACKENDS)
+        and not within(module.name, "clustermgr.backends", *BACKENDS)
+        and not (module.name in RUN_THE_SIMULATOR and within(target, *SIMULATORS))
     ]
 
 

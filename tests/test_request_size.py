@@ -6,6 +6,9 @@ from typing import Any
 import pytest
 from daphne.http_protocol import HTTPFactory
 from django.conf import settings
+from django.contrib.auth.models import User
+from django.test import Client as Browser
+from django.test import override_settings
 from twisted.internet.address import IPv4Address
 from twisted.internet.error import ConnectionDone
 from twisted.internet.testing import StringTransport
@@ -13,8 +16,10 @@ from twisted.python.failure import Failure
 
 from clustermgr.server.request_size import limit_requests
 from clustermgr.server.websockets import LeanServer
+from clusters.rehearsals.upload_tickets import COOKIE
 
 MAX_BYTES = settings.DATA_UPLOAD_MAX_MEMORY_SIZE or 0
+FILE_PAGE = "/clusters/add/file/"
 CHUNKED = b"POST / HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n"
 
 
@@ -78,6 +83,43 @@ def test_an_address_that_is_too_long_gets_an_error(client: Client) -> None:
     assert client.transport.disconnecting
 
 
-def test_the_file_of_a_cluster_may_be_larger(client: Client) -> None:
-    client.send(headers(4 * MAX_BYTES).replace(b" / ", b" /clusters/add/file/ "))
+def large_upload(cookie: str, address: str = FILE_PAGE) -> bytes:
+    start = f"POST {address} HTTP/1.1\r\nCookie: other=1; {cookie}\r\n".encode("latin-1")
+    return start + headers(4 * MAX_BYTES).partition(b"\r\n")[2]
+
+
+@pytest.fixture
+def ticket(db: None) -> str:
+    """The cookie that a superuser gets with the page for the file of a cluster."""
+    browser = Browser()
+    browser.force_login(User.objects.create_superuser("root"))
+    return f"{COOKIE}={browser.get(FILE_PAGE).cookies[COOKIE].coded_value}"
+
+
+def test_the_file_of_a_cluster_may_be_larger_after_its_page_was_opened(client: Client, ticket: str) -> None:
+    client.send(large_upload(ticket))
     assert not client.is_refused
+
+
+@pytest.mark.parametrize("cookie", ["", "upload=", "upload=upload:1:abc", "upload=\xe9:\xe9:\xe9"])
+def test_a_large_file_is_refused_without_a_ticket(client: Client, cookie: str) -> None:
+    client.send(large_upload(cookie))
+    assert client.is_refused
+
+
+def test_a_ticket_does_not_count_for_other_addresses(client: Client, ticket: str) -> None:
+    client.send(large_upload(ticket, "/"))
+    assert client.is_refused
+
+
+def test_a_ticket_expires(client: Client, ticket: str) -> None:
+    with override_settings(SESSION_COOKIE_AGE=-60):
+        client.send(large_upload(ticket))
+    assert client.is_refused
+
+
+def test_only_superusers_get_a_ticket(db: None) -> None:
+    browser = Browser()
+    assert COOKIE not in browser.get(FILE_PAGE).cookies
+    browser.force_login(User.objects.create_user("bob"))
+    assert COOKIE not in browser.get(FILE_PAGE).cookies

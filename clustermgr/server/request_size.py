@@ -11,6 +11,7 @@ from daphne.server import Server
 from django.conf import settings
 
 from clusters.domain.setup_files import MAX_BYTES
+from clusters.rehearsals.upload_tickets import COOKIE, is_ticket
 
 FILE_ADDRESS = b"/clusters/add/file/"  # receives the set-up of a cluster, which is larger than any other request
 TOO_LARGE = b"HTTP/1.1 413 Content Too Large\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
@@ -21,10 +22,14 @@ class LimitedRequest(WebRequest):  # type: ignore[misc]
     """A request that ends its connection when it is too large, whatever length its header gives."""
 
     _refused = False
+    _has_file = False
 
     def gotLength(self, length: int | None) -> None:
         """Check the length in the header."""
         super().gotLength(length)
+        # Only the channel knows the address before the request is complete.
+        if self.channel._path.endswith(FILE_ADDRESS):
+            self._has_file = is_ticket((self.getCookie(COOKIE.encode()) or b"").decode("latin-1"))
         self._allow(length or 0)
 
     def handleContentChunk(self, data: bytes) -> None:
@@ -37,10 +42,7 @@ class LimitedRequest(WebRequest):  # type: ignore[misc]
         return None if self._refused else super().process()
 
     def _allow(self, size: int) -> bool:
-        most = settings.DATA_UPLOAD_MAX_MEMORY_SIZE or 0
-        # Only the channel knows the address before the request is complete.
-        if size > most and not self._refused and self.channel._path.endswith(FILE_ADDRESS):
-            most += MAX_BYTES
+        most = (settings.DATA_UPLOAD_MAX_MEMORY_SIZE or 0) + (MAX_BYTES if self._has_file else 0)
         if size > most and not self._refused:
             self._refused = True
             # Written directly, because Twisted responds only to complete requests.

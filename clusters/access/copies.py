@@ -31,6 +31,13 @@ def withdraw_ineffective(original: Cluster) -> None:
             row.delete()
 
 
+def pass_on_copies(removed: Cluster) -> None:
+    """Before a copy with real names is removed, tie its own copies to its original: they still show these names."""
+    origin = Copy.objects.filter(cluster=removed, names_replaced=False).exclude(original=None)
+    if original := origin.values_list("original_id", flat=True).first():
+        Copy.objects.filter(original=removed, names_replaced=False).update(original=original)
+
+
 def may_know_original(copy: Copy, audience: permissions.Audience) -> bool:
     """Return whether the readers of the copy may see the name of its original."""
     if not copy.names_replaced or audience.reads is None:

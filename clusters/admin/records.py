@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy
 
 from clusters import models
 from clusters.access.permissions import Denied
-from clusters.admin.readonly import ReadOnly, show
+from clusters.admin.readonly import ReadOnly, SeenBySuperusers, show
 from clusters.operations import services
 from clusters.presenters.words.sentences import sentence
 
@@ -116,10 +116,16 @@ show(models.Recording, ReadOnly, "name cluster started_at job", "cluster", exclu
 show(models.Source, ReadOnly, "name cluster seen_at failing_since error", "cluster", search_fields=("name",))
 show(models.Ledger, ReadOnly, "cluster epoch seq horizon at lease_holder lease_until term")
 show(models.ChangeCount, ReadOnly, "kind cluster first_at seconds count", "kind cluster")
-show(models.Copy, ReadOnly, "cluster original_name taken_at names_replaced file_name", exclude=("setup", "numbers"))
 show(models.Total, ReadOnly, "name cluster count seconds", "name cluster")
 show(models.StoredState, ReadOnly, "cluster seq earliest", "cluster", exclude=("body",))
 show(models.Outage, ReadOnly, "name cluster began_at ended_at error", "cluster")
+
+
+class CopyAdmin(ReadOnly, SeenBySuperusers):
+    """The readers of a copy with replaced names may not know its original."""
+
+
+show(models.Copy, CopyAdmin, "cluster original_name taken_at names_replaced file_name", exclude=("setup", "numbers"))
 show(models.Blob, ReadOnly, "name cluster at", "name cluster", exclude=("body",))
 show(models.Gauge, ReadOnly, "key kind cluster slot since", "kind cluster", search_fields=("key",))
 show(models.Sample, ReadOnly, "cluster minute at", "cluster", exclude=("body", "rates"))

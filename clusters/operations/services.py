@@ -204,6 +204,7 @@ def remove_cluster(cluster: Cluster, *, is_approved: bool = False) -> None:
         _notify_after_commit(cluster.pk, 0)
         transaction.on_commit(snapshots.forget_removed)
         copies.withdraw_ineffective(cluster)
+        copies.pass_on_copies(cluster)
         cluster.delete()
 
 

@@ -38,9 +38,11 @@ from clusters.models import (
     Copy,
     Incident,
     LogEntry,
+    Outage,
     PatchingRun,
     Recording,
     Source,
+    StoredState,
     Transition,
 )
 from clusters.models.cluster import COPY_SAMPLE
@@ -50,7 +52,7 @@ from clusters.rehearsals.setup_format import setup_format
 
 REPLACED_NAME = "CLUSTER"
 MAX_NAME_START, MAX_SLUG_START = 230, 44  # leave room for a word and a number
-HISTORY = (Change, ChangeCount, Transition, LogEntry, Incident, PatchingRun)
+HISTORY = (Change, ChangeCount, Transition, LogEntry, Incident, PatchingRun, StoredState, Outage)
 
 
 def create_copy(

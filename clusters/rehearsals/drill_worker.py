@@ -20,7 +20,7 @@ from clusters.ledger.database_threads import in_database_thread
 from clusters.models import Cluster, DrillRun
 from clusters.operations.services import Refused
 from clusters.presenters.current_state import snapshot_of
-from clusters.presenters.lists.summary import summarize
+from clusters.presenters.lists.summary import contact_of
 from clusters.rehearsals import drill_endings, drill_nights
 from clusters.rehearsals.low_priority import call_with_low_priority
 
@@ -44,6 +44,7 @@ class DrillWorker:
         self._process = process or processes.own_name()
         self._pause_s = pause_s
         self._percent = 0
+        self._started_at = timezone.now()
 
     async def run(self) -> None:
         """Run until cancelled."""
@@ -98,7 +99,8 @@ class DrillWorker:
     def _claim(self, now: datetime) -> DrillRun | None:
         # Users wait for their runs, so these come first.
         for row in DrillRun.objects.filter(ended_at=None).select_related("cluster").order_by("is_nightly", "pk"):
-            if (row.process == self._process or not is_running(row, now)) and not _awaits_response(row, now):
+            is_free = row.process == self._process or not is_running(row, now)
+            if is_free and not _awaits_response(row, self._started_at, now):
                 unchanged = DrillRun.objects.filter(pk=row.pk, ended_at=None, attempts=row.attempts)
                 row.attempts += 1
                 if unchanged.update(process=self._process, seen_at=now, attempts=row.attempts, progress=0):
@@ -118,21 +120,21 @@ def is_running(row: DrillRun, now: datetime) -> bool:
     return bool(row.seen_at and not pauses.is_over(ABANDONED, row.seen_at, now) and not processes.is_dead(row.process))
 
 
-def _awaits_response(row: DrillRun, now: datetime) -> bool:
+def _awaits_response(row: DrillRun, started_at: datetime, now: datetime) -> bool:
     """Return whether the cluster is so new, or the console has started so recently, that it may respond soon."""
-    may_respond = row.cluster.enabled and not pauses.is_over(RESPONSE_TIME, row.requested_at, now)
-    return may_respond and not _has_responded(row.cluster, now)
+    is_early = any(not pauses.is_over(RESPONSE_TIME, since, now) for since in (row.requested_at, started_at))
+    return row.cluster.enabled and is_early and not _has_responded(row.cluster, now)
 
 
 def _has_responded(cluster: Cluster, now: datetime) -> bool:
     seen_at = sources.last_response(cluster.pk)
-    return seen_at is not None and not pauses.is_over(MAX_AGE, seen_at, now)
+    return seen_at is not None and not pauses.is_over(MAX_AGE, seen_at, now) and not contact_of(cluster).old
 
 
 def _present_state(cluster: Cluster) -> tuple[State, datetime]:
     """Return the state with its cluster time. Raises Refused if rehearsals on it would say nothing about today."""
     snapshot, now = snapshot_of(cluster), timezone.now()
-    if snapshot.at is None or not _has_responded(cluster, now) or summarize(cluster).contact.old:
+    if snapshot.at is None or not _has_responded(cluster, now):
         raise Refused(say("drill-needs-response"))
     if not (snapshot.state.cluster.has_quorum and serving_nodes(snapshot.state)):
         raise Refused(say("drill-needs-quorum"))

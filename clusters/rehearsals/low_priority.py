@@ -53,6 +53,7 @@ async def call_with_low_priority(
         with suppress(ProcessLookupError):
             process.kill()
         process.stdin.close()
+        await process.stdout.read()  # `wait` does not return while the pipe has unread data
         await process.wait()
 
 

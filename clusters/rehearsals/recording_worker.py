@@ -20,10 +20,11 @@ from clusters.domain.recordings.evaluation import Evaluation
 from clusters.domain.recordings.repetition import Repetition
 from clusters.domain.recordings.steps import Recorded, decode_steps
 from clusters.domain.state import State
-from clusters.ledger import clocks, snapshots
+from clusters.ledger import clocks
 from clusters.ledger.database_threads import in_database_thread
-from clusters.models import Change, Recording
+from clusters.models import Change, Cluster, Recording
 from clusters.rehearsals.low_priority import call_with_low_priority
+from clusters.rehearsals.recordings import known_snapshot
 
 PAUSE_SECONDS = 2.0
 RENEW_SECONDS = 10.0
@@ -60,7 +61,8 @@ class RecordingWorker:
         work = asyncio.create_task(self._calculate(row))
         try:
             while not (await asyncio.wait([work], timeout=RENEW_SECONDS))[0]:
-                await in_database_thread(_store, row, {"job_seen_at": timezone.now()})
+                if not await in_database_thread(_store, row, {"job_seen_at": timezone.now()}):
+                    return True
         finally:
             work.cancel()
             await asyncio.wait([work])
@@ -77,7 +79,7 @@ class RecordingWorker:
             text, evaluation = await call_with_low_priority(self.evaluate, recorded, timeout_s=TIMEOUT_SECONDS)
             return {"scenario": text, "evaluation": codec.encode(evaluation)}
         now = timezone.now()
-        present = *await in_database_thread(_present, row.cluster_id, now), row.cluster.time_zone, row.numbers
+        present = *await in_database_thread(_present, row.cluster, now), row.cluster.time_zone, row.numbers
         repetition = await call_with_low_priority(self.repeat, recorded, *present, timeout_s=TIMEOUT_SECONDS)
         return {"repetition": codec.encode(repetition), "repeated_at": now}
 
@@ -91,8 +93,9 @@ def _claim(now: datetime) -> Recording | None:
     return Recording.objects.select_related("cluster").defer("scenario").filter(pk=number).first()
 
 
-def _store(row: Recording, values: Mapping[str, Any]) -> None:
-    Recording.objects.filter(pk=row.pk, job=row.job).update(**values)
+def _store(row: Recording, values: Mapping[str, Any]) -> bool:
+    """Return False if the recording was deleted, or another process has finished the job."""
+    return bool(Recording.objects.filter(pk=row.pk, job=row.job).update(**values))
 
 
 def _recorded(row: Recording) -> Recorded:
@@ -105,6 +108,7 @@ def _recorded(row: Recording) -> Recorded:
     return replace(recorded, changes=tuple(rows))
 
 
-def _present(cluster_id: int, now: datetime) -> tuple[State, datetime]:
-    snapshot = snapshots.current(cluster_id)
-    return snapshot.state, clocks.present_time(cluster_id, snapshot, now)
+def _present(cluster: Cluster, now: datetime) -> tuple[State, datetime]:
+    """Raises Refused: the cluster may have stopped responding while the job was waiting."""
+    snapshot = known_snapshot(cluster)
+    return snapshot.state, clocks.present_time(cluster.pk, snapshot, now)

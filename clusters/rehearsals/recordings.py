@@ -8,6 +8,8 @@ from django.contrib.auth.models import User
 from django.db import IntegrityError, transaction
 from django.db.models import Max, Q, QuerySet
 
+from clusters.access import permissions
+from clusters.access.permissions import Audience
 from clusters.audit.recording import record
 from clusters.domain import codec
 from clusters.domain.audit_events import AuditEvent
@@ -28,10 +30,16 @@ def of_cluster(cluster: Cluster) -> QuerySet[Recording]:
     return rows.select_related("cluster").defer(*Recording.LARGE_FIELDS)
 
 
+def readable_original(cluster: Cluster, audience: Audience) -> Cluster | None:
+    """Return the cluster that keeps the saved recordings of a copy, unless the audience may not read it."""
+    original = Cluster.objects.filter(copies__cluster=cluster).first() if cluster.is_copy else None
+    return original if original and audience.may_read(original.pk) else None
+
+
 def start(cluster: Cluster, user: User, now: datetime) -> None:
     """Begin to record in a simulated cluster, unless a recording is in progress. Raises Refused."""
     last = Operation.objects.filter(cluster=cluster).aggregate(last=Max("pk"))["last"] or 0
-    snapshot = _known(cluster)
+    snapshot = known_snapshot(cluster)
     state = zlib.compress(json.dumps([codec.encode(item) for item in snapshot.state.values()]).encode(), level=1)
     try:
         with transaction.atomic():
@@ -69,11 +77,11 @@ def stop(cluster: Cluster, user: User, now: datetime) -> Recording | None:
 
 
 def save(row: Recording, name: str, user: User) -> None:
-    """Keep the recording under that name. That of a copy then belongs to its original."""
+    """Keep the recording under that name. That of a copy then belongs to its original, if the user may read it."""
     values: dict[str, object] = {"name": name}
-    copy = None if row.name else Copy.objects.filter(cluster=row.cluster).defer("setup").first()
-    if copy and copy.original_id:
-        values |= {"cluster_id": copy.original_id, "numbers": copy.numbers}
+    if not row.name and (original := readable_original(row.cluster, permissions.audience(user))):
+        numbers = Copy.objects.values_list("numbers", flat=True).get(cluster=row.cluster)
+        values |= {"cluster_id": original.pk, "numbers": numbers}
     with transaction.atomic():
         Recording.objects.filter(pk=row.pk).update(**values)
         _record(row, name, user, "saved")
@@ -83,7 +91,7 @@ def request_job(row: Recording, user: User) -> None:
     """Request a repetition, or the evaluation again if that has failed. Raises Refused."""
     job = Recording.Job.EVALUATE if row.evaluation is None else Recording.Job.REPEAT
     if job == Recording.Job.REPEAT:
-        _known(row.cluster)
+        known_snapshot(row.cluster)
     with transaction.atomic():
         idle = Recording.objects.filter(Q(job="") | Q(has_job_failed=True), pk=row.pk)
         if idle.update(job=job, job_seen_at=None, has_job_failed=False) and job == Recording.Job.REPEAT:
@@ -96,7 +104,7 @@ def delete(row: Recording, user: User) -> None:
         Recording.objects.filter(pk=row.pk).delete()
 
 
-def _known(cluster: Cluster) -> Snapshot:
+def known_snapshot(cluster: Cluster) -> Snapshot:
     """Return the present state. Raises Refused if it is not known."""
     snapshot = snapshots.current(cluster.pk)
     if reason := services.unavailable_reason(cluster):

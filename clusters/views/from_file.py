@@ -12,6 +12,7 @@ from clusters.operations.services import Refused
 from clusters.presenters.words.sentences import sentence
 from clusters.rehearsals.copy_form import FileForm
 from clusters.rehearsals.setup_files import TOO_LARGE, add_from_file
+from clusters.rehearsals.upload_tickets import give_ticket
 from clusters.views.adding import superuser_view
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.wizard_steps import KIND, WizardStep
@@ -45,4 +46,6 @@ def page(request: UserRequest) -> HttpResponse:
         "max_bytes": MAX_BYTES,
         "too_large": sentence(TOO_LARGE),
     }
-    return render(request, "copies/file.html", context, status=422 if form.errors else 200)
+    response = render(request, "copies/file.html", context, status=422 if form.errors else 200)
+    give_ticket(response, address)
+    return response

@@ -1,6 +1,5 @@
 """Recorded rehearsals: starting and stopping, their list, and the page and the file of one."""
 
-from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -11,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 from django_htmx.http import HttpResponseClientRedirect, HttpResponseClientRefresh
 
-from clusters.models import Copy, Recording
+from clusters.models import Cluster, Recording
 from clusters.operations.services import Refused
 from clusters.presenters.pages.recordings import present_listed, present_recording
 from clusters.presenters.words.sentences import sentence
@@ -43,7 +42,8 @@ def switch(request: UserRequest, visit: Visit) -> HttpResponse:
 @cluster_page
 def listing(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the recordings of a cluster and of its copies."""
-    context = {"recordings": [present_listed(row) for row in _readable(visit).defer("evaluation")]}
+    rows = recordings.of_cluster(visit.cluster).filter(cluster__in=_readable_owners(visit))
+    context = {"recordings": [present_listed(row) for row in rows.defer("evaluation")]}
     return render_page(request, visit, "recordings/list.html", [Crumb(_("Recorded rehearsals"))], context)
 
 
@@ -54,7 +54,7 @@ def page(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     slug, error = visit.cluster.slug, ""
     if request.method == "POST":
         visit.require_operator()
-    row = get_object_or_404(_readable(visit), pk=number)
+    row = get_object_or_404(recordings.of_cluster(visit.cluster), cluster__in=_readable_owners(visit), pk=number)
     is_waiting = bool(row.job) and not row.has_job_failed
     if "waiting" in request.GET and request.htmx:
         return HttpResponse(status=204) if is_waiting else HttpResponseClientRefresh()
@@ -66,7 +66,7 @@ def page(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
             return redirect("recording", slug, row.pk)
     context = {
         "row": row, "page": present_recording(row), "error": error, "is_waiting": is_waiting,
-        "name": request.POST.get("name", row.name), "repeated_on": _repeated_on(row),
+        "name": request.POST.get("name", row.name), "repeated_on": _repeated_on(row, visit),
     }  # fmt: skip
     crumbs = Crumb(_("Recorded rehearsals"), reverse("recordings", args=[slug])), Crumb(row.name or _("Recording"))
     return render_page(request, visit, "recordings/recording.html", crumbs, context, status=409 if error else 200)
@@ -76,14 +76,16 @@ def page(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
 @cluster_view
 def scenario(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     """Send the scenario as a file."""
-    row = get_object_or_404(_readable(visit).exclude(scenario=""), pk=number)
+    written = recordings.of_cluster(visit.cluster).exclude(scenario="")
+    row = get_object_or_404(written, cluster__in=_readable_owners(visit), pk=number)
     disposition = content_disposition_header(True, f"{slugify(row.name) or 'rehearsal'}.txt") or ""
     return HttpResponse(row.scenario, "text/plain; charset=utf-8", headers={"Content-Disposition": disposition})
 
 
-def _readable(visit: Visit) -> QuerySet[Recording]:
-    rows, readable = recordings.of_cluster(visit.cluster), visit.audience.reads
-    return rows if readable is None else rows.filter(cluster__in=readable)
+def _readable_owners(visit: Visit) -> list[Cluster]:
+    """Return the clusters to which the recordings on these pages may belong."""
+    original = recordings.readable_original(visit.cluster, visit.audience)
+    return [visit.cluster, original] if original else [visit.cluster]
 
 
 def _change(request: UserRequest, visit: Visit, row: Recording) -> str:
@@ -105,7 +107,7 @@ def _change(request: UserRequest, visit: Visit, row: Recording) -> str:
     return ""
 
 
-def _repeated_on(row: Recording) -> str:
+def _repeated_on(row: Recording, visit: Visit) -> str:
     """Return the name of the cluster that the recording is repeated on, once it is saved."""
-    originals = Copy.objects.filter(cluster=row.cluster).values_list("original__name", flat=True)
-    return (None if row.name else originals.first()) or row.cluster.name
+    original = None if row.name else recordings.readable_original(row.cluster, visit.audience)
+    return (original or row.cluster).name

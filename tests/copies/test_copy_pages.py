@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 import pytest
-from django.contrib.auth.models import Group, User
+from django.contrib.auth.models import Group, Permission, User
 from django.utils import timezone
 
 from clustermgr.metrics.rendering import render
@@ -14,9 +14,10 @@ from clusters.domain.commands import StopRole
 from clusters.domain.items import Role
 from clusters.domain.moments import write_moment
 from clusters.domain.scopes import Scope
+from clusters.ledger import past, stored_states
 from clusters.models import AlertAddress, AuditEntry, Change, Cluster, Copy, DrillRun, Grant, GroupGrant, NightlyDrill
 from clusters.presenters.wall.names import Names
-from clusters.rehearsals.copies import create_copy
+from clusters.rehearsals.copies import create_copy, reset_copy
 from tests.api.api_client import ApiClient
 from tests.copies.originals import SETUP, add_original, browser_of, observe, start, user_of
 
@@ -63,6 +64,17 @@ def test_an_operator_resets_a_copy_to_its_beginning(original, root):
     assert browser_of(operator).post("/clusters/trial/copy/reset/").status_code == 302
     assert not Change.objects.filter(cluster=copy).exists()
     assert start(copy).find(Role, "payroll") == first
+
+
+def test_earlier_moments_have_no_objects_from_before_a_reset(original, root, monkeypatch):
+    copy, now = create_copy(original, root, "Trial"), timezone.now()
+    observe(copy, now, f"{SETUP}vm experiment on=N3\n")
+    monkeypatch.setattr(stored_states, "CHANGES_PER_STATE", 1)
+    assert stored_states.store_next(copy.pk)
+    reset_copy(copy, root)
+    observe(copy, now, SETUP)
+    state = past.snapshot_at(copy.pk, now).state
+    assert (state.find(Role, "payroll").owner, state.find(Role, "experiment")) == ("N1", None)
 
 
 @pytest.mark.django_db(transaction=True)
@@ -146,6 +158,35 @@ def test_others_do_not_learn_the_original_of_a_copy_with_replaced_names(original
     assert "Amsterdam" not in page.replace("Europe/Amsterdam", "")
     origin = ApiClient(eve).get("clusters/trial").json()["copy_of"]
     assert (origin["original"], origin["original_name"], origin["names_replaced"]) == (None, None, True)
+
+
+def test_the_administration_does_not_name_the_original_to_staff(original, root):
+    copy = create_copy(original, root, "Trial", replace_names=True)
+    eve = user_of(copy, "eve")
+    User.objects.filter(pk=eve.pk).update(is_staff=True)
+    eve.user_permissions.set(Permission.objects.filter(codename="view_copy"))
+    for page in ("/admin/clusters/copy/", f"/admin/clusters/copy/{copy.copy.pk}/change/"):
+        assert browser_of(eve).get(page).status_code == 403
+        assert "Amsterdam" in browser_of(root).get(page).text
+
+
+def test_a_copy_of_a_removed_copy_is_still_only_for_readers_of_the_original(original, root):
+    bob, first = user_of(original, "bob"), create_copy(original, root, "Trial")
+    observe(first, timezone.now(), SETUP)
+    second = create_copy(first, root, "Second")
+    registration.remove(first)
+    assert may_read(bob, second)
+    Grant.objects.filter(user=bob, cluster=original).delete()
+    assert not may_read(bob, second)
+
+
+def test_a_copy_cannot_be_reset_from_an_earlier_moment(original, root):
+    copy, now = create_copy(original, root, "Trial"), timezone.now()
+    observe(copy, now, SETUP)
+    address = f"/clusters/trial/copy/reset/?at={write_moment(now)}"
+    assert "This page cannot show an earlier moment" in browser_of(root).get(address).text
+    assert browser_of(root).post(address).status_code == 409
+    assert Change.objects.filter(cluster=copy).exists()
 
 
 def test_tree_start_page_and_walls_mark_a_copy(original, root):

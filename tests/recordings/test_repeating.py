@@ -1,14 +1,22 @@
 """A rehearsal on a copy is repeated after its original has changed."""
 
+import asyncio
+
 import pytest
+from django.utils import timezone
 
 from clustermgr.backends import run_scenario
+from clusters.domain import codec
 from clusters.domain.commands import ClearFault, InjectFault, PauseNode, SetNode, SetResource, SetWitness, StopRole
 from clusters.domain.faults import Fault, FaultType
-from clusters.models import Recording
+from clusters.domain.messages import say
+from clusters.ledger.database_threads import in_database_thread
+from clusters.models import Grant, Recording, Source
 from clusters.operations import services
+from clusters.rehearsals import recording_worker
 from clusters.rehearsals.copies import create_copy
-from tests.recordings.conftest import Rig
+from tests.copies.originals import user_of
+from tests.recordings.conftest import Rig, work
 from vms.domain.commands import DeleteMachine, LiveMigrate
 
 pytestmark = pytest.mark.usefixtures("in_this_process")
@@ -68,3 +76,38 @@ def test_a_repetition_shows_a_loss_of_quorum_and_a_refused_step(lab):
     page = lab.repeat(row)
     assert "The cluster would now lose quorum." in page
     assert "1 operation would now fail." in page
+
+
+def test_a_guest_of_a_copy_neither_learns_the_original_nor_saves_into_it(lab):
+    cluster = create_copy(lab.cluster, lab.user, "Course", replace_names=True)
+    copy = Rig(cluster, user_of(cluster, "eve", Grant.Tier.OPERATOR), lab.loop)
+    copy.switch("on")
+    copy.do(InjectFault(Fault(FaultType.POWER, "NODE-01")))
+    row = copy.stop()
+    assert "A saved scenario is kept with Course," in copy.page(row)
+    copy.post(row, "save", name="Exercise")
+    assert Recording.objects.get().cluster == cluster
+    assert "The same steps on Course" in copy.repeat(row)
+    assert Recording.objects.get().repeated_at
+
+
+def test_a_repetition_has_no_result_if_the_cluster_stops_responding_while_it_waits(lab):
+    row = rehearse(lab)
+    lab.repeat(row)
+    lab.post(row, "repeat")
+    Source.objects.update(failing_since=timezone.now(), error=codec.encode(say("cluster-disabled")))
+    work()
+    listed = lab.browser.get(lab.address("recordings")).context["recordings"]
+    assert [(recording.mark.word, recording.repeated_at) for recording in listed] == [("No result", None)]
+
+
+def test_deleting_a_recording_ends_its_calculation(lab, monkeypatch):
+    async def delete_and_wait(*args, timeout_s):
+        await in_database_thread(Recording.objects.all().delete)
+        await asyncio.Event().wait()
+
+    lab.post(rehearse(lab), "repeat")
+    monkeypatch.setattr(recording_worker, "call_with_low_priority", delete_and_wait)
+    monkeypatch.setattr(recording_worker, "RENEW_SECONDS", 0.05)
+    assert work()
+    assert not Recording.objects.exists()

@@ -3,9 +3,11 @@
 import asyncio
 import os
 import threading
+from itertools import count
 
 import pytest
 
+from clusters.rehearsals import low_priority
 from clusters.rehearsals.low_priority import ProcessFailed, call_with_low_priority, report_progress
 
 
@@ -30,6 +32,27 @@ def test_process_has_low_priority_and_ends_with_its_caller():
     assert priority == min(19, os.nice(0) + 10)
     with pytest.raises(ProcessLookupError):
         os.kill(number, 0)
+
+
+def send_endless_result(path):
+    pipe = low_priority._to_caller[0]
+    pipe.write((2**40).to_bytes(low_priority.LENGTH_BYTES))
+    for number in count():
+        pipe.write(bytes(2**20))
+        if number == 1:
+            path.touch()
+
+
+def test_caller_can_be_cancelled_while_a_large_result_arrives(tmp_path):
+    async def cancel_during_result(path):
+        call = asyncio.create_task(call_with_low_priority(send_endless_result, path, timeout_s=300))
+        while not path.exists() and not call.done():
+            await asyncio.wait([call], timeout=0.005)
+        call.cancel()
+        await asyncio.wait([call], timeout=120)
+        return call.cancelled()
+
+    assert asyncio.run(cancel_during_result(tmp_path / "sending"))
 
 
 def test_exception_reaches_the_caller():

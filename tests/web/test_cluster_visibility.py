@@ -41,8 +41,6 @@ SUPERUSER_MODULES += tuple(
     + "all_sessions audit directory ways.openid ways.proxy".split()
 )
 SUPERUSER_MODULES += ("clusters.views.openid.providers",)
-RECORDING_MODULES = ("clusters.views.recordings",)
-"""A recording belongs to a copy or to its original. The page filters both by the audience itself."""
 SIGN_IN_MODULES = ("clusters.views.factors.own", "clusters.views.openid.visits")
 TOKEN_MODULES = ("clusters.views.tokens", "clusters.presenters.pages.tokens")
 """Tokens belong to accounts. Their page filters the names of clusters itself, because it also names disabled ones."""
@@ -216,7 +214,7 @@ def test_every_query_for_a_page_names_its_cluster() -> None:
         module.at(query)
         for module in modules("clusters", "vms")
         if module.name.startswith(PAGE_MODULES)
-        and module.name not in SUPERUSER_MODULES + TOKEN_MODULES + SIGN_IN_MODULES + RECORDING_MODULES
+        and module.name not in SUPERUSER_MODULES + TOKEN_MODULES + SIGN_IN_MODULES
         for query in queries(module)
         if not any(str(keyword.arg).startswith("cluster") for keyword in query.keywords)
     ]

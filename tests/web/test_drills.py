@@ -181,6 +181,18 @@ def test_night_that_could_not_run_is_shown_and_reported_once(cluster, alice, nig
     assert "The report below is older" in page
 
 
+def test_night_that_a_restart_has_interrupted_waits_until_the_cluster_responds(cluster, nightly):
+    before = timezone.now() - timedelta(hours=1)
+    DrillRun.objects.create(cluster=cluster, is_nightly=True, requested_at=before, seen_at=before, attempts=1)
+    StoredSource.objects.update(seen_at=before)
+    step()
+    assert DrillRun.objects.get().ended_at is None
+    observe(cluster, states.cluster())
+    step()
+    assert drill_runs.report_of(DrillRun.objects.get())
+    assert not AlertMessage.objects.exists()
+
+
 def test_missed_night_is_shown_and_waits_for_an_open_run(alice, nightly):
     NightlyDrill.objects.update(last_night=date(2020, 1, 1))
     alice.post(f"{PAGE}start/")

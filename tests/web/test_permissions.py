@@ -41,7 +41,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(("logs", "logs-progress", "logs-cancel"), ()),
     **dict.fromkeys(("recordings", "recording-switch"), ()),
     **dict.fromkeys(("recording", "recording-scenario"), ("1",)),
-    **dict.fromkeys(("copy", "copy-reset"), ()),
+    **dict.fromkeys(("copy", "reset-copy"), ()),
     **{f"rehearsals{end}": () for end in ("", "-start", "-progress", "-nights")},
     **{f"rehearsals-{end}": ("1",) for end in ("cancel", "accept", "sheet")},
     "menu": ("role", "dc-02"),

@@ -110,10 +110,10 @@ def present_listed(row: Recording) -> ListedRecording:
     """Return a recording with the worst difference of its latest repetition."""
     changes = [difference.change for difference in _repetition(row).differences]
     worst = _change_mark(min(changes, key=list(Change).index)) if changes else StateMark("good", "calm", _("Same"))
-    mark = worst if row.repeated_at else None
-    return ListedRecording(
-        row.pk, row.name, row.recorded_on_name, row.started_at, len(row.steps), row.repeated_at, mark
-    )
+    mark, at = worst if row.repeated_at else None, row.repeated_at
+    if row.has_job_failed:
+        mark, at = StateMark("unk", "unk", _("No result")), None
+    return ListedRecording(row.pk, row.name, row.recorded_on_name, row.started_at, len(row.steps), at, mark)
 
 
 def present_recording(row: Recording) -> RecordingPage | None:
