@@ -24,32 +24,29 @@ from vms.backends.simulated.scenario import VOCABULARY
 NEUTRAL_NAME = "CLUSTER"
 
 
-def write_setup(
-    state: State,
-    at: datetime,
-    zone: tzinfo,
-    name: str,
-    replace_names: bool = False,
-    numbers: Mapping[str, int] | None = None,
-) -> str:
-    """Return the first block of a scenario, with its transcript. Raises ValueError for a state without nodes.
-
-    `numbers` is the `numbering` of an earlier state: with it, objects get the same replaced names again. If names are
-    replaced, so is a `name` that contains that of the original.
-    """
-    state = simulated_state(with_all_machines(state))
+def write_setup(state: State, at: datetime, zone: tzinfo, name: str, replace_names: bool = False) -> str:
+    """Return the first block of a scenario, with its transcript. Raises ValueError for a state without nodes."""
     if replace_names:
-        name = NEUTRAL_NAME if state.cluster.name and state.cluster.name.casefold() in name.casefold() else name
-        state = Replacements(state, RULES, numbers).replaced_state()
+        return replaced_setup(state, at, zone, name)[0]
+    return _written(simulated_state(with_all_machines(state)), at, zone, name)
+
+
+def replaced_setup(
+    state: State, at: datetime, zone: tzinfo, name: str, earlier: Mapping[str, int] | None = None
+) -> tuple[str, dict[str, int]]:
+    """Return the set-up with replaced names, and the numbers in these. Their keys contain real names and ids.
+
+    With the numbers of an `earlier` copy, objects get the same names again. A `name` that contains that of the original
+    is replaced, too. Raises ValueError for a state without nodes.
+    """
+    name = NEUTRAL_NAME if state.cluster.name and state.cluster.name.casefold() in name.casefold() else name
+    replacements = Replacements(simulated_state(with_all_machines(state)), RULES, earlier)
+    return _written(replacements.replaced_state(), at, zone, name), replacements.numbers
+
+
+def _written(state: State, at: datetime, zone: tzinfo, name: str) -> str:
     named = state.with_changes([(key_of(state.cluster), updated(state.cluster, name=name))])
     return writing.write(named, at, zone, (*CLUSTER.layouts, *VOCABULARY.layouts))
-
-
-def numbering(state: State, earlier: Mapping[str, int] | None = None) -> dict[str, int]:
-    """Return the numbers in the replaced names, after those of an earlier copy. The keys contain real names and ids."""
-    replacements = Replacements(simulated_state(state), RULES, earlier)
-    replacements.replaced_state()
-    return replacements.numbers
 
 
 def replaced_ids(state: State, numbers: Mapping[str, int] | None = None) -> dict[str, str]:

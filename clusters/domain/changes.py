@@ -5,7 +5,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from itertools import compress
+from itertools import compress, repeat
 from operator import is_not
 
 from clusters.domain.items import Item
@@ -40,6 +40,9 @@ def between(old: Items, state: State, kind: str) -> Iterator[Change]:
     """Return the changes from these objects of one kind to those of the state."""
     new = state.kinds.get(kind, {})
     if old is new:
+        return
+    if not old:
+        yield from map(Change, new, repeat(None), new.values())
         return
     before, after = _different(old, new, state.touched(kind, old))
     for key, item in after.items():

@@ -3,7 +3,6 @@
 A backend may report the same event or transition again: it is stored once.
 """
 
-import json
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
@@ -12,6 +11,7 @@ from django.db import connection
 from clusters.domain import codec, narration
 from clusters.domain import log as domain
 from clusters.domain.changes import Change as DomainChange
+from clusters.domain.json_texts import json_texts
 from clusters.domain.keys import Key
 from clusters.ledger import mapping
 from clusters.ledger.upsert import insert
@@ -60,11 +60,9 @@ def with_causes_of_losses(cluster_id: int, transitions: Sequence[domain.Transiti
 def save_changes(cluster_id: int, seq: int, at: datetime, now: datetime, changes: Iterable[DomainChange]) -> None:
     """Store the value of each object after its change, or None if it was deleted."""
     commit = cluster_id, seq, *map(connection.ops.adapt_datetimefield_value, (at, now))
-    rows = [
-        (*commit, change.key.kind, change.key.id, change.after and json.dumps(codec.encode(change.after)))
-        for change in changes
-        if mapping.of(change.key.kind).has_history
-    ]
+    kept = [change for change in changes if mapping.of(change.key.kind).has_history]
+    pairs = zip(kept, json_texts([change.after for change in kept]), strict=True)
+    rows = [(*commit, change.key.kind, change.key.id, change.after and text) for change, text in pairs]
     insert(Change, ("cluster_id", "seq", "at", "recorded_at", "kind", "key", "after"), rows)
 
 

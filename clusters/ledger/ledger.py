@@ -5,6 +5,7 @@ order of their numbers: a reader that has seen 1042 has seen everything before i
 controller that has lost its lease. Without a change there is no commit, no number and no notification.
 """
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
@@ -289,8 +290,11 @@ def _write(
 ) -> None:
     at = observation.at if observation else stored_at
     origin = observation.origin if observation else {}
-    for kind in {change.key.kind for change in content.changes}:
-        _write_rows(cluster_id, number, kind, [change for change in content.changes if change.key.kind == kind], origin)
+    by_kind = defaultdict[str, list[Change]](list)
+    for change in content.changes:
+        by_kind[change.key.kind].append(change)
+    for kind, changes in by_kind.items():
+        _write_rows(cluster_id, number, kind, changes, origin)
     cluster_names.follow_renaming(cluster_id, content.changes)
     added = (change.after for change in content.changes if change.after and not change.before)
     masked_numbers.add_numbers(cluster_id, added)

@@ -4,11 +4,11 @@ Apps register their kinds in `ready`. The item's `id` is stored in the column `k
 JSON columns through the codec. All other values are stored unchanged.
 """
 
-import json
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from collections.abc import Mapping as TMapping
 from dataclasses import MISSING, dataclass, fields
 from enum import Enum
+from functools import cache, partial
 from operator import attrgetter
 from types import UnionType
 from typing import Any, Union, get_args, get_origin, get_type_hints
@@ -18,10 +18,12 @@ from django.db.models import DateTimeField, JSONField, QuerySet
 
 from clusters.domain import codec
 from clusters.domain.items import Item
+from clusters.domain.json_texts import json_texts
 from clusters.domain.keys import Key
 from clusters.models import Observed
 
 Convert = Callable[[Any], Any]
+ConvertColumn = Callable[[Iterable[Any]], Iterable[Any]]
 Origin = TMapping[Key, str]
 
 
@@ -38,7 +40,7 @@ class Mapping:
     volatile: tuple[str, ...]
     has_history: bool
     columns: tuple[str, ...]
-    stored: tuple[Convert | None, ...]
+    stored: tuple[ConvertColumn | None, ...]
     read: tuple[Convert | None, ...]
 
     def rows(self, items: Sequence[Item]) -> Iterator[tuple[Any, ...]]:
@@ -46,7 +48,7 @@ class Mapping:
         # Column by column, which takes half the time.
         plain = (map(attrgetter("id" if column == "key" else column), items) for column in self.columns)
         pairs = zip(self.stored, plain, strict=True)
-        return zip(*(map(convert, values) if convert else values for convert, values in pairs), strict=True)
+        return zip(*(convert(values) if convert else values for convert, values in pairs), strict=True)
 
     def items(self, rows: QuerySet[Any]) -> Iterator[Item]:
         """Return the rows as items. Reads tuples, not model instances, because there may be thousands."""
@@ -86,32 +88,32 @@ def mappings() -> tuple[Mapping, ...]:
     return tuple(_MAPPINGS.values())
 
 
-def _converters(hint: Any, model: type[Observed], column: str, default: Any) -> tuple[Convert | None, Convert | None]:
-    """Return the functions that convert a value for storing and after reading; None if it stays unchanged."""
+def _converters(
+    hint: Any, model: type[Observed], column: str, default: Any
+) -> tuple[ConvertColumn | None, Convert | None]:
+    """Return the functions that convert a column for storing, and a value after reading; None if it stays unchanged."""
     field = model._meta.get_field(column)
     if isinstance(field, JSONField):
-        return _json_writer(default), _json_reader(hint, default)
-    # `upsert` bypasses Django's models, which would convert times for the database.
+        return _json_column, _json_reader(hint, default)
     if isinstance(field, DateTimeField):
-        return connection.ops.adapt_datetimefield_value, None
+        return _time_column, None
     if get_origin(hint) in (Union, UnionType):
         hint = next(part for part in get_args(hint) if part is not type(None))
-        return (_optional(attrgetter("value")), _optional(hint)) if _is_enum(hint) else (None, None)
-    return (attrgetter("_value_"), hint) if _is_enum(hint) else (None, None)
+        return (partial(map, _optional(attrgetter("_value_"))), _optional(hint)) if _is_enum(hint) else (None, None)
+    return (partial(map, attrgetter("_value_")), hint) if _is_enum(hint) else (None, None)
 
 
 def _optional(convert: Convert) -> Convert:
     return lambda value: None if value is None else convert(value)
 
 
-def _json_writer(default: Any) -> Convert:
-    # Most columns contain their default value. Comparing with it is much faster than encoding.
-    plain = None if default is MISSING else _json(default)
-    return lambda value: plain if value is default or value == default else _json(value)
+def _json_column(values: Iterable[Any]) -> list[str | None]:
+    return [None if text == "null" else text for text in json_texts(list(values))]
 
 
-def _json(value: Any) -> str | None:
-    return None if value is None else json.dumps(codec.encode(value))
+def _time_column(times: Iterable[Any]) -> Iterator[Any]:
+    """`upsert` bypasses Django's models, which would convert times for the database."""
+    return map(cache(connection.ops.adapt_datetimefield_value), times)
 
 
 def _json_reader(hint: Any, default: Any) -> Convert:

@@ -71,9 +71,11 @@ def create_copy(
         raise Denied(say("copy-needs-superuser"))
     require_free_name(name)
     state, taken_at = state_to_copy(original, at)
-    writer = setup_format()
-    numbers = writer.numbering(state, numbers) if replace_names else {}
-    setup = writer.write_setup(state, taken_at, ZoneInfo(original.time_zone), name, replace_names, numbers or None)
+    zone = ZoneInfo(original.time_zone)
+    if replace_names:
+        setup, numbers = setup_format().replaced_setup(state, taken_at, zone, name, numbers)
+    else:
+        setup, numbers = setup_format().write_setup(state, taken_at, zone, name), {}
     origin = Copy(
         original=original, original_name=original.name, taken_at=taken_at, names_replaced=replace_names,
         numbers=numbers, setup=setup,

@@ -26,17 +26,11 @@ class SetupFormat(Protocol):
     """See `clustermgr/setups.py`."""
 
     def differences(self, state: State) -> Sequence[Difference]: ...
-    def numbering(self, state: State, earlier: Mapping[str, int] | None = None) -> dict[str, int]: ...
     def replaced_ids(self, state: State) -> dict[str, str]: ...
-    def write_setup(
-        self,
-        state: State,
-        at: datetime,
-        zone: tzinfo,
-        name: str,
-        replace_names: bool = False,
-        numbers: Mapping[str, int] | None = None,
-    ) -> str: ...
+    def replaced_setup(
+        self, state: State, at: datetime, zone: tzinfo, name: str, earlier: Mapping[str, int] | None = None
+    ) -> tuple[str, dict[str, int]]: ...
+    def write_setup(self, state: State, at: datetime, zone: tzinfo, name: str, replace_names: bool = False) -> str: ...
 
 
 def setup_format() -> SetupFormat:

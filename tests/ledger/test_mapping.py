@@ -11,7 +11,7 @@ from django.db.models import JSONField
 
 from clusters.domain.messages import Message, say
 from clusters.ledger import mapping
-from clusters.ledger.upsert import upsert
+from clusters.ledger.upsert import VALUES_PER_STATEMENT, upsert
 from clusters.models import Cluster
 
 MOMENT = datetime(2026, 3, 1, 12, 0, 0, 123456, tzinfo=UTC)
@@ -29,6 +29,17 @@ def test_an_item_with_default_values_can_be_stored_and_read(table: mapping.Mappi
     item = replace(_filled(table.item), **_defaults(table.item))
     upsert(table, cluster.pk, 1, [(item, "engine")])
     assert list(table.items(table.model._default_manager.all())) == [item]
+
+
+@pytest.mark.parametrize("table", mapping.mappings(), ids=lambda table: table.item.__name__)
+def test_more_items_than_a_statement_has_are_stored_and_replaced(table: mapping.Mapping, cluster: Cluster) -> None:
+    filled = _filled(table.item)
+    examples = filled, replace(filled, **_defaults(table.item))
+    for seq in (1, 2):
+        count = VALUES_PER_STATEMENT // len(table.columns) + seq
+        items = [replace(examples[(number + seq) % 2], id=f"{number:04}") for number in range(count)]
+        upsert(table, cluster.pk, seq, [(item, "engine") for item in items])
+        assert list(table.items(table.model._default_manager.order_by("key"))) == items
 
 
 def test_every_column_is_a_field() -> None:

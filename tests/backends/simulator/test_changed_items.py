@@ -1,10 +1,10 @@
 """Changed copies of items are the same as those of `dataclasses.replace`."""
 
-from dataclasses import replace
+from dataclasses import FrozenInstanceError, astuple, replace
 
 import pytest
 
-from clusters.domain.changed import changed
+from clusters.domain.changed import changed, made
 from clusters.domain.items import Network, Node
 from clusters.domain.states import NodeState
 
@@ -23,3 +23,15 @@ def test_invisible_characters_in_a_new_name_become_visible():
 def test_an_unknown_field_is_refused():
     with pytest.raises(KeyError, match="colour"):
         changed(Node("n1", "hv-01"), colour="red")
+
+
+def test_a_copy_has_the_class_of_the_item_and_cannot_change():
+    after = changed(Node("n1", "hv-01"), cpus=8)
+    assert type(after) is Node
+    with pytest.raises(FrozenInstanceError):
+        after.cpus = 4
+
+
+def test_an_item_is_made_as_its_constructor_does():
+    values = ("lan", "LAN\u202e", *astuple(Network("", ""))[2:])
+    assert made(Network, values) == Network(*values)

@@ -1,7 +1,7 @@
 """The IP addresses of simulated guests."""
 
 from dataclasses import replace
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_network
 
 from clusters.domain.changes import diff
 from clusters.domain.commands import StartRole
@@ -9,7 +9,7 @@ from clusters.domain.items import Role
 from clusters.domain.state import State
 from tests.backends.simulator.random_commands import ORIGIN
 from vms.backends.simulated import samples
-from vms.backends.simulated.addresses import NETWORK, GuestAddresses
+from vms.backends.simulated.addresses import GuestAddresses
 from vms.domain.commands import LiveMigrate, TurnOffMachine
 from vms.domain.items import VirtualMachine
 
@@ -27,7 +27,7 @@ def test_a_guest_has_the_same_address_whenever_it_runs():
         assert state == GuestAddresses()(engine.state())  # as after a restart of the console
         seen.append(state.find(Role, NAME).ip_addresses)
     assert seen == [seen[0], (), seen[0]]
-    assert ip_address(seen[0][0]) in NETWORK
+    assert ip_address(seen[0][0]) in ip_network("198.18.0.0/15")
 
 
 def test_only_the_addresses_are_added_and_an_unchanged_state_stays_the_same_object():

@@ -5,7 +5,6 @@ from the range for benchmarks (RFC 2544), which is not routed: a script that use
 """
 
 from collections.abc import Iterator
-from ipaddress import IPv4Network
 from itertools import count
 from zlib import crc32
 
@@ -16,7 +15,6 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from vms.domain.items import Power, VirtualMachine
 
-NETWORK = IPv4Network("198.18.0.0/15")
 SUBNETS, FIRST_HOST, HOSTS = 512, 10, 240
 REPORTING = frozenset({Power.RUNNING, Power.PAUSED, Power.PAUSED_CRITICAL})
 
@@ -65,5 +63,6 @@ def _reports_address(machine: VirtualMachine) -> bool:
 
 
 def _address(number: int) -> str:
+    """Return an address in 198.18.0.0/15."""
     subnet, host = divmod(number % (SUBNETS * HOSTS), HOSTS)
-    return str(NETWORK[subnet * 256 + FIRST_HOST + host])
+    return f"198.{18 + subnet // 256}.{subnet % 256}.{FIRST_HOST + host}"

@@ -32,12 +32,14 @@ SHUTS_DOWN = (OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED)
 def adopt(engine: Engine) -> None:
     """Make each machine agree with its role. A role that lacks the machine or its resource becomes an ordinary one."""
     facts, complete = engine.facts, set()
+    machines = {machine.id: machine for machine in facts.all(VirtualMachine)}
     for role in facts.all(Role):
-        machine = facts.find(VirtualMachine, role.id)
+        machine = machines.get(role.id)
         resources = [resource for resource in facts.resources_of(role.id) if resource.type == MACHINE]
         if machine and resources:
             complete.add(role.id)
-            facts.put(_machine(machine, role, resources[0]))
+            if (agreeing := _machine(machine, role, resources[0])) is not machine:
+                facts.put(agreeing)
             continue
         for resource in resources:
             facts.put(updated(resource, type=GENERIC_TYPE))
@@ -55,7 +57,8 @@ def unread_machines(state: State) -> list[Role]:
     """Return the roles of virtual machines whose host has not been read."""
     running = {resource.role for resource in state.all(Resource) if resource.type == MACHINE}
     roles = (role for role in state.all(Role) if role.type is RoleType.VIRTUAL_MACHINE and role.id in running)
-    return [role for role in roles if state.find(VirtualMachine, role.id) is None]
+    read = {machine.id for machine in state.all(VirtualMachine)}
+    return [role for role in roles if role.id not in read]
 
 
 def with_all_machines(state: State) -> State:

@@ -80,15 +80,16 @@ def _usual_resources(values: Values, scene: Scene) -> tuple[Resource, ...]:
 
 def _machines(scene: Scene) -> Iterator[Values]:
     machines = {machine.id: machine for machine in scene.state.all(VirtualMachine)}
+    own_disks = {disk.id for disk in scene.state.all(Disk) if disk.use is DiskUse.ROLE}
     for values in roles.role_values(scene, (role for role in scene.state.all(Role) if role.id in machines)):
         machine = machines[values["id"]]
-        disk = scene.state.find(Disk, machine.disk)
-        place = {"disk": disk.id, "csv": ""} if disk and disk.use is DiskUse.ROLE else {"disk": ""}
-        yield values | MACHINE_SHAPE.values(machine) | place
+        place = {"disk": machine.disk, "csv": ""} if machine.disk in own_disks else {"disk": ""}
+        values.update(MACHINE_SHAPE.values(machine), **place)
+        yield values
 
 
 def _machine(values: Values, scene: Scene) -> list[Item]:
-    machine = MACHINE_SHAPE.make(values | {"csv": values["disk"] or values["csv"]})
+    machine = MACHINE_SHAPE.make(values | {"csv": values["disk"]} if values["disk"] else values)
     return [machine, *roles.role_items(values, scene, [values["disk"]])]
 
 

@@ -39,9 +39,12 @@ NODE, DISK, NETWORK, SITE = labelled("node"), labelled("disk"), labelled("networ
 
 def role_id(names: Replacements, identity: str) -> str:
     """Return VM-0001 or ROLE-0002. Both have one series of numbers."""
-    role = names.state.find(Role, identity)
-    word = "ROLE" if role and role.type is not RoleType.VIRTUAL_MACHINE else "VM"
-    return identity and f"{word}-{names.number('role', identity):04}"
+    known: dict[str, str] = names.memory.setdefault(Role, {})
+    if identity not in known:
+        role = names.state.find(Role, identity)
+        word = "ROLE" if role and role.type is not RoleType.VIRTUAL_MACHINE else "VM"
+        known[identity] = identity and f"{word}-{names.number('role', identity):04}"
+    return known[identity]
 
 
 def volume_path(names: Replacements, disk: str) -> str:
@@ -57,12 +60,13 @@ def _resource_id(names: Replacements, identity: str) -> str:
 
 def _resource_ids(names: Replacements) -> dict[str, str]:
     """Return ids as the simulator makes them. The resource of a disk has the id of the disk."""
-    ids, counts = {}, Counter[str]()
+    ids, counts, disks = {}, Counter[str](), {disk.id for disk in names.state.all(Disk)}
     for resource in sorted(names.state.all(Resource), key=lambda resource: resource.id):
-        stem = f"{role_id(names, resource.role)}.{OF_MACHINES.get(resource.type, [_type(resource)])[0]}"
+        end = OF_MACHINES[resource.type][0] if resource.type in OF_MACHINES else _type(resource)
+        stem = f"{role_id(names, resource.role)}.{end}"
         counts[stem] += 1
         own = f"{stem}{counts[stem] if counts[stem] > 1 else ''}"
-        ids[resource.id] = names.label("disk", resource.id) if names.state.find(Disk, resource.id) else own
+        ids[resource.id] = names.label("disk", resource.id) if resource.id in disks else own
     return ids
 
 
@@ -74,7 +78,8 @@ def _resource_name(names: Replacements, resource: Resource, name: str) -> str:
 
 def _type(resource: Resource) -> str:
     """Return the type as the simulator treats it: others can be named after a company or a product."""
-    return resource.type if resource.type in (*CLUSTER.resource_types, *OF_MACHINES) else "generic-service"
+    is_known = resource.type in OF_MACHINES or resource.type in CLUSTER.resource_types
+    return resource.type if is_known else "generic-service"
 
 
 def _properties(names: Replacements, info: ClusterInfo, properties: Any) -> tuple[tuple[str, str], ...]:

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import MISSING, fields, is_dataclass
 from functools import cache
+from operator import attrgetter
 from typing import Any, get_args, get_type_hints
 
 from clusters.domain.changed import changed
@@ -25,6 +26,7 @@ class Replacements:
         self.state, self._rules = state, rules
         self.numbers = dict(numbers or {})
         self.memory: dict[Any, Any] = {}  # for rules
+        self._labels: dict[tuple[str, str], str] = {}
         self._last: Counter[str] = Counter()
         for key, number in self.numbers.items():
             group = key.partition("/")[0]
@@ -44,11 +46,14 @@ class Replacements:
 
     def label(self, group: str, text: str) -> str:
         """Return NODE-01 for the first node, and so on; "" stays."""
-        return text and f"{group.upper()}-{self.number(group, text):02}"
+        if (group, text) not in self._labels:
+            self._labels[group, text] = text and f"{group.upper()}-{self.number(group, text):02}"
+        return self._labels[group, text]
 
     def replaced_state(self) -> State:
         """Return the objects for which there are rules, with their new names."""
-        items = (self.state[key] for key in sorted(self.state, key=lambda key: (key.kind, key.id)))
+        kinds = self.state.kinds
+        items = (item for kind in sorted(kinds) for item in sorted(kinds[kind].values(), key=attrgetter("id")))
         return State.of(self.replaced(item) for item in items if type(item) in self._rules)
 
     def replaced(self, item: Any) -> Any:

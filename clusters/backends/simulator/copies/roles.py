@@ -16,8 +16,9 @@ MIGRATING = frozenset({"live-migrating", "queued"})
 def adopt(engine: Engine) -> None:
     """Give each role an owner, and resources that agree with its state."""
     facts = engine.facts
+    roles = {role.id for role in facts.all(Role)}
     for resource in facts.all(Resource):
-        if facts.find(Role, resource.role) is None:
+        if resource.role not in roles:
             facts.remove(key_of(resource))
     first = (*members(engine), *sorted(engine.services))[0]
     for observed in facts.all(Role):

@@ -21,13 +21,14 @@ from clusters.backends.simulator.engine.records import Drain, Job, RoleChange, S
 from clusters.backends.simulator.engine.timeline import Scalar, Timeline
 from clusters.backends.simulator.engine.world import World
 from clusters.domain import codec
+from clusters.domain.json_texts import COMPACT, json_texts
 from clusters.domain.messages import Message, say
 from clusters.domain.operations import Task
 from clusters.domain.traits import Trait
 
 VERSION = 1
 _PLAIN = frozenset({str, int, float, bool})
-_json_text = json.JSONEncoder(separators=(",", ":")).encode
+_json_text = COMPACT.encode
 
 FIELDS: Mapping[str, Any] = {
     "world": World,
@@ -103,10 +104,10 @@ def restore(saved: bytes, tables: Tables) -> Engine:
 
 def _item_texts(facts: Facts) -> Iterator[str]:
     """Yield the items as JSON. Only those that have changed since the last checkpoint are converted."""
-    for key in facts:
-        if key not in facts.texts:
-            facts.texts[key] = _json_text(codec.encode(facts[key]))
-        yield facts.texts[key]
+    for items in facts.kinds.values():
+        new = {key: item for key, item in items.items() if key not in facts.texts}
+        facts.texts.update(zip(new, json_texts(list(new.values()), COMPACT), strict=True))
+        yield from map(facts.texts.__getitem__, items)
 
 
 def _stored_name(field_name: str) -> str:
@@ -144,6 +145,8 @@ def _copy(value: Any) -> Any:
 
 
 def _to_json(value: Any) -> Any:
+    if type(value) in _PLAIN:
+        return value
     if is_dataclass(value) and not isinstance(value, type):
         return {field.name: _to_json(getattr(value, field.name)) for field in fields(value)}
     if isinstance(value, dict):

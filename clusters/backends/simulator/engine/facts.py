@@ -30,9 +30,23 @@ class Facts(State):
         self._changed_keys: set[Key] = set()  # what changed after it
         self.dirty: set[Key] = set()
         self.texts: dict[Key, str] = {}  # how checkpoints contain the items that have not changed since the last one
+        self._fill(items)
+
+    def _fill(self, items: Iterable[Item]) -> None:
+        """Add the first items. This has the result of `put` for each, but builds each index only once."""
         for item in items:
-            self.put(item)
-        self.dirty.clear()
+            self._kinds.setdefault(item.kind, {})[key_of(item)] = item
+        for of_kind in self._kinds.values():
+            self._changed_keys.update(of_kind)
+        for role in self.all(Role):
+            self._update_indexes(None, role)
+        resources = cast("dict[Key, Resource]", self._kinds.get(Resource.kind, {}))
+        by_role: dict[str, list[tuple[Key, Resource]]] = {}
+        for key, resource in sorted(resources.items(), key=lambda pair: pair[0].id):
+            by_role.setdefault(resource.role, []).append((key, resource))
+        for identity, pairs in by_role.items():
+            self._by_role[identity], own = zip(*pairs, strict=True)
+            self.bookings.allow(identity, own)
 
     def branch(self) -> "Facts":
         """Return a copy that can change on its own; items and the latest snapshot are shared."""
@@ -97,7 +111,7 @@ class Facts(State):
     def snapshot(self) -> State:
         """Return the present state, immutable; it shares unchanged kinds of items with the snapshot before."""
         if self._changed_keys:
-            changes = ((key, self.get(key)) for key in sorted(self._changed_keys, key=IN_ORDER))
+            changes = ((key, self._kinds[key.kind].get(key)) for key in sorted(self._changed_keys, key=IN_ORDER))
             self._last_snapshot = self._last_snapshot.with_changes(changes)
             self._changed_keys.clear()
         return self._last_snapshot

@@ -157,7 +157,8 @@ def size_mb(text: str, number: int = 0) -> int:
 
 
 def _is_rule(raw: str) -> bool:
-    return len(raw.strip()) > 1 and set(raw.strip()) <= DASHES
+    text = raw.strip()
+    return len(text) > 1 and DASHES.issuperset(text)
 
 
 def _line(number: int, raw: str) -> list[Line]:

@@ -9,7 +9,7 @@ from random import Random
 
 import pytest
 
-from clustermgr.setups import engine_from_setup, numbering, replaced_ids, write_setup
+from clustermgr.setups import engine_from_setup, replaced_ids, replaced_setup, write_setup
 from clusters.backends.simulator.scenario.language import _split
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.messages import Message
@@ -91,9 +91,10 @@ def test_replaced_names_stay_when_the_cluster_grows():
     assert text_of(before, replace_names=True) == text_of(
         after.with_changes([(key_of(first), None)]), replace_names=True
     )
-    ids = replaced_ids(after, numbering(before))
+    _, numbers = replaced_setup(before, AT, UTC, "copy")
+    ids = replaced_ids(after, numbers)
     assert replaced_ids(before).items() < ids.items()
-    assert copy_of(after, replace_names=True, numbers=numbering(before)).find(Node, ids["A"])
+    assert engine_from_setup(replaced_setup(after, AT, UTC, "copy", numbers)[0]).state().find(Node, ids["A"])
 
 
 def test_lines_are_split_as_a_shell_splits_them():

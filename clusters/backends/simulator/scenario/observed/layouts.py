@@ -12,8 +12,8 @@ from typing import Any, get_type_hints
 
 from clusters.backends.simulator.scenario.observed.names import Names
 from clusters.backends.simulator.scenario.observed.notations import Notation, of_type
+from clusters.domain.changed import made
 from clusters.domain.items import Disk, Item
-from clusters.domain.legible import Named
 from clusters.domain.profiles import Profile
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
@@ -31,6 +31,7 @@ class Scene:
     profile: Profile
     names: Names = field(default_factory=Names)
     repeated: dict[Any, Any] = field(default_factory=dict)  # parts that many machines have, and their lines
+    pairs: dict[Any, str] = field(default_factory=dict)  # the written name=value, by verb, word and value
 
     @cached_property
     def first_volume(self) -> str:
@@ -58,7 +59,8 @@ class Shape:
         self._read = attrgetter(*self._fields.values())
         self._left_out = {part.name: part.default for part in fields(item) if part.name in without}
         self._values_of = itemgetter(*self._fields)
-        self._setters = [getattr(item, name).__set__ for name in (*self._fields.values(), *self._left_out)]
+        order = [*self._fields.values(), *self._left_out]
+        self._in_order = itemgetter(*(order.index(part.name) for part in fields(item)))
         pairs = zip(self._fields, kept, strict=True)
         self.defaults = {word: part.default for word, part in pairs if part.default is not MISSING}
 
@@ -75,14 +77,8 @@ class Shape:
         return dict(zip(self._fields, self._read(item), strict=True))
 
     def make(self, values: Values, **others: Any) -> Any:
-        """Return the object. Its slots are set directly, because the constructor takes longer."""
-        made = object.__new__(self.item)
-        rest = (self._left_out | others).values()
-        for setter, value in zip(self._setters, (*self._values_of(values), *rest), strict=True):
-            setter(made, value)
-        if isinstance(made, Named):
-            made.__post_init__()
-        return made
+        """Return the object. `others` are values for fields that a set-up does not have."""
+        return made(self.item, self._in_order((*self._values_of(values), *(self._left_out | others).values())))
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,7 +128,8 @@ class Layout:
         self.derived: dict[str, Usual] = {word: value for word, value in given.items() if callable(value)}
         defaults = {word: value for shape in shapes for word, value in shape.defaults.items()} | given
         self.constants = {word: value for word, value in defaults.items() if not (callable(value) or value is ...)}
-        self.expected = [(word, self.constants.get(word, ...)) for word in ordered]
+        self.optional = tuple(ordered)
+        self.expected = {word: self.constants.get(word, ...) for word in ordered}
         self.required = [word for word in self.notations if word not in {title, *self.constants, *self.derived}]
 
 

@@ -47,7 +47,8 @@ def load(lines: Sequence[Line], profile: Profile, at: datetime, tables: Tables, 
     add_objects(scene, entries, layouts)
     state = _with_cluster(first, entries["property"], scene)
     engine = _engine(first, state, at, tables)
-    if not any(name.lower() in cluster_line.STATED_VOTES for line in lines for name in line.values):
+    names = {name for line in lines for name in line.values}
+    if cluster_line.STATED_VOTES.isdisjoint(map(str.lower, names)):
         votes.adjust(engine)
     engine.nodes_changed()
     engine.facts.dirty.clear()

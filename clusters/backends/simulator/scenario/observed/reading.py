@@ -1,7 +1,7 @@
 """Reads the objects of a set-up that describes an observed state."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -47,9 +47,9 @@ def entries_of(lines: Iterable[Line], layouts: Sequence[Layout]) -> Mapping[str,
 
 def add_objects(scene: Scene, entries: Mapping[str, list[Entry]], layouts: Sequence[Layout]) -> None:
     """Add the objects to the state of the scene. Raises ScenarioError."""
+    named = {layout: list(map(_identity, entries[layout.verb])) for layout in layouts if layout.title == "name"}
     for kind in {kind for layout in layouts for kind in layout.kinds}:
-        named = (layout for layout in layouts if kind in layout.kinds and layout.title == "name")
-        scene.names.declare(kind, (_identity(entry) for layout in named for entry in entries[layout.verb]))
+        scene.names.declare(kind, (pair for layout in named if kind in layout.kinds for pair in named[layout]))
     for layout in layouts:
         added: dict[Key, Item] = {}
         for entry in entries[layout.verb]:
@@ -57,7 +57,7 @@ def add_objects(scene: Scene, entries: Mapping[str, list[Entry]], layouts: Seque
                 key = key_of(item)
                 if not key.id:
                     raise ScenarioError(entry.line.number, f"{entry.line.verb} needs a name or id=")
-                if key in added or scene.state.get(key):
+                if key in added or key in scene.state.kinds.get(key.kind, ()):
                     why = f"there is a {key.kind} {legible(key.id)} already; use another name, or another id="
                     raise ScenarioError(entry.line.number, why)
                 added[key] = item
@@ -66,11 +66,11 @@ def add_objects(scene: Scene, entries: Mapping[str, list[Entry]], layouts: Seque
 
 def values_of(layout: Layout, entry: Entry, scene: Scene, **known: Any) -> Values:
     """Return the values of a line: those that it has, and the usual ones. Raises ScenarioError."""
-    given = dict(_given(layout, entry, scene))
+    given = _given(layout, entry, scene)
     for word in layout.required:
         if word not in given:
             raise ScenarioError(entry.line.number, f"{layout.verb} needs {word}=")
-    values = layout.constants | known | given
+    values = layout.constants | (known | given)
     for word, find in layout.derived.items():
         if word not in given:
             values[word] = find(values, scene)
@@ -93,22 +93,23 @@ def _part(layout: Layout, entry: Entry, parent: Values, scene: Scene) -> Any:
     return scene.repeated[key]
 
 
-def _given(layout: Layout, entry: Entry, scene: Scene) -> Iterator[tuple[str, Any]]:
-    line = entry.line
+def _given(layout: Layout, entry: Entry, scene: Scene) -> Values:
+    line, given = entry.line, {}
     for name, text in ((layout.title, entry.title), *line.values.items()):
         word = name if name in layout.notations else SYNONYMS.get(name.lower(), name.lower())
         if word == layout.title and text is not entry.title:
             raise ScenarioError(line.number, f"{line.verb} has no {name}=; write that after the verb")
         if word in layout.notations:
             try:
-                yield word, layout.notations[word].read(text, scene.names)
+                given[word] = layout.notations[word].read(text, scene.names)
             except ValueError as error:
                 raise ScenarioError(line.number, f"{name}={text}: {error}") from error
         elif any(part.word == word for part in layout.parts) and text.lower() == NONE:
-            yield word, ()
+            given[word] = ()
         else:
             words = ", ".join(sorted(layout.notations.keys() - {layout.title}))
             raise ScenarioError(line.number, f"{line.verb} has no {name}=; it has {words}")
+    return given
 
 
 def _entries(line: Line) -> list[Entry]:

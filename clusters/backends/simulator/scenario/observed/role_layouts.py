@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
-from operator import itemgetter
+from operator import attrgetter, itemgetter
 from typing import Any
 
 from clusters.backends.simulator.scenario.observed.hardware_layouts import A_DISK, A_NODE, GB
@@ -59,6 +59,7 @@ POLICY_NOTATIONS: Mapping[str, Notation] = {
 }
 USUAL_POLICY = {word: RESOURCE_SHAPE.defaults[word] for word in POLICY}
 _policy_of = itemgetter(*POLICY)
+_policy_of_resource = attrgetter(*("possible_owners" if word == "possible" else word for word in POLICY))
 RESOURCE_STATES = {RoleState.ONLINE: ResourceState.ONLINE, RoleState.UNKNOWN: ResourceState.UNKNOWN}
 USUAL_OF_ROLES: Mapping[str, Any] = {
     **USUAL_POLICY,
@@ -75,15 +76,20 @@ def role_values(scene: Scene, roles: Iterable[Role]) -> Iterator[Values]:
         resources[resource.role].append(resource)
     for role in roles:
         own = in_order(resources[role.id])
-        first, *others = [RESOURCE_SHAPE.values(resource) for resource in own] or [USUAL_POLICY]
-        common = {word: first[word] for word in POLICY}
-        for other in others:
-            common = {word: value for word, value in common.items() if other[word] == value}
-        yield ROLE_SHAPE.values(role) | USUAL_POLICY | common | {"resources": own}
+        values = ROLE_SHAPE.values(role)
+        values.update(_common_policy(frozenset(map(_policy_of_resource, own))), resources=own)
+        yield values
+
+
+@lru_cache(maxsize=100)
+def _common_policy(policies: frozenset[tuple[Any, ...]]) -> Values:
+    """Return the values that all these policies have, and the usual ones for the other words."""
+    by_word = zip(POLICY, map(set, zip(*policies, strict=True)), strict=False)
+    return USUAL_POLICY | {word: found.pop() for word, found in by_word if len(found) == 1}
 
 
 def in_order(resources: Iterable[Resource]) -> tuple[Resource, ...]:
-    return tuple(sorted(resources, key=lambda resource: resource.id))
+    return tuple(sorted(resources, key=attrgetter("id")))
 
 
 def usual_resource(role: Values, identity: str, name: str, kind: str, *depends_on: str) -> Resource:

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, tzinfo
+from itertools import compress
+from operator import ne
 
 from clusters.backends.simulator.scenario.language import RULE
 from clusters.backends.simulator.scenario.observed import cluster_line
@@ -80,9 +82,17 @@ def _part(layout: Layout, item: object, parent: Values, scene: Scene) -> str:
 
 
 def _words(layout: Layout, values: Values, scene: Scene) -> list[str]:
-    derived = {word: find(values, scene) for word, find in layout.derived.items()}
-    first = [word for word in layout.always if values[word] != "" or (layout.constants | derived).get(word) != ""]
-    others = [
-        word for word, usual in layout.expected if values[word] != (derived.get(word, ...) if usual is ... else usual)
-    ]
-    return [f"{word}={quoted(layout.notations[word].write(values[word], scene.names))}" for word in (*first, *others)]
+    usual = layout.expected.copy()
+    for word, find in layout.derived.items():
+        usual[word] = find(values, scene)
+    first = [word for word in layout.always if values[word] != "" or usual.get(word, layout.constants.get(word)) != ""]
+    others = compress(layout.optional, map(ne, map(values.__getitem__, layout.optional), usual.values()))
+    # The names of resources are declared for each role, so the same value can have another word there.
+    known = {} if layout.kinds == ("resource",) else scene.pairs
+    pairs = []
+    for word in (*first, *others):
+        key = layout.verb, word, values[word]
+        if (pair := known.get(key)) is None:
+            pair = known[key] = f"{word}={quoted(layout.notations[word].write(values[word], scene.names))}"
+        pairs.append(pair)
+    return pairs
