@@ -3,7 +3,9 @@
 import re
 import uuid
 from collections.abc import Iterator
+from datetime import datetime
 from urllib.parse import parse_qs, urlsplit
+from zoneinfo import ZoneInfo
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
@@ -14,6 +16,7 @@ from tests.console_process import Console, Visitor
 pytestmark = [pytest.mark.browser, pytest.mark.thorough]
 
 CLUSTER, NODE = "/clusters/amsterdam/", "AMS-HV06"
+BROWSER_ZONE = "Asia/Kolkata"
 
 
 @pytest.fixture
@@ -40,6 +43,7 @@ def press(page: Page, key: str) -> str:
 
 def test_an_incident_is_opened_stepped_through_dragged_and_played(console, sign_in):
     page = sign_in()
+    page.context.new_cdp_session(page).send("Emulation.setTimezoneOverride", {"timezoneId": BROWSER_ZONE})
     visitor = Visitor(console, "admin", console.password)
     visitor.post(f"{CLUSTER}do/break-power?kind=node", key=NODE, token=uuid.uuid4().hex)
     page.goto("/incidents/")
@@ -52,6 +56,8 @@ def test_an_incident_is_opened_stepped_through_dragged_and_played(console, sign_
     slider.focus()
     assert press(page, "ArrowLeft") < failed
     expect(row).not_to_contain_text("Down")
+    own_time = datetime.fromisoformat(shown(page)).astimezone(ZoneInfo(BROWSER_ZONE))
+    expect(page.locator("#own-time:visible")).to_contain_text(f"{own_time:%H:%M:%S}. This page: Europe/Amsterdam.")
     assert press(page, "PageDown") == failed
     expect(slider).to_have_attribute("aria-valuetext", re.compile(f"{NODE} is down"))
     page.keyboard.press("+")

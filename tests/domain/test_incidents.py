@@ -6,7 +6,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from clusters.domain.incidents.earlier import incident_before
 from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
+from clusters.domain.incidents.failures import MAX_EARLIER_ROLES
 from clusters.domain.incidents.incident import Incident, Outcome
 from clusters.domain.incidents.problems import find_problems
 from clusters.domain.incidents.rules import RULES, RuleCode
@@ -129,6 +131,36 @@ def test_each_failure_is_counted_from_its_own_beginning() -> None:
     assert [(incident.lasted, incident.affected, incident.restarted) for incident in incident.earlier] == [
         (timedelta(minutes=0.9), 1, 1)
     ] * 2
+
+
+@pytest.mark.parametrize(("count", "kept"), [(1, [1, 1]), (200, [0, 200]), (MAX_EARLIER_ROLES + 1, [0, 0])])
+def test_the_roles_of_the_last_former_failures_are_known_for_earlier_moments(count: int, kept: list[int]) -> None:
+    roles = [replace(WEB, id=f"web{number}") for number in range(count)]
+    history, seen = IncidentHistory(*roles), []
+    for _ in range(3):
+        history.change(replace(N3, state=NodeState.DOWN), *(replace(role, state=RoleState.PENDING) for role in roles))
+        history.change(*(replace(role, owner="n1") for role in roles))
+        seen.append((history.at + timedelta(seconds=1), history.state, *history.known.values()))
+        history.change(N3)
+        history.change(*roles)
+    (incident,) = history.known.values()
+    assert [len(failure.roles) for failure in incident.earlier] == kept
+    for (end, state, then), known in zip(seen, (*kept, count), strict=True):
+        again = incident_before(incident, end, state)
+        assert again
+        assert (again.roles, again.times, again.is_open) == (then.roles[:known], then.times, True)
+
+
+def test_a_role_that_kept_running_on_an_isolated_node_is_affected_at_an_earlier_moment() -> None:
+    history = IncidentHistory(WEB)
+    history.change(replace(N3, state=NodeState.ISOLATED), replace(WEB, status="unmonitored"))
+    end, state = history.at + timedelta(seconds=1), history.state
+    history.change(N3, WEB)
+    (incident,) = history.known.values()
+    assert incident.roles == ()
+    then = incident_before(incident, end, state)
+    assert then
+    assert [(role.id, role.state) for role in then.roles] == [("web", Outcome.UNKNOWN)]
 
 
 def test_two_nodes_that_lose_a_volume_one_after_the_other_are_two_failures() -> None:

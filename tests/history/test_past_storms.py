@@ -17,8 +17,11 @@ from tests.simulation.storm import create_cluster
 pytestmark = pytest.mark.django_db(transaction=True)
 
 LISTS = ("", "roles/", "nodes/?view=list", "nodes/?view=board", "disks/", "networks/", "events/", "operations/")
-NOT_COMPARED = ("seen", "data-apart", "pane-header", "until")
-"""The age of the data, the running clock, the heading of the tree, and the column that only earlier moments have."""
+NOT_COMPARED = ("seen", "data-apart", "pane-header", "until", "why-disabled")
+"""The age of the data, the running clock, the heading of the tree, and what only earlier moments have."""
+PROGRESS = re.compile(r"%|Draining: \d+ of \d+ roles moved\.")
+"""The history does not have the progress of operations."""
+IN_THE_PRESENT = {"then": "now", "This moment": "Now"}
 
 
 def addresses(run: ObservedCluster, scenario: RandomScenario, chance: Random) -> list[str]:
@@ -34,9 +37,12 @@ def addresses(run: ObservedCluster, scenario: RandomScenario, chance: Random) ->
     return [*LISTS, *objects, f"nodes/{node}?tab=summary", f"dependencies/{role}", "quorum/", *incidents]
 
 
-def shown(html: str) -> list[str]:
+def shown(address: str, html: str) -> list[str]:
     found = texts(html, ("strip", "tree", "main"), NOT_COMPARED)
-    return [re.sub(r"\d+\s?%", "%", text) for text in found if text != "Before and after"]
+    found = [re.sub(r"\d+\s?%", "%", text) for text in found if text != "Before and after"]
+    if address == "operations/":
+        return [text for text in found if not PROGRESS.fullmatch(text)]
+    return [IN_THE_PRESENT.get(text, text) for text in found] if address == "quorum/" else found
 
 
 def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -49,7 +55,7 @@ def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPat
         for _ in range(2):
             run.advance(chance.choice((1, 3, 10, 40)))
             chosen = chance.sample(addresses(run, scenario, chance), pages)
-            stored += [(run.at, address, shown(run.page(address))) for address in chosen]
+            stored += [(run.at, address, shown(address, run.page(address))) for address in chosen]
         if chance.random() < 0.7:
             stored_states.store_next(run.cluster.pk)
     run.advance(300)
@@ -57,7 +63,7 @@ def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPat
     chance.shuffle(stored)
     differences = []
     for at, address, then in stored:
-        again = shown(run.client.get(with_moment(run.path + address, at)).text)
+        again = shown(address, run.client.get(with_moment(run.path + address, at)).text)
         if again != then:
             differences.append(f"{address} at {at}: {list(unified_diff(then, again, n=1, lineterm=''))[2:]}")
     assert not differences, "\n".join(sorted(differences))

@@ -1,41 +1,64 @@
 """Turns a stored incident back to what was known of it at an earlier time."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 
-from clusters.domain.incidents.incident import AffectedRole, Incident
+from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.incidents.interruptions import QUORUM
 from clusters.domain.incidents.outcomes import as_in_state
+from clusters.domain.incidents.rules import RuleCode, family
 from clusters.domain.items import Role
 from clusters.domain.state import State
+from clusters.domain.states import INTERNAL_ROLES
 
 
 def incident_before(incident: Incident, end: datetime, state: State) -> Incident | None:
     """Return the incident as it was just before `end`, when the cluster had this state; None if it began later.
 
-    Only its last level and summary are stored. Of former failures, the roles are not known.
+    Only its last level and summary are stored. Of former failures, the roles are not always known.
     """
     if incident.began_at < end:
         roles = (_role_before(role, incident, end, state) for role in incident.roles)
-        return replace(
+        then = replace(
             incident,
             roles=tuple(role for role in roles if role),
             cause_ended_at=_if_before(incident.cause_ended_at, end),
             ended_at=_if_before(incident.ended_at, end),
         )
+        return replace(then, roles=(*then.roles, *_unknown_roles(then, state)))
     failures = [failure for failure in incident.earlier if failure.began_at < end]
     if not failures:
         return None
     *earlier, last = failures
-    return replace(
+    former = replace(
         incident,
         began_at=last.began_at,
         summary=last.summary,
-        roles=(),
-        cause_ended_at=None,
-        ended_at=_if_before(last.ended_at, end),
+        roles=last.roles,
+        cause_ended_at=last.cause_ended_at,
+        ended_at=last.ended_at,
         times=incident.times - len(incident.earlier) + len(earlier),
         earlier=tuple(earlier),
     )
+    return incident_before(former, end, state)
+
+
+def _unknown_roles(incident: Incident, state: State) -> Iterator[AffectedRole]:
+    """Yield the roles that the incident dropped later, when it turned out that they had kept running."""
+    if incident.cause_ended_at or incident.ended_at:
+        return
+    if not state.cluster.has_quorum:
+        roles = state.all(Role) if incident.identity == QUORUM else ()
+    else:
+        is_lost_node = family(incident.rule) == family(RuleCode.NODE_DOWN)
+        roles = state.roles_on(incident.subject.id) if is_lost_node else ()
+    listed = {role.id for role in incident.roles}
+    for role in roles:
+        if role.id not in listed and role.persistent_online and role.type not in INTERNAL_ROLES:
+            affected = AffectedRole(role.id, role.name, Outcome.UNKNOWN, role.owner, incident.began_at)
+            if (found := as_in_state(affected, role, incident.began_at)).state is Outcome.UNKNOWN:
+                yield found
 
 
 def _if_before(at: datetime | None, end: datetime) -> datetime | None:

@@ -11,6 +11,8 @@ from clusters.domain.state import State
 
 MAX_EARLIER = 20
 """More earlier failures are only counted."""
+MAX_EARLIER_ROLES = 300
+"""The earlier failures of an incident keep this many roles together, because each change of the incident writes them."""
 NOTICED_WITHIN = timedelta(minutes=1)
 """A role whose change is noticed this soon after a failure stopped with it."""
 SILENT = "silent_s"
@@ -41,9 +43,20 @@ def returned(incident: Incident, problem: Problem, began_at: datetime) -> Incide
         incident.summary,
         len(incident.roles),
         sum(role.state is Outcome.RESTARTED for role in incident.roles),
+        incident.roles,
+        incident.cause_ended_at,
     )
-    earlier = (*incident.earlier, former)[-MAX_EARLIER:]
+    earlier = _with_few_roles((*incident.earlier, former)[-MAX_EARLIER:])
     return replace(incident, began_at=began_at, highest_level=problem.level, roles=(), earlier=earlier)
+
+
+def _with_few_roles(failures: tuple[EarlierFailure, ...]) -> tuple[EarlierFailure, ...]:
+    """Return the failures, each with all its roles or none. The newest ones keep theirs first."""
+    room, kept = MAX_EARLIER_ROLES, []
+    for failure in reversed(failures):
+        kept.append(failure if len(failure.roles) <= room else replace(failure, roles=()))
+        room -= len(kept[-1].roles)
+    return tuple(reversed(kept))
 
 
 def continued(incident: Incident, problem: Problem) -> Incident:

@@ -57,6 +57,8 @@ class EarlierFailure:
     summary: Message = NOTHING
     affected: int = 0  # roles
     restarted: int = 0
+    roles: tuple[AffectedRole, ...] = ()  # for pages of earlier moments; not kept for all failures
+    cause_ended_at: datetime | None = None
 
     @property
     def lasted(self) -> timedelta:

@@ -9,8 +9,9 @@
   const figure = (name) => Number(element('timebar').dataset[name]);
   const language = document.documentElement.lang === 'en' ? 'en-GB' : document.documentElement.lang;
   const { timeZone } = element('timebar').dataset;
-  const clock = new Intl.DateTimeFormat(language, { timeStyle: 'medium', hourCycle: 'h23', timeZone }),
-    day = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'short', timeZone });
+  const CLOCK = { timeStyle: 'medium', hourCycle: 'h23' },
+    DATE = { day: 'numeric', month: 'short' };
+  const [clock, day] = [CLOCK, DATE].map((parts) => new Intl.DateTimeFormat(language, { ...parts, timeZone }));
   const timeText = (second) => {
     const [text, date] = [clock, day].map((format) => format.format(second * 1e3));
     const isClear = figure('end') - figure('start') <= DAY && date === day.format(figure('at') * 1e3);
@@ -62,12 +63,26 @@
   };
   const writeAddress = () => history.replaceState(history.state, '', addressOf(figure('at')));
 
+  /* Pages of the present show times in the zone of the browser, so a click on 03:12 can lead to another hour. */
+  const writeOwnTime = () => {
+    const note = element('own-time'),
+      at = figure('at') * 1e3;
+    if (!note) return;
+    const [time, date] = [CLOCK, DATE].map((parts) => new Intl.DateTimeFormat(language, parts).format(at));
+    const own = date === day.format(at) ? time : `${date}, ${time}`;
+    note.hidden = own === clock.format(at);
+    note.textContent = note.dataset.text.replace('{time}', own).replace('{zone}', timeZone);
+  };
+
   const replace = (fresh) => {
     const speed = element('time-speed').value;
+    /* The body keeps its attributes, and the ages of the new content count from this one. */
+    if (fresh.body.dataset.moment) document.body.dataset.moment = fresh.body.dataset.moment;
     window.clusterConsole.replacePage(fresh);
     document.title = fresh.title;
     element('time-speed').value = speed;
     writeAddress();
+    writeOwnTime();
     /* A field with the focus keeps its value when the page changes. */
     for (const id of ['time-seek', 'time-days']) element(id).value = figure('at');
     if (line !== null) moveLine(line);
@@ -110,6 +125,7 @@
   const cancel = () => request?.abort();
 
   writeAddress();
+  writeOwnTime();
   window.clusterConsole.travel = {
     figure,
     possible,
