@@ -7,10 +7,13 @@ from zoneinfo import ZoneInfo
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.utils import timezone
+from django.utils.formats import number_format
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods
 
 from clusters.access import permissions
+from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.moments import PARAMETER, parse_moment, write_moment
 from clusters.domain.state import State
@@ -116,6 +119,8 @@ def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 2
         "is_earlier": form.data.get("state") == EARLIER,
         "replaces_names": form.data.get("names") == REPLACE,
         "other_name": copies.numbered(name) if form.has_error("name", "cluster-name-in-use") else "",
+        "usual_name": copies.free_name(visit.cluster),
+        "neutral_name": copies.name_for_copy_of(copies.REPLACED_NAME),
         "history_begins": _local(visit, past.first_moment(visit.cluster.pk)).replace("T", " "),
         "contact": contact_of(visit.cluster),
         "may_add_nights": _may_add_nights(visit),
@@ -128,7 +133,10 @@ def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 2
 def _contents(state: State) -> dict[str, Any]:
     names, found = names_of(state), setup_format().differences(state)
     rows = [(one.matters, sentence(one.what, names), sentence(one.effect, names)) for one in found]
+    count = len(state.all(Role))
+    copying = ngettext("Copying %(count)s role…", "Copying %(count)s roles…", count)
     return {
+        "copying": copying % {"count": number_format(count, force_grouping=True)},
         "parts": copied_parts(state),
         "examples": copies.example_names(state),
         "differences": [(what, effect) for matters, what, effect in rows if matters],

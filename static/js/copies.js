@@ -20,7 +20,30 @@ document.addEventListener('change', (event) => {
   field.reportValidity();
 });
 
+// The proposed name contains that of the original, which a copy with replaced names must not show.
+document.addEventListener('change', (event) => {
+  const field = event.target.name === 'names' && event.target.form.elements.name;
+  if (!field) return;
+  const { usual, neutral } = field.dataset;
+  if ([usual, neutral].includes(field.value)) field.value = event.target.value === 'replace' ? neutral : usual;
+});
+
 document.addEventListener('submit', (event) => {
-  const status = event.target.querySelector('[data-copying]');
-  if (status && event.submitter?.name !== 'download') status.textContent = status.dataset.copying;
+  const form = event.target;
+  const status = form.querySelector('[data-copying]');
+  if (!status || event.submitter?.name === 'download') return;
+  const button = form.querySelector('.btn.primary');
+  const label = button.textContent;
+  status.textContent = button.textContent = status.dataset.copying;
+  button.classList.remove('primary');
+  // A second request would fail, because the first one has taken the name.
+  const buttons = form.querySelectorAll('button:not([name="download"])');
+  for (const other of buttons) other.disabled = true;
+  const restore = () => {
+    status.textContent = '';
+    button.textContent = label;
+    button.classList.add('primary');
+    for (const other of buttons) other.disabled = false;
+  };
+  window.addEventListener('pageshow', restore, { once: true });
 });

@@ -10,7 +10,7 @@ from clusters.models import Cluster
 from tests.web.test_permissions import CLUSTER_ADDRESSES, address
 
 WITHOUT_PRESENT = {"look-back", "look-back-now", "audit", "compare", "balancing", "selection", "branch", "break-faults"}
-WITHOUT_PRESENT |= {"recordings", "rehearsals", "copy"}
+WITHOUT_PRESENT |= {"copy"}
 """Reports of the past, the form that copies one moment, and parts of other pages."""
 FORECASTS = {"plan", "lost"}
 """They say when they were calculated, and whether the cluster has changed since then."""
