@@ -4,7 +4,7 @@ Counting this takes a pass over all roles. The simulator changes roles one by on
 and `allow`, so that placing one role stays fast with thousands of roles.
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable
 
 from clusters.domain.items import Resource, Role
@@ -35,9 +35,20 @@ class Bookings:
     def of(cls, state: State) -> "Bookings":
         """Count all roles of a state."""
         bookings = cls()
+        # The same as `add`. Calling it for thousands of roles would take three times as long.
+        by_place = defaultdict(list)
         for role in state.all(Role):
-            bookings.add(role)
-        for resource in state.all(Resource):
+            if role.target or role.anti_affinity or role.apart_always:
+                bookings.add(role)
+            elif role.state not in INACTIVE:
+                by_place[role.owner, role.type].append(role.memory_mb or 0)
+        for (node, role_type), sizes in by_place.items():
+            machines = len(sizes) if role_type is RoleType.VIRTUAL_MACHINE else 0
+            bookings.memory_mb[node] += sum(sizes)
+            bookings.roles[node] += 0 if role_type in INTERNAL_ROLES else len(sizes)
+            bookings.machines[node] += machines
+            bookings.running += machines
+        for resource in state.limited_resources():
             bookings._limit(resource)
         return bookings
 

@@ -23,7 +23,7 @@ def end_of(at: datetime) -> datetime:
 
 def write_moment(at: datetime) -> str:
     """Return the moment in UTC. The text needs no escaping in an address."""
-    return f"{whole_second(at):%Y-%m-%dT%H:%M:%S}Z"
+    return f"{at.astimezone(UTC).isoformat()[:19]}Z"
 
 
 def parse_moment(text: str, zone: tzinfo = UTC) -> datetime | None:

@@ -3,6 +3,7 @@
 States share the items that did not change, so comparing them is fast.
 """
 
+from abc import abstractmethod
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from typing import TypeVar, cast
@@ -11,6 +12,18 @@ from clusters.domain.items import ClusterInfo, Item, Node, Resource, Role, key_o
 from clusters.domain.keys import Key
 
 T = TypeVar("T", bound=Item)
+
+
+class SearchableItems(Mapping[Key, Item]):
+    """Objects of one kind that can be searched faster than by reading each."""
+
+    @abstractmethod
+    def where(self, field: str, value: str) -> Iterable[Item]:
+        """Return the objects that have this text in the field."""
+
+    @abstractmethod
+    def having(self, field: str) -> Iterable[Item]:
+        """Return the objects in which the field is not None."""
 
 
 class State(Mapping[Key, Item]):
@@ -83,6 +96,20 @@ class State(Mapping[Key, Item]):
         """Return all items of a class, in any order."""
         return tuple(cast(Iterable[T], self._kinds.get(kind.kind, {}).values()))
 
+    def where(self, kind: str, field: str, value: str) -> Iterable[Item]:
+        """Return the objects of a kind that have this text in the field, in any order."""
+        items = self._kinds.get(kind, {})
+        if isinstance(items, SearchableItems):
+            return items.where(field, value)
+        return (item for item in items.values() if getattr(item, field) == value)
+
+    def limited_resources(self) -> Iterable[Resource]:
+        """The resources that have a list of possible owners, in any order."""
+        items = self._kinds.get(Resource.kind, {})
+        if isinstance(items, SearchableItems):
+            return cast("Iterable[Resource]", items.having("possible_owners"))
+        return (resource for resource in self.all(Resource) if resource.possible_owners is not None)
+
     @property
     def cluster(self) -> ClusterInfo:
         """The cluster's own item; an empty one before the first observation."""
@@ -94,7 +121,11 @@ class State(Mapping[Key, Item]):
 
     def resources_of(self, role: str) -> tuple[Resource, ...]:
         """The resources of one role, by id."""
-        resources = (resource for resource in self.all(Resource) if resource.role == role)
+        items = self._kinds.get(Resource.kind, {})
+        if isinstance(items, SearchableItems):
+            resources = cast("Iterable[Resource]", items.where("role", role))
+        else:  # faster than `where`
+            resources = (resource for resource in self.all(Resource) if resource.role == role)
         return tuple(sorted(resources, key=lambda resource: resource.id))
 
     def roles_on(self, node: str) -> tuple[Role, ...]:

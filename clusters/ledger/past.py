@@ -3,7 +3,6 @@
 The clock of a simulated cluster goes back when it is reset. A time that it has shown twice means the later occasion.
 """
 
-from collections import Counter
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import lru_cache
@@ -13,8 +12,8 @@ from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from clusters.domain.bookings import nodes_in_use
-from clusters.domain.items import ClusterInfo, Node, Role, key_of
+from clusters.domain.bookings import memory_in_use
+from clusters.domain.items import ClusterInfo, Node, key_of
 from clusters.domain.moments import end_of, whole_second
 from clusters.domain.state import State
 from clusters.ledger import clocks, snapshots, stored_states
@@ -153,10 +152,7 @@ def _state(cluster_id: int, _epoch: str, commit: _Commit) -> State:
 
 def _with_memory_in_use(state: State) -> State:
     """Return the state with the memory that the roles of each node use. The history has only an outdated figure."""
-    used: Counter[str] = Counter()
-    for role in state.all(Role):
-        for node_id in nodes_in_use(role):
-            used[node_id] += role.known_memory_mb
+    used = memory_in_use(state)
     nodes = (node for node in state.all(Node) if node.memory and node.memory_used_mb != used[node.id])
     return state.with_changes((key_of(node), replace(node, memory_used_mb=used[node.id])) for node in nodes)
 

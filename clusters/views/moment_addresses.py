@@ -1,9 +1,7 @@
 """Which addresses of a cluster have a past, and how the links of a page keep its moment."""
 
 import re
-from collections.abc import Callable
 from datetime import datetime
-from functools import partial
 from html import escape, unescape
 from urllib.parse import urlsplit
 
@@ -21,8 +19,10 @@ OWN_MOMENT = ("copy", "compare", "timebar", "look-back")
 """The beginnings of the names of views that read the moment themselves."""
 
 # Templates escape quotation marks in all other texts, so this finds only attributes.
-_ADDRESS = re.compile(
-    r'(\sdata-present)?(\s+)(href|action|hx-get|hx-post|data-(?:href|acts|sub|branch|readings))="((?:/clusters/|\?)[^"]*)"'
+# The address is searched for first, because a pattern with a fixed beginning is ten times as fast.
+_ADDRESS = re.compile(r'="((?:/clusters/|\?)[^"]*)"')
+_ATTRIBUTES = frozenset(
+    {"href", "action", "hx-get", "hx-post", "data-href", "data-acts", "data-sub", "data-branch", "data-readings"}
 )
 _HAS_MOMENT = re.compile(rf"[?;&]{PARAMETER}=")
 
@@ -45,16 +45,20 @@ def keep_moment(html: str, at: datetime, path: str) -> str:
 
     An address that directly follows the attribute `data-present` stays in the present.
     """
-    rewrite: Callable[[re.Match[str]], str] = partial(_with_moment, at, path)
-    return _ADDRESS.sub(rewrite, html)
+    parts = _ADDRESS.split(html)  # text and addresses in turn
+    for place in range(1, len(parts), 2):
+        words, address = parts[place - 1].rsplit(maxsplit=2), parts[place]
+        if words and words[-1] in _ATTRIBUTES and words[-2:-1] != ["data-present"]:
+            address = _with_moment(at, path, words[-1], address)
+        parts[place] = f'="{address}"'
+    return "".join(parts)
 
 
-def _with_moment(at: datetime, path: str, found: re.Match[str]) -> str:
-    is_present, space, attribute, address = found.groups()
+def _with_moment(at: datetime, path: str, attribute: str, address: str) -> str:
     # The filter of a list adds the moment from its form.
     is_filter = attribute == "hx-get" and address == path and name_of(path) in LISTS
-    if is_present or is_filter or _HAS_MOMENT.search(address) or address.startswith("/clusters/add/"):
-        return found.group()
+    if is_filter or _HAS_MOMENT.search(address) or address.startswith("/clusters/add/"):
+        return address
     if attribute == "data-readings":
-        return f'{space}{attribute}="{address}{"&amp;" if "?" in address else "?"}{OF_READINGS}={write_moment(at)}"'
-    return f'{space}{attribute}="{escape(with_moment(unescape(address), at))}"'
+        return f"{address}{'&amp;' if '?' in address else '?'}{OF_READINGS}={write_moment(at)}"
+    return escape(with_moment(unescape(address), at))

@@ -71,8 +71,7 @@ def _parts(subject: Subject) -> Iterator[Item]:
     yield subject.item
     for kind, (parent, field) in PARENTS.items():
         if parent == subject.kind:
-            items = subject.state.kinds.get(kind, {}).values()
-            yield from (item for item in items if getattr(item, field) == subject.id)
+            yield from subject.state.where(kind, field, subject.id)
 
 
 def _by_change(steps: Iterable[Step]) -> list[list[Step]]:

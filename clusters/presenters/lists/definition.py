@@ -1,8 +1,9 @@
 """What a list consists of: columns, quick filters and texts. `kinds` has the lists themselves."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import datetime
+from operator import attrgetter
 from typing import Any
 
 from django.utils.functional import Promise
@@ -70,6 +71,11 @@ class Chip:
         """Return whether the filter shows this object."""
         value = getattr(item, self.field)
         return value in self.values if self.values else bool(value)
+
+    def count(self, items: Iterable[object]) -> int:
+        """Return how many of these objects the filter shows."""
+        values = map(attrgetter(self.field), items)
+        return sum(map(self.values.__contains__ if self.values else bool, values))
 
 
 def _name(item: Any, names: Names) -> str:

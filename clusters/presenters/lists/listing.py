@@ -16,7 +16,8 @@ from django.db.models.functions import Lower
 from clusters.domain.amounts import is_between
 from clusters.domain.keys import Key
 from clusters.models import Cluster, LogEntry, Operation
-from clusters.presenters.current_state import moment_of, state_of
+from clusters.presenters.current_state import cached_until_change, moment_of, state_of
+from clusters.presenters.lists.conditions import NO_CONDITIONS
 from clusters.presenters.lists.definition import Chip
 from clusters.presenters.lists.event_objects import naming
 from clusters.presenters.lists.kinds import KINDS, NODE_NAME
@@ -102,7 +103,10 @@ def counts(cluster: Cluster, spec: ListSpec) -> tuple[tuple[Chip, int], ...]:
     Of events and operations, only those that match the other conditions are counted.
     """
     chips = KINDS[spec.kind].chips
-    if spec.kind in STORED:
+    if _is_earlier_log(cluster, spec):
+        levels = _earlier_levels(cluster)
+        numbers = {chip.name: sum(levels.get(value, 0) for value in chip.values) for chip in chips}
+    elif spec.kind in STORED:
         numbers = _stored_counts(stored(cluster, replace(spec, chip="")), chips, _column(cluster, chips[0].field))
     else:
         numbers = role_counts(cluster).chips if chips else {}
@@ -115,8 +119,22 @@ def _stored_counts(rows: QuerySet[Any], chips: tuple[Chip, ...], column: str) ->
     return {chip.name: sum(by_value.get(value, 0) for value in chip.values) for chip in chips}
 
 
+def _is_earlier_log(cluster: Cluster, spec: ListSpec) -> bool:
+    """Return whether the list has all events until an earlier moment, apart from quick filters."""
+    is_whole = not spec.query and spec.conditions == NO_CONDITIONS
+    return spec.kind == "event" and is_whole and moment_of(cluster) is not None
+
+
+@cached_until_change
+def _earlier_levels(cluster: Cluster) -> dict[int | str, int]:
+    """Count the events until the moment by level. No index has all that this needs, so a page does it only once."""
+    return dict(_table(cluster, "event").order_by().values_list("level").annotate(Count("pk")))
+
+
 def total(cluster: Cluster, kind: str) -> int:
     """Return the number of objects without a filter."""
+    if kind == "event" and moment_of(cluster):
+        return sum(_earlier_levels(cluster).values())
     if kind in STORED:
         return _table(cluster, kind).count()
     state = state_of(cluster)
@@ -136,7 +154,7 @@ def _observed(cluster: Cluster, spec: ListSpec) -> Found:
 
 def _stored(cluster: Cluster, spec: ListSpec) -> Found:
     found = stored(cluster, spec)
-    matching = found.count()
+    matching = total(cluster, spec.kind) if _is_earlier_log(cluster, spec) and not spec.chip else found.count()
     shown = _with_valid_offset(spec, matching)
     keys = found.values_list(KINDS[spec.kind].key, flat=True)
     return Found(tuple(map(str, keys[shown.offset : shown.offset + shown.limit])), matching)

@@ -90,7 +90,7 @@ def count(state: State) -> RoleCounts:
         Counter(map(attrgetter("status"), roles)),
         Counter(map(attrgetter("owner"), roles)),
         Counter(severities),
-        +Counter({chip.name: sum(map(chip.shows, roles)) for chip in KINDS["role"].chips}),
+        +Counter({chip.name: chip.count(roles) for chip in KINDS["role"].chips}),
         {role.id: role for role, severity in zip(roles, severities, strict=True) if severity >= NEEDS_ATTENTION},
     )
 

@@ -53,8 +53,10 @@ class SortedObjects:
 def sort_objects(spec: ListSpec, state: State, observation: int = NEVER) -> SortedObjects:
     """Filter and sort all objects. Direction and window of the specification do not matter."""
     nodes, items = _nodes(state), state.kinds.get(spec.kind, {})
-    matches, rank = _filter(spec, nodes), _ranking(spec, nodes)
-    return SortedObjects(spec, nodes, observation, sorted(rank(item) for item in items.values() if matches(item)))
+    found = list(filter(_filter(spec, nodes), items.values()))
+    # The same as `_ranking`, but field by field, which is faster.
+    ranks = zip(*(map(_part(spec.kind, field, nodes), found) for field in spec.order), strict=True)
+    return SortedObjects(spec, nodes, observation, sorted(ranks))
 
 
 def apply_changes(sorted_objects: SortedObjects, changes: Iterable[Change], observation: int = NEVER) -> SortedObjects:
@@ -134,7 +136,14 @@ def _part(kind: str, field: str, nodes: Nodes) -> Callable[[Any], Any]:
     value = attrgetter(field)
     if field == "id":
         return value
-    return lambda item: _text(item, field, nodes) if isinstance(value(item), str | tuple) else value(item)
+
+    def part(item: Any) -> Any:
+        found = value(item)
+        if isinstance(found, str):
+            return (nodes.get(found, found) if field == "owner" else found).casefold()
+        return _text(item, field, nodes) if isinstance(found, tuple) else found
+
+    return part
 
 
 def _text(item: Any, field: str, nodes: Nodes) -> str:

@@ -13,7 +13,6 @@ from clusters.domain.items import Node, Resource, Role
 from clusters.domain.node_losses import Loss, losses
 from clusters.domain.state import State
 from clusters.ledger import snapshots
-from clusters.ledger.columns import StoredItems
 from clusters.presenters.lists.moves import NEVER, changes_since
 
 
@@ -32,9 +31,6 @@ def unplaced(cluster_id: int | None, state: State) -> Loss | None:
     """Return the failure of a node that would leave roles without a node; None if any node can fail. Without an id,
     nothing is cached."""
     if cluster_id is None:
-        stored = state.kinds.get(Resource.kind)
-        if isinstance(stored, StoredItems):  # the other resources do not matter, and take long to read
-            state = State.of_kinds({**state.kinds, Resource.kind: stored.having("possible_owners")})
         return next((loss for loss in losses(state) if loss.stranded), None)
     cached = _cache.get(cluster_id)
     roles, moved = changes_since(cluster_id, Role.kind, state, cached.roles if cached else NEVER)

@@ -25,12 +25,18 @@ class Page:
         own = [(LENGTH, window.length.name)] if window else []
         if window and window.length is not LONGEST and at in window:
             own.append((START, write_moment(window.start)))
-        return with_moment(f"{self.path}?{urlencode([*self.parameters, *own], safe=':')}", at)
+        return with_moment(f"{self.path}?{_query((*self.parameters, *own))}", at)
 
     @property
     def present(self) -> str:
         """The address of the page as it is now."""
         return with_moment(f"{self.path}?{urlencode(self.parameters)}", None)
+
+
+@lru_cache(maxsize=100)
+def _query(parameters: tuple[tuple[str, str], ...]) -> str:
+    # Hundreds of addresses of a bar have the same.
+    return urlencode(parameters, safe=":")
 
 
 def page_of(address: str) -> Page:

@@ -112,7 +112,7 @@ def present_bar(cluster: Cluster, moment: past.Moment, address: str) -> Bar:
             drawing.lane(_("Operations"), work, scene, episodes.operations_name),
         ),
         counts=counts,
-        all_counts=stored_tallies([cluster.pk], whole),
+        all_counts=counts if window == whole else stored_tallies([cluster.pk], whole),
         entries=entries(scene, stops, incidents, work),
         last=_without_data(present, scene) if present else changes.last_stop(cluster, at, known),
         steps=steps([cluster], scene),

@@ -4,7 +4,8 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 from typing import Any
 
-from django.db.models import Count, Max, Min, OuterRef, Q, QuerySet, Subquery
+from django.db import connection
+from django.db.models import BigIntegerField, Count, Func, Max, Min, OuterRef, Q, QuerySet, Subquery
 from django.utils.translation import ngettext
 
 from clusters.domain import codec
@@ -25,25 +26,25 @@ from clusters.presenters.words.names import Names, subject_name
 MAX_ROWS = 200
 LONG_OPERATION = timedelta(hours=6)  # operations that began so long before a bar may still reach into it
 SEEN_WITHIN = timedelta(minutes=5)
+PARTS_OF_MARK = 4  # the database counts by such parts of the least distance between marks
 _BAD = sorted({value for values in WEIGHTS.values() for value in values})
 _FAILED = Q(status=Status.FAILED)
 
 
 def incidents(cluster: Cluster, window: Window, now: datetime) -> list[Episode]:
     """Return the incidents that were open during the window, with their earlier failures."""
-    rows = with_seen_at(cluster).order_by("began_at")
+    rows = _incidents(cluster).order_by("began_at")
     lasting = rows.filter(Q(ended_at=None) | Q(ended_at__gte=window.start))
     within = lasting.filter(began_at__lt=window.end)
     if within[MAX_ROWS:].exists():
-        plain = Incident.objects.filter(cluster=cluster).order_by("began_at")
-        counted = _counted(plain, "began_at", window, Q(highest_level=IncidentLevel.CRITICAL), Weight.WARN)
-        return [*_failures(within.filter(began_at__lt=window.start)[:MAX_ROWS], now), *counted]
-    return list(_failures([*within, *rows.filter(times__gt=1, began_at__gte=window.end)[:MAX_ROWS]], now))
+        counted = _counted(rows, "began_at", window, Q(highest_level=IncidentLevel.CRITICAL), Weight.WARN)
+        return [*_failures(cluster, within.filter(began_at__lt=window.start)[:MAX_ROWS], now), *counted]
+    return list(_failures(cluster, [*within, *rows.filter(times__gt=1, began_at__gte=window.end)[:MAX_ROWS]], now))
 
 
 def neighbours(cluster: Cluster, at: datetime, now: datetime) -> tuple[Episode | None, Episode | None]:
     """Return the last incident that was shown first before this moment, and the first one after it."""
-    rows = with_seen_at(cluster)
+    rows = _incidents(cluster)
     since = rows.filter(began_at__gte=end_of(at)).order_by("began_at")
     near = [
         *rows.filter(began_at__lt=at - SEEN_WITHIN).order_by("-began_at")[:1],
@@ -51,7 +52,7 @@ def neighbours(cluster: Cluster, at: datetime, now: datetime) -> tuple[Episode |
         *since[:10],
         *since.filter(times__gt=1)[:MAX_ROWS],
     ]
-    found = sorted(_failures(near, now), key=lambda episode: episode.moment)
+    found = sorted(_failures(cluster, near, now), key=lambda episode: episode.moment)
     earlier = [episode for episode in found if episode.moment < whole_second(at)]
     return earlier[-1] if earlier else None, next((episode for episode in found if episode.moment >= end_of(at)), None)
 
@@ -61,18 +62,25 @@ def with_seen_at(cluster: Cluster) -> QuerySet[Any]:
     failed = Transition.objects.filter(cluster=cluster, kind=OuterRef("kind"), key=OuterRef("key"), after__in=_BAD)
     soon = failed.filter(at__gte=OuterRef("began_at"), at__lte=OuterRef("began_at") + SEEN_WITHIN).order_by("at")
     stored = Change.objects.filter(cluster=cluster, seq=OuterRef("seen_seq")).values("at")[:1]
-    rows = Incident.objects.filter(cluster=cluster).defer("roles")
-    return rows.annotate(seen_seq=Subquery(soon.values("seq")[:1])).annotate(seen_at=Subquery(stored))
+    return _incidents(cluster).annotate(seen_seq=Subquery(soon.values("seq")[:1])).annotate(seen_at=Subquery(stored))
 
 
-def _failures(rows: Iterable[Any], now: datetime) -> Iterator[Episode]:
+def _incidents(cluster: Cluster) -> QuerySet[Incident]:
+    return Incident.objects.filter(cluster=cluster).defer("roles")
+
+
+def _failures(cluster: Cluster, incidents: Iterable[Incident], now: datetime) -> Iterator[Episode]:
+    rows = list(incidents)
+    # In a query of its own, because Django takes long to prepare each query with `seen_at`.
+    pks = [row.pk for row in rows]
+    seen = dict(with_seen_at(cluster).filter(pk__in=pks).values_list("pk", "seen_at")) if pks else {}
     for row in rows:
         row.roles = []  # there may be thousands, and the title needs none
         title = incident_title(incident_of(row))
         weight = Weight.CRIT if row.highest_level == IncidentLevel.CRITICAL else Weight.WARN
         for failure in (codec.decode_as(EarlierFailure, stored) for stored in row.earlier):
             yield Episode(failure.began_at, failure.ended_at, failure.began_at, weight, title)
-        yield Episode(row.began_at, row.ended_at or now, row.began_at, weight, title, seen=row.seen_at)
+        yield Episode(row.began_at, row.ended_at or now, row.began_at, weight, title, seen=seen.get(row.pk))
 
 
 def operations(cluster: Cluster, window: Window, now: datetime, names: Names) -> list[Episode]:
@@ -82,7 +90,7 @@ def operations(cluster: Cluster, window: Window, now: datetime, names: Names) ->
     if near[MAX_ROWS:].exists():
         near = near.filter(submitted_at__gte=window.start)
     if near[MAX_ROWS:].exists():
-        return list(_counted(rows, "submitted_at", window, _FAILED, Weight.CALM))
+        return _counted(rows, "submitted_at", window, _FAILED, Weight.CALM)
     # The end of an operation is stored in wall time. Its last change has the time of the cluster.
     last = Change.objects.filter(cluster=cluster, seq__lte=OuterRef("seq")).order_by("-seq").values("at")[:1]
     return [_operation(row, row.changed_at, now, names) for row in near.annotate(changed_at=Subquery(last))]
@@ -122,17 +130,28 @@ def _moves_name(tally: Tally) -> str:
     return texts[tally.kind] % {"count": count}
 
 
-def _counted(rows: QuerySet[Any], field: str, window: Window, critical: Q, otherwise: Weight) -> Iterator[Episode]:
-    """Yield one episode for each part of the window in which marks would become one anyway."""
-    start, step = window.start, timedelta(seconds=window.length.seconds * MIN_DISTANCE / WIDE.pixels)
-    within = rows.filter(**{f"{field}__lt": window.end})
-    while first := within.filter(**{f"{field}__gte": start}).values_list(field, flat=True).first():
-        start = min(first + step, window.end)
-        part = rows.filter(**{f"{field}__gte": first, f"{field}__lt": start})
-        found = part.aggregate(count=Count("pk"), last=Max(field), worst=Min("pk", filter=critical))
-        yield Episode(
-            first, found["last"], found["last"], Weight.CRIT if found["worst"] else otherwise, "", found["count"]
-        )
+def _counted(rows: QuerySet[Any], field: str, window: Window, critical: Q, otherwise: Weight) -> list[Episode]:
+    """Return one episode for each part of the window in which marks would become one anyway."""
+    step = timedelta(seconds=window.length.seconds * MIN_DISTANCE / WIDE.pixels)
+    within = rows.filter(**{f"{field}__gte": window.start, f"{field}__lt": window.end})
+    parts = within.annotate(part=_seconds(field) / max(1, int(step.total_seconds() / PARTS_OF_MARK))).values("part")
+    counted = parts.annotate(first=Min(field), last=Max(field), count=Count("pk"), worst=Min("pk", filter=critical))
+    found: list[Episode] = []
+    for first, last, count, worst in counted.order_by("part").values_list("first", "last", "count", "worst"):
+        episode = Episode(first, last, last, Weight.CRIT if worst else otherwise, "", count)
+        if found and first - found[-1].began < step:
+            before = found.pop()
+            episode = Episode(before.began, last, last, max(before.weight, episode.weight), "", before.count + count)
+        found.append(episode)
+    return found
+
+
+def _seconds(field: str) -> Func:
+    """Return the whole seconds since 1970. In SQLite, the date functions of Django call Python for each row."""
+    template = "CAST(FLOOR(EXTRACT(EPOCH FROM %(expressions)s)) AS bigint)"
+    if connection.vendor == "sqlite":
+        template = "CAST(ROUND((JULIANDAY(SUBSTR(%(expressions)s, 1, 19)) - 2440587.5) * 86400) AS integer)"
+    return Func(field, template=template, output_field=BigIntegerField())
 
 
 def incidents_name(count: int) -> str:
