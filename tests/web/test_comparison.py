@@ -176,3 +176,11 @@ def test_before_and_after_shows_the_changes_around_the_moment(cluster, history):
         ("13:40:00", "Running", (), "5 min later"),
     ]
     assert "around" not in [tab.name for tab in details(Cluster.objects.get(), "role", "dc-02").tabs]
+
+
+def test_a_moment_without_a_response_is_named(alice, change):
+    change(5, "vm", "dc-01", cpus=8)
+    assert "did not respond" not in words(alice.get(PAGE, PERIOD))
+    change(10, "cluster", "self", has_quorum=None)
+    change(70, "cluster", "self", has_quorum=True)
+    assert "The cluster did not respond on 22 November, 14:00." in words(alice.get(PAGE, PERIOD))

@@ -83,6 +83,7 @@ class ComparisonPage:
     typed: tuple[str, str]
     heads: tuple[str, str]
     note: str
+    doubts: tuple[str, ...]
     headline: str
     weaker: str
     count: int
@@ -114,6 +115,7 @@ def present_comparison(cluster: Cluster, moments: Moments, choice: Choice) -> Co
         typed=(_typed(cluster, moments.since), "" if is_now else _typed(cluster, moments.until)),
         heads=(time_text(cluster, moments.since), _("Now") if is_now else time_text(cluster, moments.until)),
         note=moments.note,
+        doubts=tuple(summary.doubts(comparison)),
         headline=summary.headline(comparison),
         weaker=summary.weaker_text(comparison),
         count=comparison.count,

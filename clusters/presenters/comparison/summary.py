@@ -34,6 +34,15 @@ def headline(comparison: Comparison) -> str:
     return text % {"count": count, "since": since, "until": until}
 
 
+def doubts(comparison: Comparison) -> Iterator[str]:
+    """Yield a sentence for each moment at which the state of the cluster was not known."""
+    moments = comparison.moments
+    text = _("The cluster did not respond on %(time)s. Its last known state is compared, so changes may be missing.")
+    for at, snapshot in {moments.since: moments.old, moments.until: moments.new}.items():
+        if snapshot.state.cluster.has_quorum is None:
+            yield text % {"time": time_text(comparison.cluster, at)}
+
+
 def weaker_text(comparison: Comparison) -> str:
     """Return which differences make the cluster weaker, and how."""
     count = len(comparison.weaker)
