@@ -18,8 +18,11 @@ REQUIRED = [f"{letter}{number:02}" for letter, last in RANGES.items() for number
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: path.stem)
 def test_a_scenario_gives_the_written_output(path: Path) -> None:
-    result = run(parse(path.read_text(encoding="utf-8")), VIRTUAL_MACHINES, VOCABULARY)
+    text = path.read_text(encoding="utf-8")
+    result = run(parse(text), VIRTUAL_MACHINES, VOCABULARY)
     assert not result.failures, "\n".join(result.failures)
+    # A run does not compare the access of nodes that were down.
+    assert re.findall(r"access/.*", result.text) == re.findall(r"access/.*", text)
 
 
 def test_every_behaviour_has_a_scenario() -> None:

@@ -12,6 +12,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from clustermgr.backends import ScenarioError, decoded, run_scenario
+from clusters.domain.items import Node, Resource, VolumeAccess
+from clusters.domain.states import AccessState, NodeState
 from tests.source_code import ROOT
 
 STORY = """# A story — with a dash.
@@ -219,3 +221,40 @@ def test_a_message_may_have_more_parameters_than_in_an_older_file():
     assert not run_scenario(text.replace(parameters, "")).failures
     assert run_scenario(text.replace(parameters, " needed=2")).failures
     assert run_scenario(text.replace("quorum-would-be-lost", "no-quorum")).failures
+
+
+def test_an_older_file_may_lack_the_access_of_nodes_that_are_down():
+    text = (ROOT / "tests/scenarios/R03-isolated-for-too-long.txt").read_text(encoding="utf-8")
+    older, count = re.subn(r".*access/vol1@N1 .*\n", "", text)
+    assert count
+    assert not run_scenario(older).failures
+    assert run_scenario(text.replace("access/vol1@N1", "access/vol1@N2")).failures
+
+
+@pytest.mark.parametrize("first_line", ["cluster nodes=2", "cluster observed\nnode N1 N2"])
+@pytest.mark.parametrize("value", ["possible_owners=all", "possible=all", "Possible=ALL"])
+def test_a_setup_may_name_all_nodes_as_possible_owners(first_line, value):
+    text = f"{first_line}\ncsv vol1\nvm web on=N1 {value}\nrole files on=N1 {value}\n----\nok\n"
+    assert {resource.possible_owners for resource in run_scenario(text).state.all(Resource)} == {None}
+
+
+def test_all_is_no_preferred_owner():
+    with pytest.raises(ScenarioError, match="there is no node all"):
+        run_scenario("cluster nodes=2\ncsv vol1\nvm web on=N1 preferred=all\n----\nok\n")
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "fail power N2 N3\nrun 60s",
+        "fail isolate N1\nrun 10m",
+        "fail isolate N1\nrun 30s\nstop-node N1\nrun 1s",
+        "stop-cluster\nrun 60s",
+    ],
+    ids=["no quorum", "isolated for too long", "stopped while isolated", "cluster stopped"],
+)
+def test_a_node_that_is_down_has_no_access_to_volumes(lines):
+    state = run_scenario(f"cluster nodes=3 witness=none\ncsv vol1 on=N2\nvm web on=N1\n----\nok\n\n{lines}\n").state
+    access = state.find(VolumeAccess, "vol1@N1")
+    assert state.find(Node, "N1").state is NodeState.DOWN
+    assert (access.state, access.reason) == (AccessState.UNAVAILABLE, "NodeDown")

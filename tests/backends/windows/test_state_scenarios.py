@@ -27,6 +27,7 @@ EXAMPLES = (
     ("L05-disks-move-while-the-machine-runs", "2025"),
     ("P18-a-single-possible-owner", "2025"),
     ("Q14-disk-only-the-disk-decides", "2025"),
+    ("R04-a-quarantined-node-is-shut-down", "2025"),
     ("R07-a-machine-that-loses-its-storage-waits", "2012R2"),
     ("S-a-disk-that-is-offline-can-fail", "2025"),
     ("S-a-start-that-is-interrupted-has-failed", "2012R2"),

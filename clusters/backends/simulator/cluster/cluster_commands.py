@@ -7,6 +7,7 @@ from clusters.backends.simulator.nodes import drains, membership, starting
 from clusters.backends.simulator.quorum import services, votes, witness
 from clusters.backends.simulator.quorum.services import members
 from clusters.backends.simulator.roles import role_changes, role_commands, start_order, transfers
+from clusters.backends.simulator.storage import volumes
 from clusters.domain.commands import StartCluster, StopCluster
 from clusters.domain.items import Resource, Role
 from clusters.domain.log import Cause, ChangeReason
@@ -77,6 +78,7 @@ def finish_stop(engine: Engine) -> None:
         engine.change(engine.facts.cluster, has_quorum=False, forced=False, current_host="")
         for node in members(engine):
             services.set_service(engine, node, Service.STOPPED)
+            volumes.node_left(engine, node)
         votes.apply(engine, votes.present_votes(engine))
         witness.cluster_stopped(engine)
         for name in [name for name in engine.memo if name.startswith("was-wanted:")]:

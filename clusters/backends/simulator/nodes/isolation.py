@@ -31,6 +31,7 @@ def isolate(engine: Engine, node: str) -> None:
 def stop_machines(engine: Engine, node: str) -> None:
     """Stop the machines of an isolated node; they fail over."""
     engine.timeline.stop(f"isolation:{node}")
+    volumes.node_left(engine, node)
     engine.log(1682, Key("node", node), engine.facts.cluster.current_host, node=engine.facts.node(node).name)
     lost_roles.node_lost(engine, node)
 
@@ -50,6 +51,7 @@ def reconnect(engine: Engine, node: str) -> None:
     engine.timeline.stop(f"isolation:{node}")
     if services.quarantined(engine, node):
         services.set_service(engine, node, Service.TRYING)
+        volumes.node_left(engine, node)
         lost_roles.drain_quarantined(engine, node)
         return
     with engine.caused_by(ChangeReason(Cause.CLUSTER, say("node-returned", node=node))):

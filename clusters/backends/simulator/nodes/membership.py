@@ -102,6 +102,7 @@ def lose_quorum(engine: Engine) -> None:
                 services.set_service(engine, node, Service.TRYING, say("waiting-for-quorum"))
             else:
                 services.set_service(engine, node, Service.OFF)
+            volumes.node_left(engine, node)
         votes.apply(engine, votes.present_votes(engine))
         witness.cluster_stopped(engine)
         lost_roles.quorum_lost(engine)

@@ -9,6 +9,7 @@ from clusters.domain.keys import Key
 
 ANY = 1_000_000
 NAMED_KINDS = ("node", "role", "disk", "network", "resource", "set", "guest-service")
+POSSIBLE_OWNERS = ("possible", "possible_owners")
 ANYTHING = ("*",)
 """Allows any name of a value; the verb checks it."""
 
@@ -44,7 +45,7 @@ class Form:
         """Return the line with object names spelled as in the cluster."""
         values = {
             name: ",".join(object_id(engine, part.strip(), self.objects[name]) for part in text.split(","))
-            if name in self.objects
+            if name in self.objects and not _means_all(name, text)
             else text
             for name, text in line.values.items()
         }
@@ -53,10 +54,16 @@ class Form:
     def missing(self, engine: Engine, line: Line) -> str:
         """Return the first object in the line's values that does not exist in the cluster."""
         for name, kind in self.objects.items():
-            for part in filter(None, line.values.get(name, "").split(",")):
+            text = line.values.get(name, "")
+            for part in () if _means_all(name, text) else filter(None, text.split(",")):
                 if engine.facts.get(Key(kind, part)) is None:
                     return f"there is no {kind} {part}"
         return ""
+
+
+def _means_all(name: str, text: str) -> bool:
+    """Return whether the value makes every node a possible owner."""
+    return name in POSSIBLE_OWNERS and text.strip().lower() == "all"
 
 
 def object_id(engine: Engine, text: str, kind: str = "") -> str:
@@ -81,5 +88,5 @@ def _id_of_name(engine: Engine, text: str, kind: str) -> str:
 
 
 OBJECTS, NOTHING_MORE = Form(), Form(max_words=0, min_words=0)
-OWNERS = dict.fromkeys(("preferred", "preferred_owners", "possible", "possible_owners"), "node")
+OWNERS = dict.fromkeys(("preferred", "preferred_owners", *POSSIBLE_OWNERS), "node")
 """The values of a role that name nodes."""

@@ -69,7 +69,7 @@ def run(scenario: Scenario, tables: Tables, vocabulary: Vocabulary) -> Result:
                 run_line(progress, line)
         # An empty transcript would look as if it had not been written yet.
         shown = tuple(progress.output) or ("ok",)
-        if not _agree(block.transcript, shown):
+        if not _agree(block.transcript, shown, progress.transcript):
             progress.failures.append(_difference(block, shown))
         texts.append("\n".join([*block.source, RULE, *shown]))
     return Result("\n\n".join(texts) + "\n", tuple(progress.failures), progress.cluster.state())
@@ -323,8 +323,10 @@ WAITING: Mapping[str, tuple[Form, Callable[[Progress, Line], None]]] = {
 }  # fmt: skip
 
 
-def _agree(written: Sequence[str], shown: Sequence[str]) -> bool:
+def _agree(written: Sequence[str], shown: Sequence[str], transcript: Transcript | None) -> bool:
     """Return whether the lines have the same words. Spaces may differ, because editors change them."""
+    if transcript and written:
+        written, shown = map(transcript.without_access_of_down_nodes, (written, shown))
     return len(written) == len(shown) and all(map(_agree_in_words, written, shown))
 
 

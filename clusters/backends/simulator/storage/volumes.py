@@ -70,6 +70,14 @@ def refresh_disk(engine: Engine, disk_id: str) -> None:
     access_changed(engine, disk_id, nodes)
 
 
+def node_left(engine: Engine, node: str) -> None:
+    """End the access of a node whose Cluster service has stopped. The disks and other nodes stay as they are."""
+    with engine.caused_by(ChangeReason(Cause.CLUSTER, say("storage-paths"))):
+        for disk in engine.facts.all(Disk):
+            if disk.use is DiskUse.SHARED_VOLUME:
+                _show_access(engine, disk, node, AccessState.UNAVAILABLE, "NodeDown")
+
+
 def access_changed(engine: Engine, disk: str, nodes: Sequence[str]) -> None:
     """Report that these nodes reach the disk in another way."""
     for handler in engine.tables.on_storage if nodes else ():
