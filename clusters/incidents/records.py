@@ -78,6 +78,7 @@ def _encoded(role: AffectedRole) -> dict[str, Any]:
         "since": role.since.isoformat(),
         "reason": codec.encode(role.reason) if role.reason else _NO_REASON,
         "stopped_at": role.stopped_at.isoformat() if role.stopped_at else None,
+        "former": [*map(_encoded, role.former)],
     }
 
 

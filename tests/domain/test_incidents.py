@@ -163,6 +163,23 @@ def test_a_role_that_kept_running_on_an_isolated_node_is_affected_at_an_earlier_
     assert [(role.id, role.state) for role in then.roles] == [("web", Outcome.UNKNOWN)]
 
 
+def test_a_restart_is_known_for_earlier_moments_after_the_role_has_stopped_again_in_the_same_incident() -> None:
+    waiting = replace(WEB, id="db", state=RoleState.PENDING)
+    history, seen = IncidentHistory(WEB, replace(WEB, id="db")), []
+    for _ in range(3):
+        history.change(replace(N3, state=NodeState.DOWN), replace(WEB, state=RoleState.PENDING), waiting)
+        history.change(N3, WEB)
+        seen.append((history.at + timedelta(seconds=1), history.state, history.at))
+    (incident,) = history.known.values()
+    assert incident.earlier == ()
+    for end, state, restarted_at in seen:
+        then = incident_before(incident, end, state)
+        assert then
+        assert [(role.state, role.since) for role in then.roles if role.id == "web"] == [
+            (Outcome.RESTARTED, restarted_at)
+        ]
+
+
 def test_two_nodes_that_lose_a_volume_one_after_the_other_are_two_failures() -> None:
     volume = Disk("csv2", "CSV-02", use=DiskUse.SHARED_VOLUME)
     redirected = replace(volume, state=DiskState.REDIRECTED)

@@ -68,5 +68,9 @@ def _if_before(at: datetime | None, end: datetime) -> datetime | None:
 def _role_before(affected: AffectedRole, incident: Incident, end: datetime, state: State) -> AffectedRole | None:
     if affected.since < end:
         return affected
-    role, stopped_at = state.find(Role, affected.id), affected.stopped_at or incident.began_at
-    return as_in_state(affected, role, stopped_at) if role and stopped_at < end else None
+    over = [restart for restart in affected.former if restart.since < end]
+    following = next(outcome for outcome in (*affected.former, affected) if outcome.since >= end)
+    role, stopped_at = state.find(Role, affected.id), following.stopped_at or incident.began_at
+    if role and stopped_at < end:
+        return as_in_state(following, role, stopped_at)
+    return over[-1] if over else None

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from clusters.domain.incidents import maintenance, outcomes
-from clusters.domain.incidents.failures import beginning, continued, new, returned, stopped_at
+from clusters.domain.incidents.failures import beginning, continued, interrupted, new, returned, stopped_at
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, Identity, Incident, Outcome, Problem
 from clusters.domain.incidents.interruptions import QUORUM, RoleChange, possible_causes, restart_problems, role_changes
 from clusters.domain.incidents.problems import Thresholds, find_causes, is_healthy, partners, role_problems
@@ -215,7 +215,7 @@ class _Evaluation:
             began_at = self._beginnings.get(identity, self.incidents[identity].began_at)
             unknown = AffectedRole(role.id, role.name, Outcome.UNKNOWN, role.owner, self._at)
             roles = self._roles_of(identity)
-            roles[role.id] = replace(roles.get(role.id, unknown), stopped_at=stopped_at(began_at, self._at))
+            roles[role.id] = interrupted(roles.get(role.id, unknown), stopped_at(began_at, self._at))
 
     def _follow(self, identity: Identity, change: RoleChange, last: Transition | None) -> None:
         """Update the outcome of a role in its incident."""

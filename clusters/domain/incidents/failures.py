@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from clusters.domain.incidents.incident import EarlierFailure, Incident, Outcome, Problem
+from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, Incident, Outcome, Problem
 from clusters.domain.incidents.interruptions import QUORUM
 from clusters.domain.incidents.rules import STATE_RULES, RuleCode
 from clusters.domain.log import Transition
@@ -12,7 +12,9 @@ from clusters.domain.state import State
 MAX_EARLIER = 20
 """More earlier failures are only counted."""
 MAX_EARLIER_ROLES = 300
-"""The earlier failures of an incident keep this many roles together, because each change of the incident writes them."""
+"""The earlier failures of an incident keep this many roles together, because each of its changes writes them."""
+MAX_FORMER_RESTARTS = 3
+"""An incident keeps this many former restarts of each role."""
 NOTICED_WITHIN = timedelta(minutes=1)
 """A role whose change is noticed this soon after a failure stopped with it."""
 SILENT = "silent_s"
@@ -79,6 +81,12 @@ def continued(incident: Incident, problem: Problem) -> Incident:
 def stopped_at(began_at: datetime, noticed_at: datetime) -> datetime:
     """Return when a failure that began at that time interrupted a role."""
     return began_at if noticed_at - began_at <= NOTICED_WITHIN else noticed_at
+
+
+def interrupted(role: AffectedRole, at: datetime) -> AffectedRole:
+    """Return the role as interrupted at this time. If it had been restarted in this incident, that is kept."""
+    restarts = (replace(role, former=()),) if role.state is Outcome.RESTARTED else ()
+    return replace(role, stopped_at=at, former=(*role.former, *restarts)[-MAX_FORMER_RESTARTS:])
 
 
 def _silence(last: Transition) -> timedelta:

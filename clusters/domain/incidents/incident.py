@@ -46,6 +46,7 @@ class AffectedRole:
     since: datetime
     reason: Message = NOTHING
     stopped_at: datetime | None = None  # None: when the incident began
+    former: tuple["AffectedRole", ...] = ()  # its last restarts before it was interrupted again, the oldest first
 
 
 @dataclass(frozen=True, slots=True)

@@ -64,8 +64,8 @@
   const writeAddress = () => history.replaceState(history.state, '', addressOf(figure('at')));
 
   /* Pages of the present show times in the zone of the browser, so a click on 03:12 can lead to another hour. */
-  const writeOwnTime = () => {
-    const note = element('own-time'),
+  const writeBrowserTime = () => {
+    const note = element('browser-time'),
       at = figure('at') * 1e3;
     if (!note) return;
     const [time, date] = [CLOCK, DATE].map((parts) => new Intl.DateTimeFormat(language, parts).format(at));
@@ -82,7 +82,7 @@
     document.title = fresh.title;
     element('time-speed').value = speed;
     writeAddress();
-    writeOwnTime();
+    writeBrowserTime();
     /* A field with the focus keeps its value when the page changes. */
     for (const id of ['time-seek', 'time-days']) element(id).value = figure('at');
     if (line !== null) moveLine(line);
@@ -125,7 +125,7 @@
   const cancel = () => request?.abort();
 
   writeAddress();
-  writeOwnTime();
+  writeBrowserTime();
   window.clusterConsole.travel = {
     figure,
     possible,
