@@ -7,6 +7,7 @@ controller that has lost its lease. Without a change there is no commit, no numb
 
 from collections import defaultdict
 from collections.abc import Sequence
+from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -111,16 +112,20 @@ def commit(
         snapshots.remember(cluster_id, replace(stored, state=state))
         return None
     read_at = _read_at(stored, observation, now) if observation else stored.read_at
-    with transaction.atomic():
-        number = _next_seq_under_lease(cluster_id, term, observation, read_at)
-        _write(cluster_id, number, observation, content, stored.at or now, now)
-        if number != stored.seq + 1:  # a request came in between
-            state = protections.with_stored(cluster_id, state)
+    at = observation.at if observation else stored.at
+    with ExitStack() as until_remembered:
+        with transaction.atomic():
+            number = _next_seq_under_lease(cluster_id, term, observation, read_at)
+            _write(cluster_id, number, observation, content, stored.at or now, now)
+            if number != stored.seq + 1:  # a request came in between
+                state = protections.with_stored(cluster_id, state)
+            snapshot = Snapshot(stored.epoch, number, at, state, read_at)
+            if read_at != stored.read_at:  # only then can readers tell this commit from a request with its number
+                until_remembered.enter_context(snapshots.committing(cluster_id, snapshot))
+        snapshots.remember(cluster_id, snapshot)
     # After the transaction, because a change that was not written must not wait for another second.
     volatile = (change.key for change in due_changes if is_volatile(change))
     pace.record([*volatile, *(Key("operation", operation.key) for operation in updated)], now)
-    at = observation.at if observation else stored.at
-    snapshots.remember(cluster_id, Snapshot(stored.epoch, number, at, state, read_at))
     return number
 
 

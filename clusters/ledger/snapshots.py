@@ -5,6 +5,7 @@ repeated after reading, so that a snapshot is exactly the state at its number.
 """
 
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from threading import Lock
@@ -43,6 +44,7 @@ def cluster_time(snapshot: Snapshot, wall: datetime | None) -> datetime:
 
 # Each cluster has its own lock, so that loading a large cluster does not delay pages of others.
 _snapshots: dict[int, Snapshot] = {}
+_committing: dict[int, Snapshot] = {}
 _locks: dict[int, Lock] = {}
 _removal_callbacks: list[Callable[[int], None]] = []
 
@@ -54,7 +56,7 @@ def current(cluster_id: int) -> Snapshot:
         while (head := _head(cluster_id)) and (cached is None or (cached.epoch, cached.seq) != (head.epoch, head.seq)):
             # After a backup was restored, the number is lower or the epoch differs: load everything again.
             same_history = cached is not None and cached.epoch == head.epoch and cached.seq <= head.seq
-            cached = _advance(cached, head) if cached and same_history else _load(head)
+            cached = _just_committed(head) or (_advance(cached, head) if cached and same_history else _load(head))
             _snapshots[cluster_id] = cached
         assert cached is not None
         return cached
@@ -88,6 +90,19 @@ def remember(cluster_id: int, snapshot: Snapshot) -> None:
             _snapshots[cluster_id] = snapshot
 
 
+@contextmanager
+def committing(cluster_id: int, snapshot: Snapshot) -> Iterator[None]:
+    """Enclose the end of the transaction that writes this snapshot, and the call of `remember`.
+
+    Other threads see a large commit long before it returns. They get this snapshot instead of reading all its rows.
+    """
+    _committing[cluster_id] = snapshot
+    try:
+        yield
+    finally:
+        _committing.pop(cluster_id, None)
+
+
 def forget_removed() -> None:
     """Forget clusters that were removed, here and in all caches that use `on_removal`."""
     existing = set(Ledger.objects.values_list("cluster_id", flat=True))
@@ -105,6 +120,12 @@ def on_removal(forget: Callable[[int], None]) -> None:
 
 def _head(cluster_id: int) -> Ledger:
     return Ledger.objects.only("cluster_id", "epoch", "seq", "at", "read_at").get(cluster_id=cluster_id)
+
+
+def _just_committed(head: Ledger) -> Snapshot | None:
+    """The times are compared too, because another writer gets the number of a transaction that fails."""
+    ours, stored = _committing.get(head.cluster_id), (head.epoch, head.seq, head.at, head.read_at)
+    return ours if ours and (ours.epoch, ours.seq, ours.at, ours.read_at) == stored else None
 
 
 def _load(head: Ledger) -> Snapshot:

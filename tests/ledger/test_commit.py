@@ -32,6 +32,24 @@ def test_a_committed_state_can_be_read(books: LedgerWriter) -> None:
     assert snapshots.current(books.cluster.pk).state == State.of([N1, N2, WEB])
 
 
+def test_a_reader_gets_the_objects_of_a_commit_that_has_not_returned_yet(
+    books: LedgerWriter, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    read: list[State] = []
+    monkeypatch.setattr(snapshots, "remember", lambda cluster, _: read.append(snapshots.current(cluster).state))
+    books.see(N1, WEB)
+    assert read[0][N1_KEY] is N1
+
+
+def test_a_reader_does_not_get_a_failed_commit_whose_number_a_request_has(books: LedgerWriter) -> None:
+    books.see(N1)
+    stored = snapshots.current(books.cluster.pk)
+    failed = replace(stored, seq=stored.seq + 1, state=State.of([N2]), read_at=after(1))
+    with snapshots.committing(books.cluster.pk, failed):
+        ledger.next_seq(books.cluster.pk)
+        assert snapshots.current(books.cluster.pk).state == State.of([N1])
+
+
 def test_every_commit_increases_the_sequence_number_by_one(books: LedgerWriter) -> None:
     assert books.see(N1) == 1
     assert books.see(N1, N2) == 2
