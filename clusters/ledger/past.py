@@ -52,7 +52,8 @@ class _Commit(NamedTuple):
 def snapshot_at(cluster_id: int, at: datetime) -> Snapshot | None:
     """Return the state at the end of that second, with the number and time of the last change until then; None if the
     history begins later."""
-    head, first = _head(cluster_id), first_moment(cluster_id)
+    head = _head(cluster_id)
+    first = _first_moment(cluster_id, head) if head else None
     last = _last_before(cluster_id, end_of(at)) if head and first and whole_second(at) >= first else None
     if head is None or last is None:
         return None
@@ -87,8 +88,10 @@ def first_moment(cluster_id: int) -> datetime | None:
     Of older changes, the clean-up keeps only the last one of each object.
     """
     head = _head(cluster_id)
-    if head is None:
-        return None
+    return _first_moment(cluster_id, head) if head else None
+
+
+def _first_moment(cluster_id: int, head: Ledger) -> datetime | None:
     changes = _changes(cluster_id).order_by("seq")
     limit = timezone.now() - timedelta(days=settings.HISTORY_DAYS)  # earlier versions did not store their limit
     limit = max(limit, head.history_since or limit)

@@ -78,7 +78,7 @@ def _failures(cluster: Cluster, incidents: Iterable[Incident], now: datetime) ->
         row.roles = []  # there may be thousands, and the title needs none
         title = incident_title(incident_of(row))
         weight = Weight.CRIT if row.highest_level == IncidentLevel.CRITICAL else Weight.WARN
-        for failure in (codec.decode_as(EarlierFailure, stored) for stored in row.earlier):
+        for failure in (codec.decode_as(EarlierFailure, stored | {"roles": []}) for stored in row.earlier):
             yield Episode(failure.began_at, failure.ended_at, failure.began_at, weight, title)
         yield Episode(row.began_at, row.ended_at or now, row.began_at, weight, title, seen=seen.get(row.pk))
 
@@ -89,8 +89,8 @@ def operations(cluster: Cluster, window: Window, now: datetime, names: Names) ->
     near = rows.filter(submitted_at__gte=window.start - LONG_OPERATION, submitted_at__lt=window.end)
     if near[MAX_ROWS:].exists():
         near = near.filter(submitted_at__gte=window.start)
-    if near[MAX_ROWS:].exists():
-        return _counted(rows, "submitted_at", window, _FAILED, Weight.CALM)
+        if near[MAX_ROWS:].exists():
+            return _counted(rows, "submitted_at", window, _FAILED, Weight.CALM)
     # The end of an operation is stored in wall time. Its last change has the time of the cluster.
     last = Change.objects.filter(cluster=cluster, seq__lte=OuterRef("seq")).order_by("-seq").values("at")[:1]
     return [_operation(row, row.changed_at, now, names) for row in near.annotate(changed_at=Subquery(last))]
