@@ -26,6 +26,7 @@ from clusters.models.observed import Observed
 from clusters.models.openid import OpenIdLinkRequest, OpenIdProvider, OpenIdRenewal
 from clusters.models.operation import Claim, Operation
 from clusters.models.past import Outage, StoredState
+from clusters.models.process import Process, StaticFile
 from clusters.models.program import Program
 from clusters.models.protection import Protection
 from clusters.models.reading import Gauge, Sample
@@ -91,6 +92,7 @@ __all__ = (
     "Outage",
     "PairingCode",
     "PatchingRun",
+    "Process",
     "Program",
     "Protection",
     "QuietHours",
@@ -106,6 +108,7 @@ __all__ = (
     "SelfTestRun",
     "Silence",
     "Source",
+    "StaticFile",
     "StoragePool",
     "StoredState",
     "Total",

@@ -1,0 +1,28 @@
+"""Lists the processes of the console and their shared static files. The page Console health shows their state."""
+
+from typing import Any
+
+from django.db.models import QuerySet
+from django.http import HttpRequest
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters import models
+from clusters.admin.names import call
+from clusters.admin.readonly import ReadOnly, SeenBySuperusers, show
+
+
+class ProcessAdmin(ReadOnly, SeenBySuperusers):
+    """These rows belong to no cluster."""
+
+    list_select_related = ()
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
+        rows: QuerySet[Any] = self.model.objects.all()
+        return rows if self.has_view_permission(request) else rows.none()
+
+
+call(models.Process, lazy("process"), lazy("processes"))
+call(models.StaticFile, lazy("shared static file"), lazy("shared static files"))
+
+show(models.Process, ProcessAdmin, "computer pid address version stored_format started_at seen_at")
+show(models.StaticFile, ProcessAdmin, "name used_at", exclude=("body",))
