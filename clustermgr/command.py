@@ -3,11 +3,14 @@
 import os
 import sys
 
+from clustermgr.garbage_collection import collect_seldom
+
 SERVERS = frozenset({"run", "serve", "runcontroller"})  # their work is that of the console, not of who started them
 
 
 def main() -> None:
     """Run the command that the arguments name."""
+    collect_seldom()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
     from django.core.management import execute_from_command_line

@@ -12,6 +12,8 @@ from clustermgr.memory_arenas import return_free_memory
 
 EXAMINE_ALL_SECONDS = 3600
 FULL = 2  # the generation of a full collection
+USUAL_THRESHOLD = gc.get_threshold()[0]
+LOADING_THRESHOLD = 100_000  # new objects between two collections
 
 
 class ShortCollections:
@@ -37,6 +39,16 @@ class ShortCollections:
             gc.unfreeze()
 
 
+def collect_seldom() -> None:
+    """Make collections rare but long, for a process that nothing waits for yet.
+
+    Loading the console creates very many objects that all stay. Examining them again and again takes a second.
+    """
+    gc.set_threshold(LOADING_THRESHOLD)
+
+
 def keep_collections_short() -> None:
     """Keep the collections of this process short until it ends."""
+    gc.freeze()  # the code that was loaded
+    gc.set_threshold(USUAL_THRESHOLD)
     gc.callbacks.append(ShortCollections())

@@ -5,12 +5,12 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-import asyncssh
 from django import forms
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.backends.ssh import keys
 from clusters.connecting.addresses import parse_name
 from clusters.domain.items import Disk
 from clusters.domain.state import State
@@ -111,8 +111,8 @@ class NewMachineForm(forms.Form):
         lines = [line.strip() for line in str(self.cleaned_data["ssh_key"]).splitlines() if line.strip()]
         for line in lines:
             try:
-                asyncssh.import_public_key(line)
-            except asyncssh.KeyImportError:
+                keys.fingerprint(line)
+            except ValueError:
                 text = _("This is not a public SSH key. It begins with ssh-ed25519 or ssh-rsa, and is one line.")
                 raise ValidationError(text) from None
         return "\n".join(lines)

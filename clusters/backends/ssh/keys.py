@@ -1,10 +1,15 @@
-"""Reads and creates private SSH keys."""
+"""Reads and creates private SSH keys.
+
+Each function imports asyncssh itself: that takes a quarter of a second, and the start of the console needs no key.
+"""
 
 from dataclasses import dataclass, field
-
-import asyncssh
+from typing import TYPE_CHECKING
 
 from clusters.domain.messages import Message, say
+
+if TYPE_CHECKING:
+    from asyncssh import SSHKey
 
 ALGORITHM = "ssh-ed25519"
 COMMENT = "failover cluster console"
@@ -32,6 +37,8 @@ class PrivateKey:
 
 def read(text: str, passphrase: str = "") -> PrivateKey:
     """Read a key in the format of ssh-keygen. Raises NoKey."""
+    import asyncssh
+
     if len(text) > MAX_KEY_LENGTH:
         raise NoKey(say("key-unreadable"))
     text = _cleaned(text)
@@ -44,11 +51,15 @@ def read(text: str, passphrase: str = "") -> PrivateKey:
 
 def generate() -> PrivateKey:
     """Create a new key."""
+    import asyncssh
+
     return _private_key(asyncssh.generate_private_key(ALGORITHM, comment=COMMENT))
 
 
 def fingerprint(public: str) -> str:
     """Return the fingerprint of a public key, like `ssh-keygen -l`. Raises ValueError if it is not one."""
+    import asyncssh
+
     try:
         return asyncssh.import_public_key(public).get_fingerprint()
     except asyncssh.KeyImportError as error:
@@ -69,6 +80,6 @@ def _why_unreadable(passphrase: str, error: str) -> Message:
     return say("key-passphrase-wrong") if passphrase else say("key-passphrase-needed")
 
 
-def _private_key(key: asyncssh.SSHKey) -> PrivateKey:
+def _private_key(key: "SSHKey") -> PrivateKey:
     public = key.export_public_key().decode().strip()
     return PrivateKey(key.export_private_key().decode(), public, key.get_fingerprint())

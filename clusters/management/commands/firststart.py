@@ -15,13 +15,16 @@ from django.contrib.auth import get_user_model
 from django.contrib.auth.models import User
 from django.core.management import call_command
 from django.core.management.base import BaseCommand
+from django.utils.crypto import salted_hmac
 
 from clustermgr.environment import number, text
+from clustermgr.start import notes
 from clustermgr.web_address import web_address
 from clusters.models import Cluster
 
 NAME = "admin"
 _PASSWORD_BYTES = 12
+_NOTE = "password-check"
 
 
 class Command(BaseCommand):
@@ -56,6 +59,16 @@ def login(password_file: Path) -> str:
     """Return how to sign in: with the generated password as long as it is in use."""
     user = User.objects.filter(username=NAME).first()
     password = password_file.read_text(encoding="ascii").strip() if user and password_file.exists() else ""
-    if user and password and user.check_password(password):
+    if user and password and _has_password(user, password):
         return f"{NAME}, password {password} (kept in {password_file})"
     return "with your user name and password"
+
+
+def _has_password(user: User, password: str) -> bool:
+    """Whether this is the user's password. The check takes long on purpose, so its result is kept."""
+    compared = salted_hmac(_NOTE, f"{user.password} {password}", algorithm="sha256").hexdigest()
+    noted, _, result = notes.read(_NOTE).partition(" ")
+    if noted != compared or result not in ("same", "different"):
+        result = "same" if user.check_password(password) else "different"
+        notes.write(_NOTE, f"{compared} {result}")
+    return result == "same"

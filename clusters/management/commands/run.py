@@ -4,6 +4,8 @@ from typing import Any
 
 from django.core.management import call_command
 
+from clustermgr.start.database import migrate_if_needed
+from clustermgr.start.static_files import collect_if_needed
 from clusters.management.commands import serve
 
 
@@ -13,7 +15,7 @@ class Command(serve.Command):
     help = "Prepare the database, the static files, the first administrator and the demo, then serve the console."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        call_command("migrate", verbosity=0)
-        call_command("collectstatic", interactive=False, verbosity=0)
+        migrate_if_needed()
+        collect_if_needed()
         call_command("firststart", host=options["host"], port=options["port"])
         super().handle(*args, **options)
