@@ -17,6 +17,7 @@ from django.contrib.auth import BACKEND_SESSION_KEY, HASH_SESSION_KEY, SESSION_K
 from django.contrib.auth.models import User
 from django.contrib.sessions.backends.db import SessionStore
 from django.db import connection
+from django.http import HttpRequest
 from django.template.loader import render_to_string
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
@@ -24,7 +25,7 @@ from django.test.utils import CaptureQueriesContext
 from benchmarks.readings import recorded
 from benchmarks.screens import connected
 from benchmarks.sizes import changed, cluster_of, without_migrations
-from clusters.access import permissions, tokens
+from clusters.access import permissions, session_keys, tokens
 from clusters.backends.base import Observation
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.domain.commands import InjectFault
@@ -237,5 +238,8 @@ def _session(name: str) -> str:
     store = SessionStore()
     store[SESSION_KEY], store[HASH_SESSION_KEY] = str(user.pk), user.get_session_auth_hash()
     store[BACKEND_SESSION_KEY] = "django.contrib.auth.backends.ModelBackend"
+    request = HttpRequest()
+    request.session = store
+    session_keys.remember_rights(None, request, user)  # otherwise the first page replaces the key
     store.create()
     return f"{settings.SESSION_COOKIE_NAME}={store.session_key}"
