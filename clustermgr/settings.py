@@ -138,12 +138,12 @@ DEFAULT_FROM_EMAIL = text("CLUSTERMGR_MAIL_FROM", f"console@{gethostname()}")
 
 # The table of backends. The apps use these paths, so that they import no backend
 BACKEND_FACTORY = "clustermgr.backends.connect"
-BACKEND_CONNECTION_TESTS = "clustermgr.backends.CONNECTION_TESTS"
+BACKEND_CONNECTION_TESTS = "clustermgr.backends.real.CONNECTION_TESTS"
 BACKEND_DRILLS = "clustermgr.drills.run_drills"
-BACKEND_LOG_SOURCES = "clustermgr.backends.LOG_SOURCES"
+BACKEND_LOG_SOURCES = "clustermgr.backends.real.LOG_SOURCES"
 BACKEND_SETUPS = "clustermgr.setups"
 BACKEND_SETUP_CHECK = "clustermgr.setup_check.check_file"
-BACKEND_SELF_TESTS = "clustermgr.backends.SELF_TESTS"
+BACKEND_SELF_TESTS = "clustermgr.backends.real.SELF_TESTS"
 
 # Metrics for Prometheus (docs/monitoring.md). Without a token, the address does not exist.
 METRICS_TOKEN = secret("CLUSTERMGR_METRICS_TOKEN")

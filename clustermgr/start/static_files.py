@@ -23,7 +23,7 @@ def collect_if_needed() -> None:
 
 
 def _sources() -> str:
-    """Return a digest of all that is collected. Times of files say nothing here: packages and archives set their own."""
+    """Return a digest of the content of the sources, because packages and archives set their own times."""
     files = sorted(
         (name, sha256(Path(storage.path(name)).read_bytes()).digest())
         for finder in get_finders()

@@ -184,7 +184,7 @@ async def host_keys(backend: str, options: Mapping[str, Any], find_key: Secrets)
     """Return the host keys that the machines have now, see `ConnectionTests`. Raises Refused."""
     try:
         async with asyncio.timeout(MAX_SECONDS):
-            return await _connection_tests(backend).host_keys(options, find_key)
+            return await (await _connection_tests(backend)).host_keys(options, find_key)
     except TimeoutError as error:
         raise Refused(say("tests-too-slow", seconds=MAX_SECONDS)) from error
 
@@ -193,7 +193,7 @@ async def tests(backend: str, options: Mapping[str, Any], find_key: Secrets) -> 
     """Test the connection, see `ConnectionTests`. Raises Refused."""
     try:
         async with asyncio.timeout(MAX_SECONDS):
-            return await _connection_tests(backend).tests(options, find_key)
+            return await (await _connection_tests(backend)).tests(options, find_key)
     except TimeoutError as error:
         raise Refused(say("tests-too-slow", seconds=MAX_SECONDS)) from error
 
@@ -204,8 +204,8 @@ def passed(found: Mapping[str, tuple[Finding, ...]]) -> bool:
     return bool(verdicts) and Verdict.FAILED not in verdicts
 
 
-def _connection_tests(backend: str) -> ConnectionTests:
-    tests = connections.connection_tests(backend)
+async def _connection_tests(backend: str) -> ConnectionTests:
+    tests = await asyncio.to_thread(connections.connection_tests, backend)  # the first call loads the backends
     if tests is None:
         raise Refused(say("needs-no-connection"))
     return tests

@@ -1,5 +1,6 @@
 """Requests self-tests, runs them, and reads their stored results."""
 
+import asyncio
 import gzip
 from collections.abc import Mapping
 from datetime import datetime
@@ -25,7 +26,7 @@ def has_self_test(cluster: Cluster) -> bool:
 
 async def run(cluster: Cluster, progress: Progress, listen_s: float) -> Report:
     """Run the self-test with the stored connection, without storing its result. Raises Refused."""
-    if not has_self_test(cluster):
+    if not await asyncio.to_thread(has_self_test, cluster):  # the first call loads the backends
         raise Refused(say("self-test-unavailable"))
     secrets, mark_refused = credentials.secrets_of(cluster), partial(credentials.amark_refused, cluster)
     return await _self_tests()[cluster.backend](cluster.options, secrets, mark_refused, progress, listen_s)

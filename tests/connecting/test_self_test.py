@@ -13,7 +13,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from clustermgr.backends import SELF_TESTS
+from clustermgr.backends.real import SELF_TESTS
 from clusters.backends.access_checks import Finding, Verdict
 from clusters.backends.self_tests import Report, Section
 from clusters.connecting import credentials, self_tests

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from functools import partial
 
-from clustermgr.backends import COMMANDS, WINDOWS_HANDLERS
+from clustermgr.backends.real import COMMANDS, WINDOWS_HANDLERS
 from clusters.backends.base import Observation, Question
 from clusters.backends.windows.acting.executor import Acting
 from clusters.backends.windows.backend import Windows

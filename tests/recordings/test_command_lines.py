@@ -2,7 +2,7 @@
 
 import pytest
 
-from clustermgr.backends import COMMANDS
+from clustermgr.backends.real import COMMANDS
 from clustermgr.setups import engine_from_setup
 from clusters.backends.simulator.recordings.command_lines import line_for
 from clusters.domain import commands as cluster

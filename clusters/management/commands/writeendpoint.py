@@ -7,7 +7,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
-from clustermgr.backends import Endpoint, write_endpoint
+from clustermgr.backends.real import Endpoint, write_endpoint
 from clusters.backends.base import Refused
 from clusters.presenters.words.sentences import sentence
 

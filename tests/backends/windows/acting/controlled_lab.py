@@ -10,7 +10,7 @@ from dataclasses import replace
 from functools import partial
 from itertools import count
 
-from clustermgr.backends import COMMANDS, WINDOWS_HANDLERS
+from clustermgr.backends.real import COMMANDS, WINDOWS_HANDLERS
 from clusters.backends.base import BackendError, Question, Refused
 from clusters.backends.windows.acting.executor import Acting
 from clusters.backends.windows.backend import Windows

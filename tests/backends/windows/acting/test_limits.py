@@ -2,7 +2,7 @@
 
 import pytest
 
-from clustermgr.backends import COMMANDS, WINDOWS_HANDLERS
+from clustermgr.backends.real import COMMANDS, WINDOWS_HANDLERS
 from clusters.backends.windows import backend, rights
 from clusters.backends.windows.acting.limits import WITHOUT_PROCEDURE
 from clusters.domain import commands

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends import COMMANDS, WINDOWS_HANDLERS
+from clustermgr.backends.real import COMMANDS, WINDOWS_HANDLERS
 from clusters.backends import windows
 from clusters.backends.windows.acting.sender import Sender
 from clusters.domain.operations import Phase
