@@ -11,6 +11,7 @@ from django.conf import settings
 from django.db import connection, transaction
 from django.db.models import F, Q
 from django.utils import timezone
+from django.utils.asyncio import async_unsafe
 
 from clusters.domain import pauses
 from clusters.ledger import processes
@@ -21,6 +22,7 @@ class LeaseLost(Exception):
     """Another process controls the cluster now. This process must not write anything more."""
 
 
+@async_unsafe  # also on SQLite, so that its tests find calls that PostgreSQL refuses
 def clock() -> datetime:
     """Return the time of the database server, because the clocks of the consoles' machines may differ."""
     if connection.vendor == "sqlite":
@@ -35,7 +37,7 @@ def clock() -> datetime:
 def acquire(cluster_id: int, holder: str, now: datetime) -> int | None:
     """Take the lease for `holder` and return its term, or None if another process holds the lease."""
     ledger = Ledger.objects.get(cluster_id=cluster_id)
-    free = Q(lease_holder="") | Q(lease_until__isnull=True) | ~_is_valid(now)
+    free = Q(lease_holder="") | Q(lease_until__isnull=True) | ~is_valid(now)
     # If the process of the lease ran on this machine and has died, its lease need not expire.
     if processes.is_dead(ledger.lease_holder):
         free |= Q(lease_holder=ledger.lease_holder)
@@ -66,7 +68,7 @@ def extend(cluster_id: int, holder: str, now: datetime) -> bool:
 
 def held(now: datetime) -> frozenset[int]:
     """Return the ids of the clusters that a process controls."""
-    holders = Ledger.objects.filter(_is_valid(now)).values_list("cluster_id", "lease_holder")
+    holders = Ledger.objects.filter(is_valid(now)).values_list("cluster_id", "lease_holder")
     return frozenset(cluster_id for cluster_id, holder in holders if not processes.is_dead(holder))
 
 
@@ -81,7 +83,8 @@ def revoke(cluster_id: int) -> None:
     Ledger.objects.filter(cluster_id=cluster_id).update(lease_holder="", lease_until=None, term=F("term") + 1)
 
 
-def _is_valid(now: datetime) -> Q:
+def is_valid(now: datetime) -> Q:
+    """Return the condition for leases that have not expired."""
     return Q(lease_until__range=pauses.ending(timedelta(seconds=settings.LEASE_SECONDS), now))
 
 

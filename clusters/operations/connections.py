@@ -1,5 +1,6 @@
 """Creates the backend of a cluster, from the table that the settings name: no backend is imported here."""
 
+from collections import Counter
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import asynccontextmanager, suppress
 from typing import cast
@@ -40,6 +41,13 @@ def connect_if_possible(cluster: Cluster) -> Backend:
 CONTROLLED: dict[int, Backend] = {}
 """By cluster: the backends of the clusters that this process controls."""
 
+_users: Counter[int] = Counter()  # of `shared_backend`, by cluster
+
+
+def shared_clusters() -> frozenset[int]:
+    """Return the clusters whose backend is also used for something else, such as the screen of a machine."""
+    return frozenset(+_users)
+
 
 async def check_updating(cluster_id: int) -> None:
     """Let the backend begin to read whether Cluster-Aware Updating is at work, if this process controls its cluster."""
@@ -53,7 +61,11 @@ async def shared_backend(cluster: Cluster) -> AsyncIterator[Backend]:
     """Return the backend with which this process controls the cluster. If another process does, connect here, and
     disconnect at the end."""
     if backend := CONTROLLED.get(cluster.pk):
-        yield backend
+        _users[cluster.pk] += 1
+        try:
+            yield backend
+        finally:
+            _users[cluster.pk] -= 1
         return
     backend = await in_database_thread(connect_if_possible, cluster)
     try:

@@ -83,9 +83,10 @@ class Controller:
         self._failed_attempts = 0
         self._stored_sources: tuple[Source, ...] = ()  # without their times
         self._may_have_operations = True  # until the database was read
+        self._may_end = False
 
     async def run(self) -> None:
-        """Control the cluster until cancelled."""
+        """Control the cluster until cancelled, or until `end_if_idle` has an effect."""
         loop = asyncio.get_running_loop()
         self._backend.watch(partial(_call_from_any_thread, loop, self._request_observation))
         try:
@@ -97,6 +98,11 @@ class Controller:
     def wake(self) -> None:
         """Read the new requests and cancellations from the database soon."""
         self._has_requests = True
+        self._work.set()
+
+    def end_if_idle(self) -> None:
+        """Let `run` return after its present step, unless an operation is open then."""
+        self._may_end = True
         self._work.set()
 
     def _request_observation(self) -> None:
@@ -177,6 +183,9 @@ class Controller:
                     due = loop.time() + self._pause_after(attempt)
                 if self._has_requests:
                     await self.process(None)
+                if self._may_end and not self._may_have_operations:
+                    return
+                self._may_end = False
                 if self._observe_soon:
                     due = min(due, loop.time() + MIN_PAUSE_SECONDS)
         finally:

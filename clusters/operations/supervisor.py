@@ -1,7 +1,7 @@
-"""Runs a controller for every cluster that no other process controls.
+"""Runs controllers for the clusters that are the share of this process.
 
 Each cluster has its own task, so that an error in one never stops the others. One query a second finds new clusters,
-removed clusters, lost leases and new requests, because a notification from another process may be lost.
+removed clusters, lost and free leases and new requests, because a notification from another process may be lost.
 """
 
 import asyncio
@@ -9,10 +9,12 @@ import logging
 from collections.abc import Callable, Coroutine
 from contextlib import suppress
 from dataclasses import dataclass, field
+from math import inf
+from time import monotonic
 
 from channels.layers import get_channel_layer
 from django.conf import settings
-from django.db.models import Exists, OuterRef
+from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q
 from django.utils import timezone
 
 from clusters.backends.base import BackendError, Question
@@ -24,13 +26,15 @@ from clusters.ledger.database_threads import in_database_thread
 from clusters.ledger.deferred_writes import DeferredWrites
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Cluster, Inquiry, Ledger
-from clusters.operations import connections, retention
+from clusters.operations import connections, retention, sharing
 from clusters.operations.controller import Controller
 from clusters.operations.planner import Planner
+from clusters.operations.sharing import Holder, Sharing
 
 WRITE_SECONDS = 1.0  # between deferred writes, and between attempts to renew leases that are due
 RETRY_SECONDS = 1.0
 RETRY_SECONDS_AFTER_ERROR = 3.0  # an error that returns at once must not fill the log
+READ_PROCESSES_SECONDS = 5  # while no cluster is free
 STORE_STATE_SECONDS = 60
 CATCH_UP_SECONDS = 1
 CLEAN_UP_SECONDS = 3600
@@ -46,6 +50,7 @@ class Head:
     number: int
     term: int
     has_inquiry: bool
+    holder: Holder
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +82,10 @@ class Supervisor:
         self._tasks: dict[int, asyncio.Task[None]] = {}  # by cluster
         self._controls: dict[int, Control] = {}
         self._leased: set[int] = set()  # the clusters of which this supervisor has the lease
+        self._turns: dict[int, asyncio.Event] = {}  # set while this process may take the lease of the cluster
+        self._sharing = Sharing(processes.own_name())
+        self._running: frozenset[str] = frozenset()
+        self._running_read_at = -inf
         self._notified = asyncio.Event()
         self._clean_up = asyncio.Lock()
         self._writes = DeferredWrites()
@@ -111,6 +120,7 @@ class Supervisor:
             await notify.clusters_changed()
         for cluster_id, head in heads.items():
             if cluster_id not in self._tasks:
+                self._turns[cluster_id] = asyncio.Event()
                 self._tasks[cluster_id] = asyncio.create_task(self._supervise(cluster_id))
             if control := self._controls.get(cluster_id):
                 control.update(head)
@@ -118,11 +128,33 @@ class Supervisor:
             await self._stop(removed)
             # Another process may have removed the cluster: this process then still has its state in memory.
             await in_database_thread(snapshots.forget_removed)
+        await self._share({cluster_id: head.holder for cluster_id, head in heads.items()})
+
+    async def _share(self, holders: dict[int, Holder]) -> None:
+        """Take the free clusters that are meant for this process. If it has too many, give one away."""
+        are_all_held = all(holder.name and not holder.is_late for holder in holders.values())
+        if not are_all_held or monotonic() - self._running_read_at >= READ_PROCESSES_SECONDS:
+            self._running, self._running_read_at = await in_database_thread(sharing.running_controllers), monotonic()
+        share = self._sharing.decide(holders, self._running, monotonic())
+        for cluster_id, turn in self._turns.items():
+            if cluster_id in share.take and cluster_id not in self._leased:
+                turn.set()
+            else:
+                turn.clear()
+        # One at a time, and only if the poll has seen all leases as they are now.
+        own = {cluster_id for cluster_id, holder in holders.items() if holder.name == processes.own_name()}
+        if share.has_too_many and own == self._controls.keys():
+            at_work = await in_database_thread(sharing.clusters_at_work)
+            if idle := self._controls.keys() - at_work - connections.shared_clusters():
+                self._sharing.note_given(max(idle))
+                self._controls[max(idle)].controller.end_if_idle()
 
     async def _supervise(self, cluster_id: int) -> None:
-        """Control one cluster whenever no other process does."""
+        """Control one cluster whenever it is the turn of this process."""
         former = None
         while True:
+            await self._turns[cluster_id].wait()
+            self._turns[cluster_id].clear()
             pause = RETRY_SECONDS
             try:
                 term = former = await in_database_thread(_acquire_lease, cluster_id, former)
@@ -192,6 +224,8 @@ class Supervisor:
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
+        for cluster_id in cluster_ids:
+            del self._turns[cluster_id]
 
     async def _listen(self) -> None:
         """Receive notifications of other processes. Without them, polling finds the same work a little later."""
@@ -249,7 +283,7 @@ async def _fail_when_set(lease_lost: asyncio.Event) -> None:
 
 
 async def _run_until_first_ends(*endless: Coroutine[None, None, None]) -> None:
-    """Run endless coroutines side by side until one fails, then stop the others."""
+    """Run endless coroutines side by side until one ends, then stop the others."""
     tasks = [asyncio.ensure_future(task) for task in endless]
     try:
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
@@ -265,8 +299,14 @@ def _read_clusters() -> dict[int, Head]:
     """Return the heads of all enabled clusters."""
     unanswered = Inquiry.objects.filter(cluster_id=OuterRef("cluster_id"), answered_at__isnull=True)
     enabled = Ledger.objects.filter(cluster__enabled=True)
-    rows = enabled.values_list("cluster_id", "seq", "term", Exists(unanswered))
-    return {cluster_id: Head(*values) for cluster_id, *values in rows}
+    is_held = Q(lease_until__isnull=False) & lease.is_valid(lease.clock())
+    rows = enabled.annotate(has_inquiry=Exists(unanswered), is_held=ExpressionWrapper(is_held, BooleanField()))
+    values = rows.values_list("cluster_id", "seq", "term", "has_inquiry", "lease_holder", "is_held")
+    dead = {name for name in {row[4] for row in values} if processes.is_dead(name)}
+    return {
+        cluster_id: Head(seq, term, has_inquiry, Holder(name, not is_held) if name and name not in dead else Holder())
+        for cluster_id, seq, term, has_inquiry, name, is_held in values
+    }
 
 
 def _acquire_lease(cluster_id: int, former: int | None) -> int | None:

@@ -20,7 +20,7 @@ from clusters.domain.commands import Command, MoveRole
 from clusters.domain.operations import OPEN, Status
 from clusters.ledger import lease, ledger, notify
 from clusters.models import Cluster, Inquiry, Ledger, Node, Operation
-from clusters.operations import inquiries, retention, services, supervisor
+from clusters.operations import connections, inquiries, retention, services, sharing, supervisor
 from clusters.operations.supervisor import Supervisor
 from tests.ledger.fake_cluster import FakeBackend, FakeCluster
 
@@ -255,3 +255,19 @@ async def test_an_operation_does_not_wait_for_an_observation_that_hangs(cluster:
         async with asyncio.timeout(PATIENCE_SECONDS):
             await RunningCluster.submitted.wait()
     assert ENGINES["lab"].received == [operation.key]
+
+
+async def test_an_idle_cluster_is_given_to_a_process_that_has_fewer(
+    cluster: Cluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(supervisor, "READ_PROCESSES_SECONDS", 0)
+    monkeypatch.setattr(sharing, "WAIT_SECONDS", PATIENCE_SECONDS)
+    watched = await in_thread(services.add_cluster)("watched", "Watched", "pretend")
+    async with running_supervisor(), asyncio.timeout(PATIENCE_SECONDS):
+        while len(connections.CONTROLLED) < 2:  # noqa: ASYNC110 (nothing announces it)
+            await asyncio.sleep(0.01)
+        async with connections.shared_backend(watched):
+            monkeypatch.setattr(sharing, "running_controllers", lambda: frozenset({"another"}))
+            while not await Ledger.objects.filter(lease_holder="").aexists():  # noqa: ASYNC110
+                await asyncio.sleep(0.01)
+            assert connections.CONTROLLED.keys() == {watched.pk}
