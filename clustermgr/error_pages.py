@@ -1,17 +1,17 @@
 """Pages for requests that fail outside a view. They name the cause, so that an administrator knows what to do."""
 
 import sys
-from contextlib import suppress
-from typing import Any
 
 from django.conf import settings
 from django.contrib.sessions.exceptions import SessionInterrupted
 from django.core.exceptions import DisallowedHost, RequestDataTooBig, TooManyFieldsSent
-from django.db import InterfaceError, OperationalError, connection
+from django.db import InterfaceError, OperationalError
 from django.http import HttpRequest, HttpResponse
 from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 from django.views.defaults import server_error
+
+from clusters.ledger.database_threads import renew_connections
 
 RETRY_SECONDS = 5
 
@@ -57,15 +57,6 @@ def _unavailable(error: Exception) -> HttpResponse:
     renew_connections()
     page = render_to_string("503.html", {"reason": database_fault(error)})
     return HttpResponse(page, status=503, headers={"Retry-After": str(RETRY_SECONDS)})
-
-
-def renew_connections() -> None:
-    """Replace broken connections. After a restart of PostgreSQL, each one in the pool would make a request fail."""
-    if connection.vendor == "postgresql":
-        with suppress(OperationalError, InterfaceError):
-            database: Any = connection  # its type knows no PostgreSQL
-            database.close()
-            database.pool.check()
 
 
 def database_fault(error: Exception) -> str:

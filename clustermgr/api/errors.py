@@ -7,11 +7,12 @@ from django.db import InterfaceError, OperationalError
 from django.http import Http404, HttpRequest
 from ninja.errors import HttpError, ValidationError
 
-from clustermgr.error_pages import RETRY_SECONDS, database_fault, renew_connections
+from clustermgr.error_pages import RETRY_SECONDS, database_fault
 from clusters.access.permissions import Denied
 from clusters.api.problems import Problem
 from clusters.api.tasks.approvals import describe_approval
 from clusters.domain.messages import say
+from clusters.ledger.database_threads import renew_connections
 from clusters.operations.approvals import AwaitsApproval
 from clusters.operations.services import Refused
 

@@ -7,8 +7,8 @@ from django.db import Error
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils import timezone
 
-from clustermgr.error_pages import renew_connections
 from clusters.ledger import sources
+from clusters.ledger.database_threads import renew_connections
 
 log = logging.getLogger(__name__)
 

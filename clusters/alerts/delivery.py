@@ -10,12 +10,14 @@ from clusters.alerts.outbox import Claimed
 from clusters.alerts.transport import NotDelivered
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.ledger import lease
+from clusters.ledger.contact import Contact
 from clusters.ledger.database_threads import in_database_thread
 
 MAX_ADDRESSES = 8  # at the same time, without those that are slow
 MAX_THREADS = 64
 SLOW_SECONDS = 2.0  # an address that has not answered by then no longer takes the place of others
 RETRY_SECONDS = 3.0
+OUTAGE_SECONDS = 15.0  # without a look at the messages; other processes then get as long to store their results
 
 log = logging.getLogger(__name__)
 
@@ -30,19 +32,24 @@ class Delivery:
         self._tasks: dict[int, asyncio.Task[None]] = {}  # by address
         self._quick: set[int] = set()  # those of them that may still answer quickly
         self._is_closing = False
+        self._contact = Contact(OUTAGE_SECONDS, OUTAGE_SECONDS)
         self.has_place = asyncio.Event()  # for the next message
 
     async def start_due(self) -> int:
         """Start to send the messages that are due, one for each address. Return their number."""
         started = 0
         while len(self._quick) < MAX_ADDRESSES and len(self._tasks) < MAX_THREADS:
-            claimed = await in_database_thread(_claim, frozenset(self._tasks))
+            claimed = await in_database_thread(self._claim, frozenset(self._tasks))
             if claimed is None:
                 break
             started += 1
             self._quick.add(claimed.address_id)
             self._tasks[claimed.address_id] = asyncio.create_task(self._send(claimed))
         return started
+
+    def _claim(self, busy: frozenset[int]) -> Claimed | None:
+        now = lease.clock()
+        return outbox.claim(now, busy, self._contact.note(time.monotonic()))
 
     async def finish(self) -> None:
         """Wait until everything that was started has a stored result, if the database is available."""
@@ -76,10 +83,6 @@ class Delivery:
                 if self._is_closing:
                     return
                 await asyncio.sleep(RETRY_SECONDS)
-
-
-def _claim(busy: frozenset[int]) -> Claimed | None:
-    return outbox.claim(lease.clock(), busy)
 
 
 def _send(claimed: Claimed) -> Message:

@@ -14,9 +14,10 @@ from clusters.domain.alerts import attempts
 from clusters.domain.alerts.stages import Stage
 from clusters.domain.messages import NOTHING, Message
 from clusters.ledger import processes
-from clusters.models import AlertAddress, AlertMessage, Incident, Silence
+from clusters.models import AlertAddress, AlertMessage, Incident, Process, Silence
 
 SENDER_TIME = timedelta(minutes=5)  # much longer than all time limits of one attempt together
+ABSENT_TIME = timedelta(seconds=30)  # a process that has not renewed its row for so long has ended
 EXAMINED = 200  # messages in one query
 
 
@@ -30,10 +31,13 @@ class Claimed:
     reason: Message = NOTHING
 
 
-def claim(now: datetime, busy: frozenset[int]) -> Claimed | None:
-    """Reserve the next message that is due for this process. `busy` are addresses to which it is already sending."""
+def claim(now: datetime, busy: frozenset[int], is_steady: bool = False) -> Claimed | None:
+    """Reserve the next message that is due for this process. `busy` are addresses to which it is already sending.
+
+    `is_steady`: the database has been available for a while, so that a process that is absent has ended.
+    """
     for message in _due(now).exclude(address__in=busy)[:EXAMINED]:
-        if message.sender and not _is_free(message, now):
+        if message.sender and not _is_free(message, now) and not (is_steady and _is_absent(message.sender, now)):
             continue
         # Two processes may see the same free message. The condition lets only one of them have it.
         reserved = AlertMessage.objects.filter(pk=message.pk, sent_at=None, attempts=message.attempts).update(
@@ -101,7 +105,12 @@ def _is_free(message: AlertMessage, now: datetime) -> bool:
     """Whether the process that reserved the message has ended, or had enough time."""
     first, last = pauses.ending(SENDER_TIME, now)
     has_time = message.sender_until is not None and first <= message.sender_until <= last
-    return not has_time or processes.is_dead(message.sender)
+    # This process is not sending to the address, so the database has failed just after the reservation.
+    return not has_time or message.sender == processes.own_name() or processes.is_dead(message.sender)
+
+
+def _is_absent(sender: str, now: datetime) -> bool:
+    return Process.objects.filter(name=sender).exclude(seen_at__range=pauses.begun(ABSENT_TIME, now)).exists()
 
 
 def _prepare(message: AlertMessage) -> Claimed:

@@ -32,7 +32,7 @@ class TokenWorker:
         await asyncio.sleep(FIRST_PAUSE_SECONDS)
         while True:
             try:
-                await check_tokens(lease.clock())
+                await check_tokens(await in_database_thread(lease.clock))
             except Exception:
                 log.exception("the expiry of tokens could not be checked")  # the database may be unavailable
             await asyncio.sleep(INTERVAL_SECONDS)

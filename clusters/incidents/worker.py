@@ -8,6 +8,7 @@ import logging
 from datetime import datetime, timedelta
 from time import thread_time
 
+from django.db import InterfaceError, OperationalError
 from django.utils import timezone
 
 from clusters.domain.incidents.problems import Thresholds
@@ -21,6 +22,7 @@ from clusters.models import Ledger
 MIN_PAUSE_SECONDS = 1.0
 MAX_PAUSE_SECONDS = 10.0
 PAUSE_FACTOR = 10  # large failures must leave processor time for other work
+RETRY_SECONDS = 3.0  # while the database is away
 READ_THRESHOLDS = timedelta(minutes=1)
 RETRY_AFTER_ERROR = timedelta(minutes=1)  # an error that returns at once must not fill the log
 
@@ -42,7 +44,7 @@ class IncidentWorker:
     async def run(self) -> None:
         """Evaluate the clusters until cancelled."""
         while True:
-            seconds = MAX_PAUSE_SECONDS
+            seconds = RETRY_SECONDS / PAUSE_FACTOR
             try:
                 numbers, seconds = await in_database_thread(self._evaluate_all, timezone.now())
                 for cluster_id, number in numbers.items():
@@ -98,6 +100,8 @@ class IncidentWorker:
             return evaluator.evaluate(head, thresholds, now)
         except LeaseLost:
             log.info("cluster %s: another process evaluates its incidents", evaluator.cluster_id)
+        except (InterfaceError, OperationalError) as error:  # no fault of this cluster, so its alerts must not wait
+            log.warning("cluster %s: its incidents could not be stored: %r", evaluator.cluster_id, error)
         except Exception:
             log.exception("cluster %s: its incidents could not be evaluated", evaluator.cluster_id)
             self._failed_at[evaluator.cluster_id] = now

@@ -7,9 +7,10 @@ pool, to which each connection returns.
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import TypeVar
+from contextlib import suppress
+from typing import Any, TypeVar
 
-from django.db import connection
+from django.db import InterfaceError, OperationalError, connection
 
 T = TypeVar("T")
 
@@ -27,9 +28,21 @@ async def in_database_thread(function: Callable[..., T], *args: object) -> T:
         raise
 
 
+def renew_connections() -> None:
+    """Replace broken connections. After a restart of PostgreSQL, each one in the pool would make other work fail."""
+    if connection.vendor == "postgresql":
+        with suppress(OperationalError, InterfaceError):
+            database: Any = connection  # its type knows no PostgreSQL
+            database.close()
+            database.pool.check()
+
+
 def _call(function: Callable[..., T], args: tuple[object, ...]) -> T:
     try:
         return function(*args)
+    except (InterfaceError, OperationalError):
+        renew_connections()
+        raise
     finally:
         # After an error, the database may have been away: the next call connects again.
         if connection.vendor != "sqlite" or connection.errors_occurred:

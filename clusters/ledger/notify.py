@@ -8,6 +8,7 @@ Functions that are not `async` are for synchronous code.
 
 import asyncio
 import logging
+from contextlib import suppress
 from time import monotonic
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -30,6 +31,7 @@ log = logging.getLogger(__name__)
 
 _paused_until: WeakKeyDictionary[Any, float] = WeakKeyDictionary()
 """By channel layer, on the monotonic clock."""
+_second_attempts: set[asyncio.Task[None]] = set()  # the event loop keeps only weak references
 
 
 def group(cluster_id: int) -> str:
@@ -108,3 +110,14 @@ async def _send(to: str, message: dict[str, Any]) -> None:
         except Exception as error:  # each channel layer raises its own exceptions
             _paused_until[layer] = monotonic() + PAUSE_SECONDS
             log.warning("no live updates for %s s: the channel layer (Redis) does not answer: %r", PAUSE_SECONDS, error)
+            again = asyncio.create_task(_send_again(layer, to, message))
+            _second_attempts.add(again)
+            again.add_done_callback(_second_attempts.discard)
+
+
+async def _send_again(layer: Any, to: str, message: dict[str, Any]) -> None:
+    """End the pause if the channel layer works: this process was only busy, or its connection was an old one."""
+    with kept_cancellation(), suppress(Exception):
+        async with asyncio.timeout(PAUSE_SECONDS):
+            await layer.group_send(to, message)
+        _paused_until.pop(layer, None)

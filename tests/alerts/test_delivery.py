@@ -18,6 +18,7 @@ from clusters.presenters.words.sentences import sentence
 from tests.alerts.conftest import add_address
 from tests.alerts.delivering import deliver
 from tests.alerts.receivers import MAX_WAIT_S, Webhook
+from tests.ledger.test_sharing import add_process
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -172,6 +173,23 @@ def test_the_message_of_a_killed_process_is_sent_by_the_next_one(desk, webhook, 
     deliver()
     deliver()
     assert len(webhook.received) == 1
+
+
+def test_a_message_is_sent_although_the_database_failed_after_its_reservation(desk, webhook):
+    store(desk)
+    assert outbox.claim(timezone.now(), frozenset())
+    deliver()
+    assert len(webhook.received) == 1
+
+
+@pytest.mark.parametrize(("absent_s", "is_steady", "is_free"), [(31, True, True), (5, True, False), (31, False, False)])
+def test_the_message_of_another_computer_is_free_when_its_process_is_absent(desk, absent_s, is_steady, is_free):
+    sender, now = add_process("other-machine.1.2.abcd", absent_s), timezone.now()
+    store(desk)
+    AlertMessage.objects.update(
+        attempts=1, due_at=sender.seen_at, sender=sender.name, sender_until=now + outbox.SENDER_TIME
+    )
+    assert bool(outbox.claim(sender.seen_at + timedelta(seconds=absent_s), frozenset(), is_steady)) is is_free
 
 
 def test_the_result_of_a_process_that_took_too_long_is_ignored(desk, monkeypatch):

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 import pytest
 from django.conf import settings
 from django.contrib.auth.models import User
-from django.db import connection
+from django.db import OperationalError, connection
 from django.test.utils import CaptureQueriesContext
 
 from clusters.backends.base import MAIN_SOURCE, Observation, Source
@@ -258,6 +258,19 @@ def test_an_error_in_one_cluster_does_not_affect_others(console: Console, monkey
     assert console.evaluate(61) == ["node-down N3"]
     monkeypatch.undo()
     assert console.evaluate(122) == ["node-down N3", "node-down N3"]
+
+
+def test_incidents_follow_without_a_pause_after_a_restart_of_the_database(
+    console: Console, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def fail(head: Ledger) -> snapshots.Snapshot:
+        raise OperationalError("terminating connection due to administrator command")
+
+    console.see(DOWN, at=60)
+    monkeypatch.setattr(snapshots, "at_head", fail)
+    assert console.evaluate(61) == []
+    monkeypatch.undo()
+    assert console.evaluate(62) == ["node-down N3"]
 
 
 def test_incidents_of_removed_clusters_are_removed(console: Console) -> None:
