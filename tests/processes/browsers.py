@@ -1,0 +1,140 @@
+"""Many open pages in one thread. Each keeps its connection through nginx as `static/js/live.js` does."""
+
+import asyncio
+import re
+import ssl
+import sys
+import threading
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from random import Random
+from urllib.parse import urlencode
+
+from websockets.asyncio.client import connect
+from websockets.exceptions import ConnectionClosed, WebSocketException
+from websockets.typing import Origin
+
+from tests.processes.installation import ADDRESS, Nginx
+
+OLD_AFTER, CONNECT_TIMEOUT, RELOAD_TIMEOUT, PROBE_TIMEOUT = 20, 15, 60, 5
+MAX_RETRY_DELAY, MAX_CONNECT_DELAY = 1.5, 1.0
+REFUSED, TOO_MANY = 4403, 4429
+POSITION = re.compile(r'id="at" data-position="([^"]*)" data-token="([^"]*)"')
+ICON = re.compile(r'<link rel="icon"[^>]*href="([^"]+)"')
+
+
+def live_path(address: str, html: str) -> str:
+    """Return the address of the websocket for a page, or for its last update."""
+    position, token = POSITION.findall(html)[-1]
+    return f"/live/?{urlencode({'page': address, 'lang': 'en', 'at': position, 'list': token})}"
+
+
+def behind(position: str, heads: Mapping[int, int]) -> list[int]:
+    """Return the clusters of a position that have not reached these sequence numbers."""
+    marks = (mark.split(":") for mark in position.split())
+    return [int(cluster) for cluster, _, seq in marks if int(seq) < heads[int(cluster)]]
+
+
+class OpenPage:
+    """`texts` are the page as it was last loaded, and all updates since."""
+
+    def __init__(self, address: str, cookie: str, html: str, seed: int) -> None:
+        self.address, self.cookie, self.texts = address, cookie, [html]
+        self.is_connected = False
+        self.trouble = ""  # why the last connection or request has failed
+        self.refusal = ""  # why the page has given up
+        self.counts = Counter[str]()
+        self._icon = ICON.findall(html)[0]
+        self._attempts = 0
+        self._chance = Random(seed)
+
+    @property
+    def position(self) -> str:
+        return str(POSITION.findall(self.texts[-1])[-1][0])
+
+    async def stay_open(self, port: int, tls: ssl.SSLContext) -> None:
+        """Connect again and again, until the console refuses the page."""
+        while not self.refusal:
+            received = self.counts["updates"]
+            code = await self._follow(port, tls)
+            if code == REFUSED and self.counts["updates"] > received:
+                continue
+            if code in (REFUSED, TOO_MANY):
+                self.refusal = f"close code {code}"
+                return
+            await self._wait_for_answer(port, tls)
+
+    async def _follow(self, port: int, tls: ssl.SSLContext) -> int | None:
+        """Receive updates until the connection ends. Return its close code."""
+        address = f"wss://{ADDRESS}:{port}{live_path(self.address, self.texts[-1])}"
+        try:
+            async with connect(
+                address, ssl=tls, origin=Origin(f"https://{ADDRESS}:{port}"), proxy=None, ping_interval=None,
+                additional_headers={"Cookie": self.cookie}, open_timeout=CONNECT_TIMEOUT, close_timeout=1,
+            ) as socket:  # fmt: skip
+                self.counts["connections"] += 1
+                while "data-resync" not in (text := str(await asyncio.wait_for(socket.recv(), OLD_AFTER))):
+                    self.texts.append(sys.intern(text))
+                    self.is_connected, self._attempts = True, 0
+                    self.counts["updates"] += 1
+            self.is_connected = False
+            await self._reload(port, tls)
+        except ConnectionClosed as closed:
+            self.trouble = repr(closed)
+            return closed.rcvd.code if closed.rcvd else None
+        except (OSError, EOFError, WebSocketException) as error:
+            self.trouble = repr(error)
+        finally:
+            self.is_connected = False
+        return None
+
+    async def _reload(self, port: int, tls: ssl.SSLContext) -> None:
+        status, html = await asyncio.wait_for(self._request("GET", self.address, port, tls), RELOAD_TIMEOUT)
+        if status == 200 and "</html>" in html:
+            self.texts, self._attempts = [html], 0
+            self.counts["reloads"] += 1
+        elif 200 < status < 500:
+            self.refusal = f"status {status}"
+
+    async def _wait_for_answer(self, port: int, tls: ssl.SSLContext) -> None:
+        status = 0
+        while status != 200:
+            await asyncio.sleep(min(MAX_RETRY_DELAY, 0.25 * 2**self._attempts) * self._chance.uniform(0.5, 1))
+            self._attempts += 1
+            with suppress(OSError):
+                status, _ = await asyncio.wait_for(self._request("HEAD", self._icon, port, tls), PROBE_TIMEOUT)
+            self.trouble = self.trouble if status == 200 else f"status {status}"
+        await asyncio.sleep(self._chance.random() * MAX_CONNECT_DELAY if self._attempts > 2 else 0)
+
+    async def _request(self, method: str, path: str, port: int, tls: ssl.SSLContext) -> tuple[int, str]:
+        reader, writer = await asyncio.open_connection(ADDRESS, port, ssl=tls)
+        try:
+            lines = (f"{method} {path} HTTP/1.0", f"Host: {ADDRESS}:{port}", f"Cookie: {self.cookie}", "", "")
+            writer.write("\r\n".join(lines).encode())
+            head, _, body = (await reader.read()).decode(errors="replace").partition("\r\n\r\n")
+        finally:
+            writer.transport.abort()
+        return int(head.split()[1]) if head else 0, body
+
+
+@contextmanager
+def kept_open(pages: Sequence[OpenPage], nginx: Nginx) -> Iterator[None]:
+    """Keep the pages connected while the context lasts."""
+    tls, has_ended = ssl.create_default_context(cafile=nginx.certificate), threading.Event()
+
+    async def run() -> None:
+        async with asyncio.TaskGroup() as group:
+            tasks = [group.create_task(page.stay_open(nginx.port, tls)) for page in pages]
+            await asyncio.to_thread(has_ended.wait)
+            # Again and again, because `wait_for` of Python 3.11 can lose a cancellation.
+            while [task for task in tasks if task.cancel()]:
+                await asyncio.wait(tasks, timeout=2)
+
+    thread = threading.Thread(target=lambda: asyncio.run(run()))
+    thread.start()
+    try:
+        yield
+    finally:
+        has_ended.set()
+        thread.join()

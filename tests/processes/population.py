@@ -1,0 +1,47 @@
+"""Adds clusters, people and alert receivers. A command of the installation runs this (`Installation.call`)."""
+
+from typing import Any
+
+from django.conf import settings
+from django.contrib.auth.models import User
+from django.test import Client
+from django.utils import timezone
+
+from clusters.access import tokens
+from clusters.alerts import addresses, signing
+from clusters.alerts.address_formats import Parsed
+from clusters.alerts.channels import SERVICES
+from clusters.models import AlertAddress, ApprovalRule, Cluster, Wall
+from clusters.operations.services import add_cluster
+
+NODES, MACHINES = 8, 12
+
+
+def populate(slugs: list[str], guarded: str, people: int, password: str, alerts: str, events: str) -> dict[str, Any]:
+    """Return a token, and the sessions of so many people. The cluster `guarded` requires a second person."""
+    for slug in slugs:
+        _add_cluster(slug)
+    ApprovalRule.objects.create(cluster=_add_cluster(guarded), level="interrupts")
+    Wall.objects.create(name="Room", slug="room")
+    _add_address("webhook", SERVICES["webhook"].read(alerts))
+    _add_address("signed", Parsed(signing.join(events, signing.new_secret()), "127.0.0.1"))
+    script, *_ = (User.objects.create_superuser(name, password=password) for name in ("script", "anna", "ben"))
+    return {
+        "token": tokens.create(script, "script", ["admin"], timezone.now())[1],
+        "sessions": [_session(User.objects.create_superuser(f"person-{number}")) for number in range(people)],
+    }
+
+
+def _add_cluster(slug: str) -> Cluster:
+    size = {"sample": "sized", "profile": "2022", "nodes": NODES, "machines": MACHINES, "AutoBalancerMode": "0"}
+    return add_cluster(slug, slug, "simulator", {**size, "began": timezone.now().isoformat()})
+
+
+def _add_address(service: str, parsed: Parsed) -> None:
+    addresses.store(AlertAddress(name=service, service=service, created_at=timezone.now()), parsed)
+
+
+def _session(user: User) -> str:
+    client = Client()
+    client.force_login(user, "django.contrib.auth.backends.ModelBackend")
+    return f"{settings.SESSION_COOKIE_NAME}={client.cookies[settings.SESSION_COOKIE_NAME].value}"
