@@ -5,17 +5,16 @@ that reconnects sends its position and receives what it missed.
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 from datetime import datetime
+from typing import NamedTuple
 
 from django.db.models import Min
 
 from clusters.models import Ledger, Source
 
 
-@dataclass(frozen=True, slots=True)
-class Mark:
-    """The position of one cluster."""
+class Mark(NamedTuple):
+    """The position of one cluster. A tuple, because each frame compares and hashes the marks of all clusters."""
 
     cluster: int
     epoch: str

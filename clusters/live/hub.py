@@ -10,7 +10,6 @@ from asyncio import AbstractEventLoop, Task
 from collections import Counter, defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from contextlib import suppress
-from dataclasses import replace
 from datetime import datetime
 from time import monotonic
 from typing import Any
@@ -131,7 +130,7 @@ class Hub:
             # another console on the same Redis server: the database knows.
             await self.read((cluster,))
         elif int(message["seq"]) > mark.seq:
-            self._advance(replace(mark, seq=int(message["seq"])))
+            self._advance(mark._replace(seq=int(message["seq"])))
 
     def permissions_version(self, account: Account | None) -> tuple[int, int]:
         """Return a value that changes when the permissions of this user or screen may have changed."""

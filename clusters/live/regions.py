@@ -6,7 +6,7 @@ Therefore it is rendered once for all browsers. `clusters.live.page_views` regis
 
 from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from clusters.access.permissions import Audience
 from clusters.ledger.changes_since import Changed
@@ -55,9 +55,11 @@ class Region:
         return bool(changed) if self.kinds is EVERY_KIND else not self.kinds.isdisjoint(changed)
 
 
-@dataclass(frozen=True, slots=True)
-class PageRegion:
-    """A region on a page: the region's name, its cluster (or ALL_CLUSTERS), its object and the query of the address."""
+class PageRegion(NamedTuple):
+    """A region on a page: the region's name, its cluster (or ALL_CLUSTERS), its object and the query of the address.
+
+    A tuple, because each frame hashes two regions for every cluster.
+    """
 
     region: str
     cluster: int
@@ -82,7 +84,7 @@ class View:
     @property
     def shows_all_clusters(self) -> bool:
         """Whether a region shows all clusters together."""
-        return any(region.cluster == ALL_CLUSTERS for region in self.regions)
+        return ALL_CLUSTERS in [region.cluster for region in self.regions]
 
 
 REGIONS: dict[str, Region] = {}

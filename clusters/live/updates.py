@@ -22,13 +22,13 @@ from clusters.domain.keys import Key, dom_id
 from clusters.ledger import positions
 from clusters.ledger.changes_since import Changed, changes_since
 from clusters.ledger.positions import Mark, Position
-from clusters.live import changed_regions
+from clusters.live import changed_regions, loaded_changes
 from clusters.live.fragment_cache import render_cached
 from clusters.live.list_window import LIST_WINDOWS, ROW_TOKENS, MergedRows, PageList, Window, merge_rows
 from clusters.live.regions import Digests, PageRegion, View
 from clusters.models import Cluster, Ledger, LogEntry, Operation
 from clusters.presenters import current_state
-from clusters.presenters.current_state import load_state_once, load_states_once, state_of
+from clusters.presenters.current_state import load_states_once, state_of
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.page import edge, list_page
 from clusters.presenters.lists.rows import present_row
@@ -115,7 +115,7 @@ def _render_frame(page: Page, upto: Position) -> Frame | Resync:
     fragments: list[str] = []
     digests = dict(page.digests)
     token, list_seq, list_pending = page.token, page.list_seq, False
-    clusters = _load_clusters(page, upto)
+    clusters = _load_all(page.view.audience, upto) if page.view.shows_all_clusters and page.position != upto else {}
     changed_anywhere = dict(ALL_CHANGED)
     for old, new in zip(page.position, upto, strict=True):
         page_list = page.view.page_list
@@ -123,11 +123,10 @@ def _render_frame(page: Page, upto: Position) -> Frame | Resync:
             page_list = None
         if old == new and not (page_list and _is_list_due(page, upto)):
             continue
-        cluster = clusters.get(old.cluster)
+        cluster, changed = _load_change(page.view, clusters, old, new)
         # The cluster was removed, the user lost the permission, or the history began again: load the page again.
         if cluster is None or not _is_reachable(old, cluster.ledger):
             return Resync()
-        changed = changes_since(old.cluster, old.seq) if old.seq != new.seq else {}
         changed_anywhere.update(changed)
         fragments += changed_regions.fragments(page.view, cluster, changed, (new,), digests)
         if page_list is not None:
@@ -137,21 +136,17 @@ def _render_frame(page: Page, upto: Position) -> Frame | Resync:
             fragments += html
             list_seq = list_seq if list_pending else new.seq
     # Regions that show all clusters can change with any of them.
-    if page.position != upto:
+    if clusters:
         fragments += changed_regions.fragments(page.view, [*clusters.values()], changed_anywhere, upto, digests)
     after = replace(page, position=upto, token=token, list_seq=list_seq, digests=frozenset(digests.items()))
     return Frame("".join([*fragments, position_of_page(after)]), after, list_pending)
 
 
-def _load_clusters(page: Page, upto: Position) -> dict[int, Cluster]:
-    """Return the clusters whose regions may have changed: all of them, if the page has regions that show all."""
-    changed = {new.cluster for old, new in zip(page.position, upto, strict=True) if old != new}
-    if page.view.page_list and _is_list_due(page, upto):
-        changed.add(page.view.page_list.cluster)
-    if changed and page.view.shows_all_clusters:
-        return _load_all(page.view.audience, upto)
-    readable = (selectors.cluster_by_id(page.view.audience, cluster_id) for cluster_id in changed)
-    return {cluster.pk: load_state_once(cluster) for cluster in readable if cluster}
+def _load_change(view: View, clusters: dict[int, Cluster], old: Mark, new: Mark) -> loaded_changes.Loaded:
+    """Return the cluster and its changes. `clusters` are all of them, if the page has regions that show all."""
+    if old.cluster in clusters:
+        return clusters[old.cluster], changes_since(old.cluster, old.seq) if old.seq != new.seq else {}
+    return loaded_changes.between(view.audience, old, new)
 
 
 @lru_cache(maxsize=MAX_LOADED)
@@ -188,6 +183,7 @@ def clear_caches() -> None:
     """Forget everything that was rendered (for tests)."""
     changed_regions.clear_cache()
     current_state.clear_caches()
+    loaded_changes.clear_cache()
     _load_all.cache_clear()
     _ROWS.clear()
 

@@ -1,5 +1,7 @@
 """Updates that turn the page of a browser into the current one."""
 
+from dataclasses import replace
+
 import pytest
 from django.contrib.auth.models import User
 from django.test import Client
@@ -196,3 +198,28 @@ def test_different_walls_load_the_clusters_once(
         outcome = updates.render_frame(second, upto)
     assert isinstance(outcome, updates.Frame)
     assert 'id="wall-strips"' in outcome.html
+
+
+def test_pages_of_other_clusters_read_a_change_once(
+    ledger: LedgerWriter, client: Client, administrator: User, django_assert_num_queries: DjangoAssertNumQueries
+) -> None:
+    other = LedgerWriter("other", ClusterInfo("self", "OTHER", votes=1, survives=0), Node("n1", "N1"))
+    first, second = (page_of(Browser(client, address), administrator) for address in (ROLES, "/clusters/lab/"))
+    other.write(Node("n1", "N1", state=NodeState.DOWN))
+    upto = positions.now(first.view.clusters)
+    updates.render_frame(first, upto)
+    with django_assert_num_queries(0):
+        outcome = updates.render_frame(second, upto)
+    assert isinstance(outcome, updates.Frame)
+    assert 'id="tree-other"' in outcome.html
+
+
+def test_a_change_that_was_read_for_others_is_not_sent_without_permission(
+    ledger: LedgerWriter, client: Client, administrator: User
+) -> None:
+    page = page_of(Browser(client, ROLES), administrator)
+    ledger.write(role("gamma"))
+    upto = positions.now(page.view.clusters)
+    assert isinstance(updates.render_frame(page, upto), updates.Frame)
+    view = replace(page.view, audience=replace(page.view.audience, reads=frozenset()))
+    assert updates.render_frame(replace(page, view=view), upto) == Resync()
