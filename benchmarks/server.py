@@ -16,6 +16,7 @@ from collections.abc import Callable, Mapping
 from contextlib import closing
 from http.cookiejar import CookieJar
 from pathlib import Path
+from typing import Protocol
 from urllib.parse import urlencode
 from urllib.request import HTTPCookieProcessor, ProxyHandler, Request, build_opener
 
@@ -41,6 +42,7 @@ class Server:
         self._checkout, self._data, self.count = checkout, data, count
         self._add_clusters = add_clusters or ADD_CLUSTERS.format(count=count, nodes=nodes, machines=machines)
         self._process: subprocess.Popen[str] | None = None
+        self.variables: dict[str, str] = {}  # further environment variables, to be set before the start
 
     def __enter__(self) -> "Server":
         self._folder = Path(tempfile.mkdtemp(prefix="benchmark-"))
@@ -76,7 +78,11 @@ class Server:
     @property
     def password(self) -> str:
         """The password of the user `admin`."""
-        return (self._folder / "administrator-password").read_text(encoding="ascii").strip()
+        return self.read("administrator-password")
+
+    def read(self, name: str) -> str:
+        """Return the text of a file in the data folder."""
+        return (self._folder / name).read_text(encoding="ascii").strip()
 
     def processor_seconds(self) -> float:
         """Return the processor time that the server has used."""
@@ -155,13 +161,23 @@ class Server:
     def _environment(self) -> dict[str, str]:
         kept = {name: value for name, value in os.environ.items() if not name.startswith(("CLUSTERMGR_", "DJANGO_"))}
         private = {"CLUSTERMGR_VAR_DIR": str(self._folder), "CLUSTERMGR_SOCKETS_PER_PERSON": "5000"}
-        return {**kept, **private, "DATABASE_URL": "", "REDIS_URL": "", "HOST": "127.0.0.1"}
+        return {**kept, **private, **self.variables, "DATABASE_URL": "", "REDIS_URL": "", "HOST": "127.0.0.1"}
+
+
+class Reachable(Protocol):
+    """A console process, and the password of its user `admin`."""
+
+    @property
+    def address(self) -> str: ...
+
+    @property
+    def password(self) -> str: ...
 
 
 class Visitor:
     """An administrator who is signed in."""
 
-    def __init__(self, server: Server) -> None:
+    def __init__(self, server: Reachable) -> None:
         self._address = server.address
         self.cookies = CookieJar()
         self._opener = build_opener(ProxyHandler({}), HTTPCookieProcessor(self.cookies))

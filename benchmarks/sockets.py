@@ -50,6 +50,11 @@ class Crowd:
         if not is_read:
             threading.Thread(target=self._read, daemon=True).start()
 
+    @property
+    def connected(self) -> int:
+        """How many websockets are open."""
+        return len(self._clients)
+
     def close(self) -> None:
         """End all connections."""
         for client in tuple(self._clients.values()):
