@@ -1,11 +1,13 @@
 """A database of a released version is migrated completely (make_data.py created it)."""
 
 import lzma
+import re
 import sqlite3
 
 import pytest
 
 from tests.console_process import Console, Visitor
+from tests.migrated_database import with_database
 from tests.released.make_data import SAMPLE_KEY
 from tests.source_code import ROOT
 
@@ -23,7 +25,7 @@ def console(tmp_path_factory):
         yield console
 
 
-def test_a_released_database_keeps_all_its_data(console):
+def test_a_released_database_keeps_all_its_data(console, tmp_path):
     before = _rows(console)
     assert {table for table, rows in before.items() if not rows} == UNUSED
     console.manage("migrate", "--verbosity", "0")
@@ -31,6 +33,7 @@ def test_a_released_database_keeps_all_its_data(console):
     for table in before.keys() - CHANGED_BY_MIGRATE:
         for key, row in before[table].items():
             assert row.items() <= after[table][key].items(), f"{table} {key}"
+    assert _structure(console.folder) == _structure(with_database(tmp_path)), "a new database has other tables"
     _shows_what_was_stored(console)
 
 
@@ -62,3 +65,11 @@ def _rows(console):
             }
             for table in tables
         }
+
+
+def _structure(folder):
+    """Return the migrations, and the definitions of all tables and indexes. The order of columns does not count."""
+    with sqlite3.connect(folder / "console.sqlite3") as database:
+        definitions = database.execute("SELECT name, sql FROM sqlite_master WHERE sql IS NOT NULL")
+        parts = {name: sorted(re.split(r", | \(|\)$", sql)) if " TABLE " in sql else sql for name, sql in definitions}
+        return parts, set(database.execute("SELECT app, name FROM django_migrations"))
