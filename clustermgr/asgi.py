@@ -17,6 +17,7 @@ from channels.security.websocket import AllowedHostsOriginValidator
 
 from clustermgr.middleware.audit import RecordedSockets
 from clustermgr.middleware.origins import OwnPagesOnly
+from clustermgr.middleware.versions import SameVersionOnly
 from clusters.live.routing import websocket_urlpatterns
 from clusters.people.proxy.middleware import SocketsOfProxy
 from vms.screens.routing import screen_urlpatterns
@@ -24,5 +25,5 @@ from vms.screens.routing import screen_urlpatterns
 _sockets = URLRouter([*websocket_urlpatterns, *screen_urlpatterns])  # type: ignore[list-item]  # its stubs know consumers only
 _with_user = AuthMiddlewareStack(SocketsOfProxy(RecordedSockets(_sockets, has_user=True)))
 # The origin is checked before the session is read, so that foreign pages cannot use it.
-_of_own_pages = AllowedHostsOriginValidator(OwnPagesOnly(_with_user))
+_of_own_pages = AllowedHostsOriginValidator(OwnPagesOnly(SameVersionOnly(_with_user)))
 application = ProtocolTypeRouter({"http": _http, "websocket": RecordedSockets(_of_own_pages, has_user=False)})

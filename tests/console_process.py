@@ -27,6 +27,7 @@ class Console:
 
     def __init__(self, folder: Path, **environment: str) -> None:
         self.folder = folder
+        self.tree = ROOT  # the checkout that it runs
         self.address = ""
         self.server: subprocess.Popen[str] | None = None
         self._environment = {
@@ -46,7 +47,7 @@ class Console:
         """Run a management command and return its output. Raises CalledProcessError."""
         return subprocess.run(
             [sys.executable, "manage.py", *arguments],
-            cwd=ROOT,
+            cwd=self.tree,
             env=self._environment,
             check=True,
             timeout=COMMAND_SECONDS,
@@ -79,7 +80,7 @@ class Console:
         with (self.folder / "errors").open("a", encoding="utf-8") as errors:
             self.server = subprocess.Popen(
                 [sys.executable, "manage.py", "serve", "--host", "127.0.0.1", "--port", str(port), *arguments],
-                cwd=ROOT,
+                cwd=self.tree,
                 env=self._environment,
                 text=True,
                 stdout=subprocess.PIPE,

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.metrics.definitions import AGE, OF_CLUSTERS, OF_ROLES
+from clustermgr.metrics.definitions import AGE, OF_CLUSTERS, OF_ROLES, PROCESSES
 from tests.source_code import ROOT
 
 FOLDER = ROOT / "docs/monitoring"
@@ -16,6 +16,7 @@ RULES = FOLDER / "alerts.yml"
 DASHBOARD = json.loads((FOLDER / "dashboard.json").read_text(encoding="utf-8"))
 QUERIES = [target["expr"] for panel in DASHBOARD["panels"] for target in panel["targets"]]
 METRICS = {metric.name: {"cluster", *metric.labels} for metric in (AGE, *OF_CLUSTERS, *OF_ROLES)}
+METRICS[PROCESSES.name] = set(PROCESSES.labels)
 
 needs_promtool = pytest.mark.skipif(not shutil.which("promtool"), reason="the Debian package prometheus is missing")
 

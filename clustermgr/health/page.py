@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.views.decorators.http import require_safe
 
 from clustermgr.health.parts import check_parts
+from clustermgr.health.processes import check_processes
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.superusers import superusers_only
 
@@ -19,11 +20,13 @@ from clusters.views.superusers import superusers_only
 )
 def health(request: UserRequest) -> HttpResponse:
     """Show each part of the console with its state."""
-    parts = check_parts()
+    parts, processes = check_parts(), check_processes()
     page: dict[str, object] = {
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Console health"))),
         "themes": themes(),
         "parts": parts,
-        "faults": sum(part.has_fault for part in parts),
+        "processes": processes,
+        "has_several_versions": len({process.version for process in processes if not process.has_fault}) > 1,
+        "faults": sum(part.has_fault for part in parts) + sum(process.has_fault for process in processes),
     }
     return render(request, "health.html", page)

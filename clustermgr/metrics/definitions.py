@@ -57,6 +57,7 @@ LAST_BLACKOUT = Metric(
     "Time that the virtual machine did not respond during its last live migration.",
     ("role", "name"),
 )
+PROCESSES = Metric("clustermgr_processes", "Running processes of the console.", ("version", "stored_format"))
 
 OF_CLUSTERS = (
     CLUSTER, RESPONDING, QUORUM, MARGIN, VOTES, VOTES_PRESENT, VOTES_NEEDED, NODES, ROLES, INCIDENTS,

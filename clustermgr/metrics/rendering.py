@@ -3,6 +3,7 @@
 Most clusters are the same at the next request, so the text of each cluster is kept until it changes.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from datetime import datetime
 
@@ -10,9 +11,19 @@ from prometheus_client import generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 from prometheus_client.core import Metric as Family
 
-from clustermgr.metrics.definitions import AGE, OF_CLUSTERS, OF_ROLES, Metric, Values, values_of, values_of_roles
+from clustermgr.metrics.definitions import (
+    AGE,
+    OF_CLUSTERS,
+    OF_ROLES,
+    PROCESSES,
+    Metric,
+    Values,
+    values_of,
+    values_of_roles,
+)
 from clustermgr.metrics.figures import Figures, read_contacts, read_figures
-from clusters.ledger import snapshots
+from clustermgr.upgrades import registry
+from clusters.ledger import lease, snapshots
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_states_once, version_of
 
@@ -38,7 +49,7 @@ def render(now: datetime, *, with_roles: bool) -> str:
     for metric in (*OF_CLUSTERS, *(OF_ROLES if with_roles else ())):
         parts.append(_write(metric, {}))  # its name, type and help text
         parts += [texts[cluster.pk].get(metric, "") for cluster in clusters]
-    return "".join(parts)
+    return "".join((*parts, _write_processes()))
 
 
 def forget(cluster_id: int) -> None:
@@ -55,6 +66,16 @@ def _write_cluster(figures: Figures, *, with_roles: bool) -> Texts:
     slug = figures.cluster.slug
     samples = {metric: {(slug, *labels): value for labels, value in values.items()} for metric, values in found.items()}
     return {metric: _write(metric, values).removeprefix(_write(metric, {})) for metric, values in samples.items()}
+
+
+def _write_processes() -> str:
+    """Return the only metric that has no label `cluster`."""
+    now = lease.clock()
+    alive = (process for process in registry.listed(now) if registry.is_alive(process, now))
+    family = GaugeMetricFamily(PROCESSES.name, PROCESSES.help, labels=PROCESSES.labels)
+    for labels, count in sorted(Counter((process.version, process.stored_format) for process in alive).items()):
+        family.add_metric(labels, count)
+    return generate_latest(_Single(family)).decode()
 
 
 def _write(metric: Metric, values: Values) -> str:

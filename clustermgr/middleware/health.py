@@ -7,6 +7,7 @@ from django.db import Error
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils import timezone
 
+from clustermgr.upgrades import watch
 from clusters.ledger import sources
 from clusters.ledger.database_threads import renew_connections
 
@@ -27,7 +28,10 @@ def report_health(respond: Callable[[HttpRequest], HttpResponseBase]) -> Callabl
 
 
 def _is_healthy() -> bool:
-    """Return whether this process reaches its database, and the data of no cluster is old without a reason."""
+    """Return whether this process can use its database, and the data of no cluster is old without a reason."""
+    if watch.mismatch():
+        log.error("The database has another stored format than this process. Run `manage.py checkupgrade`.")
+        return False
     try:
         neglected = sources.neglected(timezone.now())
     except Error as error:

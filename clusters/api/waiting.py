@@ -16,7 +16,7 @@ from clusters.api import open_responses
 from clusters.api.caller import ApiRequest
 from clusters.api.open_responses import OpenResponse, release_request
 from clusters.api.permits import Permit
-from clusters.live import page_limit
+from clusters.live import page_limit, waits
 from clusters.live.hub import local_hub
 from clusters.live.viewers import PACE_SECONDS
 
@@ -65,6 +65,7 @@ class _Wait(Generic[T]):
         # Without ASGI, as in Django's test client, there is no event loop that could take over the request.
         self.has_loop = isinstance(request, ASGIRequest)
         self._cluster_id, self._value, self._read, self._is_ready = cluster_id, value, read, is_ready
+        self._woken, self._ended = asyncio.Event(), asyncio.Event()
         self._permit, self._language = Permit(request.caller, cluster_id), translation.get_language()
 
     async def body(
@@ -74,7 +75,7 @@ class _Wait(Generic[T]):
         if self.has_loop:
             await release_request()
         place = page_limit.open_page(self._permit.account) if counts else nullcontext()
-        with suppress(page_limit.TooManyPages), place:
+        with suppress(page_limit.TooManyPages), place, waits.open_wait(self._woken, self._ended):
             async with aclosing(spaces):
                 async for space in spaces:
                     yield space
@@ -82,11 +83,13 @@ class _Wait(Generic[T]):
 
     async def spaces(self, seconds: float, poll_seconds: float) -> AsyncGenerator[bytes]:
         """Wait for the value. Yield a space after each silence, which JSON allows before a value."""
-        hub, loop, woken = local_hub(), asyncio.get_running_loop(), asyncio.Event()
+        hub, loop, woken = local_hub(), asyncio.get_running_loop(), self._woken
         end, next_space = loop.time() + seconds, loop.time() + open_responses.SILENCE_SECONDS
         try:
             await hub.watch((self._cluster_id,), woken.set)
             while await self._read_again() and not self._is_ready(self._value) and loop.time() < end:
+                if self._ended.is_set():
+                    return
                 if loop.time() >= next_space:
                     next_space = loop.time() + open_responses.SILENCE_SECONDS
                     yield b" "

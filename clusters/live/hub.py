@@ -118,6 +118,8 @@ class Hub:
             self._change_permissions(message.get("user"))
             self._wake_all()
             return
+        if message["type"] not in ("advanced", "grants"):
+            return  # from a process of a newer version
         cluster = int(message["cluster"])
         mark = self._marks.get(cluster)
         if message["type"] == "grants":

@@ -13,7 +13,7 @@ class Process(models.Model):
     computer = models.CharField(max_length=255)
     pid = models.BigIntegerField()
     address = models.CharField(max_length=300, blank=True)  # empty if it serves no pages
-    controls = models.BooleanField()  # whether it was started with controllers
+    controls = models.BooleanField()  # whether it runs controllers
     version = models.CharField(max_length=100)
     stored_format = models.CharField(max_length=40)
     started_at = models.DateTimeField()

@@ -10,10 +10,14 @@
     MAX_RETRY_DELAY = 1500,
     MAX_CONNECT_DELAY = 1000,
     COUNT_STAYS = 3e3,
-    HEARTBEAT_STAYS = 1e3;
+    HEARTBEAT_STAYS = 1e3,
+    VERSION_ATTEMPTS = 8 /* to reach a process with the version of this page, while processes are being replaced */,
+    VERSION_DELAY = 200;
   const CLOSED_NORMALLY = 1000,
+    OTHER_VERSION = 4409,
     DO_NOT_RECONNECT = { 4403: 'refused', 4429: 'many' };
   const body = document.body,
+    version = document.documentElement.dataset.version,
     findBand = () => document.getElementById('band'),
     readPosition = () => document.getElementById('at').dataset,
     address = () => location.pathname + location.search;
@@ -28,6 +32,8 @@
     closedSince = 0,
     refusal = '' /* why the page must not reconnect */,
     isReloading = false,
+    otherVersions = 0 /* connections in a row that reached a process of another version */,
+    isOutdated = false,
     changes = 0;
 
   /* The older of two positions. Part of the page may have been requested before the latest frame, so it is older than that. */
@@ -83,8 +89,11 @@
         location.reload();
         return;
       }
-      /* If the user has selected or filtered something meanwhile, the next connection asks for that. */
-      if (address() === requested) {
+      if (fresh.documentElement.dataset.version !== version) {
+        attempts = VERSION_ATTEMPTS;
+        showOutdated();
+      } else if (address() === requested) {
+        /* If the user has selected or filtered something meanwhile, the next connection asks for that. */
         window.clusterConsole.replacePage(fresh);
         ({ position, token } = readPosition());
         changes += 1;
@@ -108,6 +117,7 @@
       lang: document.documentElement.lang,
       at: position,
       list: token,
+      version,
     });
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
     const mine = (socket = new WebSocket(`${scheme}://${location.host}/live/?${query}`));
@@ -117,7 +127,7 @@
       if (mine !== socket) return;
       wasAccepted = true;
       clearTimeout(timeout);
-      attempts = 0;
+      attempts = otherVersions = 0;
       lastMessage = Date.now();
       closedSince = 0;
       showHeartbeat();
@@ -134,6 +144,11 @@
       } else if (event.code in DO_NOT_RECONNECT) {
         refusal = DO_NOT_RECONNECT[event.code];
         showDisconnected();
+      } else if (event.code === OTHER_VERSION && ++otherVersions < VERSION_ATTEMPTS) {
+        timer = setTimeout(connect, Math.random() * VERSION_DELAY);
+      } else if (event.code === OTHER_VERSION) {
+        showOutdated();
+        retryLater();
       } else if (event.code !== CLOSED_NORMALLY || !isReloading) {
         showStatus('gone');
         retryLater();
@@ -151,7 +166,8 @@
     const options = { method: 'HEAD', cache: 'no-store', signal: AbortSignal.timeout(PROBE_TIMEOUT) };
     const answer = await fetch(icon, options).catch(() => null);
     if (mine !== probes || socket) return;
-    if (answer?.ok) timer = setTimeout(connect, attempts > 2 ? Math.random() * MAX_CONNECT_DELAY : 0);
+    /* Also after 404: another version may have another icon. */
+    if (answer?.status < 500) timer = setTimeout(connect, attempts > 2 ? Math.random() * MAX_CONNECT_DELAY : 0);
     else retryLater();
   };
   const retryLater = () => {
@@ -213,10 +229,17 @@
     showStatus('gone');
     if (!body.classList.contains('stale')) changes = 0;
     body.classList.add('stale');
-    showBand(refusal || 'lost');
+    showBand(refusal || (isOutdated && findBand().querySelector('[data-band="version"]') ? 'version' : 'lost'));
     dateOldTexts();
   };
+  /* The frames of another version do not fit this page. */
+  const showOutdated = () => {
+    isOutdated = true;
+    showDisconnected();
+    window.clusterConsole.loadNewVersion();
+  };
   const showConnected = () => {
+    isOutdated = false;
     showStatus('live');
     body.classList.remove('actions-off');
     if (!body.classList.contains('stale')) return;
@@ -272,7 +295,7 @@
       event.type === 'submit'
         ? event.target.matches('form[method="post" i]') && !event.target.closest('#person')
         : event.target.closest?.(ACTIONS);
-    if (!action) return;
+    if (!action || (isOutdated && window.clusterConsole.holdsInput(event.target))) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     if (!body.classList.contains('stale')) showDisconnected();

@@ -22,7 +22,7 @@ from clustermgr.backups.occupancy import exclusive_use
 from clusters.access import token_lists
 from clusters.audit.restoring import KeptLog, kept_log
 from clusters.ledger import ledger
-from clusters.models import ApiToken, Ledger, Screen
+from clusters.models import ApiToken, Ledger, Process, Screen
 
 
 class Command(BaseCommand):
@@ -66,7 +66,9 @@ class Command(BaseCommand):
                 )
         else:
             postgresql.restore(backup, connection.settings_dict)
-        call_command("migrate", verbosity=0)
+        # No process uses the database, although the backup lists those that ran when it was made.
+        call_command("migrate", verbosity=0, while_running=True)
+        Process.objects.all().delete()
         Session.objects.all().delete()  # a backup of another program may contain old sessions
         Session.objects.bulk_create(sessions)
         for key, at in revoked.items():

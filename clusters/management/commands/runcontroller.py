@@ -9,6 +9,8 @@ from django.core.management.base import BaseCommand
 from clustermgr.backups.occupancy import mark_in_use
 from clustermgr.garbage_collection import keep_collections_short
 from clustermgr.memory_arenas import share_memory_arenas
+from clustermgr.upgrades.refusals import require_own_format
+from clustermgr.upgrades.watch import Watch
 from clusters.management.workers import run_workers
 
 
@@ -19,6 +21,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         mark_in_use()
+        require_own_format()
         keep_collections_short()
         share_memory_arenas()
         asyncio.run(_run_until_signal())
@@ -26,7 +29,7 @@ class Command(BaseCommand):
 
 async def _run_until_signal() -> None:
     # Cancelling ends the leases, so that another process can take over at once.
-    services = asyncio.ensure_future(run_workers())
+    services = asyncio.ensure_future(Watch(run_workers).run())
     loop = asyncio.get_running_loop()
     for signal_number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(signal_number, services.cancel)

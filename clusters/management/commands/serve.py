@@ -20,7 +20,9 @@ from clustermgr.environment import number, origins, text
 from clustermgr.garbage_collection import keep_collections_short
 from clustermgr.memory_arenas import share_memory_arenas
 from clustermgr.server.request_size import limit_requests
-from clustermgr.server.websockets import LeanServer
+from clustermgr.server.stopping import StoppingServer
+from clustermgr.upgrades.refusals import require_own_format
+from clustermgr.upgrades.watch import Watch
 from clustermgr.web_address import browser_names, console_url, web_address
 from clusters.management.workers import run_workers
 
@@ -34,7 +36,7 @@ reactor: Any = twisted_reactor  # Twisted replaces this module at runtime, so it
 
 
 class Command(BaseCommand):
-    """Runs until SIGTERM or SIGINT, then ends its leases."""
+    """Runs until SIGTERM or SIGINT, then ends its leases and finishes its requests."""
 
     help = "Serve the console on HOST:PORT and control its clusters."
     _control: "asyncio.Task[None] | None" = None
@@ -57,10 +59,11 @@ class Command(BaseCommand):
         settings.ALLOWED_HOSTS += browser_names(host)
         settings.PEER_ADDRESS_IS_REAL = True
         mark_in_use()
+        require_own_format()
         keep_collections_short()
         share_memory_arenas()
         sys.setswitchinterval(SWITCH_SECONDS)
-        server: LeanServer = LeanServer(
+        server: StoppingServer = StoppingServer(
             application=import_string(settings.ASGI_APPLICATION),
             endpoints=[_endpoint(host, port)],
             ready_callable=lambda: self._ready(server, controls=not options["no_controllers"]),
@@ -79,14 +82,15 @@ class Command(BaseCommand):
         if self._control is not None and not self._control.cancelled():
             self._control.result()  # raises what stopped the controllers
 
-    def _ready(self, server: LeanServer, *, controls: bool) -> None:
+    def _ready(self, server: StoppingServer, *, controls: bool) -> None:
         """Start the controllers when the loop starts, and stop them before it ends."""
         server.use_lean_sockets()
         limit_requests(server)
         reactor.callWhenRunning(self._announce, server)
-        if not controls:
-            return
-        control = self._control = asyncio.get_event_loop().create_task(run_workers())
+        watch = Watch(run_workers if controls else None, server.end_open_pages)
+        watch.prepare_pages()
+        address = web_address(*server.listening_addresses[0])
+        control = self._control = asyncio.get_event_loop().create_task(watch.run(address))
         control.add_done_callback(_stop_on_failure)
         reactor.addSystemEventTrigger("before", "shutdown", _finish, control)
 
