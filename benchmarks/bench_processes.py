@@ -11,6 +11,7 @@ import time
 from argparse import ArgumentParser, Namespace
 from collections import Counter
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from itertools import count
 from pathlib import Path
@@ -126,16 +127,19 @@ class Load:
 def measure(options: Namespace) -> dict[str, Figures]:
     """Start both installations, and let them take turns."""
     add_clusters = ADD_CLUSTERS.format(count=options.clusters, nodes=NODES, machines=MACHINES)
+    installations = {name: Installation(options.checkout.resolve(), n, add_clusters) for name, n in PROCESSES.items()}
+
+    def prepare(installation: Installation) -> Load:
+        load = Load(stops.enter_context(installation), options)
+        load.open_pages()
+        load.change(3)  # the first update of a page is larger, and each process loads its templates
+        return load
+
     with ExitStack() as stops:
-        installations = {
-            name: stops.enter_context(Installation(options.checkout.resolve(), processes, add_clusters))
-            for name, processes in PROCESSES.items()
-        }
-        loads = {name: Load(installation, options) for name, installation in installations.items()}
-        for name, load in loads.items():
-            load.open_pages()
-            load.change(3)  # the first update of a page is larger, and each process loads its templates
-            print(f"{name}:", *(process.pid for process in installations[name].processes), file=sys.stderr)
+        with ThreadPoolExecutor() as threads:
+            loads = dict(zip(installations, threads.map(prepare, installations.values()), strict=True))
+        for name, installation in installations.items():
+            print(f"{name}:", *(process.pid for process in installation.processes), file=sys.stderr)  # for a profiler
         for _ in range(options.rounds):
             for load in loads.values():
                 load.measure_round()
