@@ -13,6 +13,7 @@ from clusters.alerts.address_formats import Parsed
 from clusters.alerts.channels import SERVICES
 from clusters.models import AlertAddress, ApprovalRule, Cluster, Wall
 from clusters.operations.services import add_cluster
+from vms.screens import tickets
 
 NODES, MACHINES = 8, 12
 
@@ -30,6 +31,11 @@ def populate(slugs: list[str], guarded: str, people: int, password: str, alerts:
         "token": tokens.create(script, "script", ["admin"], timezone.now())[1],
         "sessions": [_session(User.objects.create_superuser(f"person-{number}")) for number in range(people)],
     }
+
+
+def issue_ticket(slug: str, role: str, name: str, session: str) -> str:
+    """Return a ticket for the screen of a machine. Pages issue none for simulated machines."""
+    return tickets.issue(Cluster.objects.get(slug=slug), role, User.objects.get(username=name), session)
 
 
 def _add_cluster(slug: str) -> Cluster:

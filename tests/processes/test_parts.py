@@ -101,10 +101,12 @@ def test_a_screen_is_connected_shows_its_wall_and_is_revoked(company: Company, p
 def test_a_ticket_for_the_screen_of_a_machine_is_valid_once(company: Company, places: tuple[int, int, int]) -> None:
     """A simulated machine has no screen to transfer: the process that accepts the ticket says so."""
     anna, role = signed_in(company, "anna", places), company.script.items(f"{CLUSTER}/machines")[-1]["id"]
-    ticket = anna.at(places[0]).form(f"/{CLUSTER}/roles/{role}/screen/ticket/").json()["ticket"]
+    ticket = company.site.call(
+        "tests.processes.population.issue_ticket", GUARDED, role, "anna", anna.cookies["sessionid"]
+    )
     address = f"/screen/?cluster={GUARDED}&role={role}&ticket={ticket}"
     with anna.at(places[1]).websocket(address) as socket:
-        assert "simulated" in json.loads(socket.recv(PATIENCE_SECONDS))["reason"]
+        assert "no real screen" in json.loads(socket.recv(PATIENCE_SECONDS))["reason"]
     with anna.at(places[2]).websocket(address) as socket:
         assert close_code(socket) == REFUSED
 

@@ -5,6 +5,7 @@ from collections.abc import Callable
 
 PATIENCE_SECONDS = 180  # only a fault takes so long, or a very busy computer
 PAUSE_SECONDS = 0.25
+TELL_SECONDS = 30
 
 
 def wait_until(is_done: Callable[[], object], what: str, seconds: float = PATIENCE_SECONDS) -> None:
@@ -14,7 +15,10 @@ def wait_until(is_done: Callable[[], object], what: str, seconds: float = PATIEN
 
 def wait_for_none(left: Callable[[], object], what: str, seconds: float = PATIENCE_SECONDS) -> None:
     """Return when the function returns nothing. Raises AssertionError with its last result."""
-    end = time.monotonic() + seconds
+    began = told = time.monotonic()
     while rest := left():
-        assert time.monotonic() < end, f"waited {seconds:.0f} s until {what}: {str(rest)[:2000]}"
+        assert time.monotonic() < began + seconds, f"waited {seconds:.0f} s until {what}: {str(rest)[:2000]}"
+        if time.monotonic() > told + TELL_SECONDS:
+            told = time.monotonic()
+            print(f"waiting for {told - began:.0f} s until {what}: {str(rest)[:400]}", flush=True)
         time.sleep(PAUSE_SECONDS)
