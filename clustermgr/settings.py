@@ -153,7 +153,7 @@ METRICS_TOKEN = secret("CLUSTERMGR_METRICS_TOKEN")
 METRICS_PER_ROLE = is_on("CLUSTERMGR_METRICS_PER_ROLE")
 
 # Times, in the unit at the end of each name
-FRAME_PACE_MILLISECONDS = 150  # a browser gets at most one update in this time
+FRAME_PACE_MILLISECONDS = 80  # a browser gets at most one update in this time
 HEARTBEAT_SECONDS = 10  # the position is repeated, in case a notification was lost
 STALE_AFTER_SECONDS = 15  # after this time without a response, the quorum of a cluster is shown as unknown
 LEASE_SECONDS = 15  # a controller that does not renew its lease for this long loses its cluster

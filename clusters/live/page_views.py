@@ -257,6 +257,11 @@ def _split_operations(context: Mapping[str, Any]) -> Split:
     return Split(("clusters/_tray.html", "tray", pane), tuple(op.dom_id for op in pane.ops), (heading, *pieces))
 
 
+def _notices_as_one(context: Mapping[str, Any]) -> Split:
+    """Have the notifications rendered only if they differ, which they do after few changes of roles."""
+    return Split(("clusters/_notices.html", "notices", context["notices"]), context["notices"], ())
+
+
 regions.register(
     Region("strip", "clusters/_strip.html", EVERY_KIND, _presented("strip", present_strip)),
     Region(
@@ -267,7 +272,11 @@ regions.register(
         split=_split_operations,
     ),
     Region(
-        "notices", "clusters/_notices.html", frozenset({"incident", "role", SOURCE}), _presented("notices", notices)
+        "notices",
+        "clusters/_notices.html",
+        frozenset({"incident", "role", SOURCE}),
+        _presented("notices", notices),
+        split=_notices_as_one,
     ),
     Region("tree", "clusters/_treeitem.html", EVERY_KIND, _presented("item", cluster_item), split=_split_tree),
     Region("line", "clusters/_line.html", EVERY_KIND, _presented("line", present_line)),

@@ -22,7 +22,8 @@ from clusters.live.regions import View
 from clusters.live.updates import Frame, Page
 
 PACE_SECONDS = settings.FRAME_PACE_MILLISECONDS / 1000
-BURST_SECONDS = 3 * PACE_SECONDS
+LONGEST_PAUSE_SECONDS = 0.15
+BURST_SECONDS = 0.45
 """Updates of so much time may follow each other without a pause: one operation changes its cluster several times."""
 PENDING_LIST_SECONDS = 1.0
 
@@ -147,7 +148,7 @@ def pause_after(took: float) -> float:
 
     The pace counts from request to request. Slow frames are followed by a longer pause, to leave time for other work.
     """
-    return max(PACE_SECONDS - took, min(took, PACE_SECONDS))
+    return max(PACE_SECONDS - took, min(took, LONGEST_PAUSE_SECONDS))
 
 
 _GROUPS: WeakKeyDictionary[AbstractEventLoop, dict[View, Viewers]] = WeakKeyDictionary()

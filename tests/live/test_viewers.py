@@ -178,9 +178,9 @@ async def test_the_pause_begins_when_the_update_is_requested(
     assert group._pause.when() < times[0] + viewers.PACE_SECONDS
 
 
-@pytest.mark.parametrize(("took", "pause"), [(0, 0.15), (0.05, 0.1), (0.1, 0.1), (0.5, 0.15)])
+@pytest.mark.parametrize(("took", "pause"), [(0, 0.08), (0.03, 0.05), (0.1, 0.1), (0.5, 0.15)])
 def test_frames_are_requested_at_an_even_pace_unless_they_take_long(took: float, pause: float) -> None:
-    assert viewers.PACE_SECONDS == 0.15
+    assert viewers.PACE_SECONDS == 0.08
     assert viewers.pause_after(took) == pytest.approx(pause)
 
 

@@ -3,12 +3,15 @@
 from dataclasses import dataclass
 from datetime import datetime
 
+from django.db.models import QuerySet
+
 from clusters.domain.incidents.causes import by_cause, lost_paths
 from clusters.domain.incidents.incident import SETTLED
 from clusters.domain.keys import Key
 from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
-from clusters.presenters.current_state import cached_until_change
+from clusters.models.lookups import Prepared
+from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.until_moment import open_incidents
 
 
@@ -32,8 +35,15 @@ class Cause:
 @cached_until_change
 def open_causes(cluster: Cluster) -> tuple[Cause, ...]:
     """Return the causes of all open incidents."""
-    rows = open_incidents(cluster, Incident.objects.filter(cluster=cluster).defer("earlier").order_by("pk"))
+    rows = open_incidents(cluster, _incidents(cluster.pk)) if moment_of(cluster) else _open_now(cluster.pk)
     return tuple(_cause(incidents) for incidents in by_cause(rows, cause_of_row))
+
+
+def _incidents(cluster: int) -> QuerySet[Incident]:
+    return Incident.objects.filter(cluster=cluster).defer("earlier").order_by("pk")
+
+
+_open_now = Prepared(lambda cluster: _incidents(cluster).filter(ended_at=None))
 
 
 def _cause(incidents: list[Incident]) -> Cause:

@@ -13,6 +13,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.storage_pools import StoragePool
 from clusters.models import Cluster
+from clusters.presenters.addresses import page_address
 from clusters.presenters.lists.causes import Cause, open_causes
 from clusters.presenters.lists.quorum import QuorumWords
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, RoleCounts, role_severity
@@ -67,8 +68,8 @@ def find_issues(cluster: Cluster, state: State, quorum: QuorumWords, failure: st
     issues = [
         *_quorum_issues(cluster, quorum, failure),
         *_node_issues(cluster.slug, state, names),
-        *_issues_of(state.all(Disk), states.DISK, reverse("storage", args=[cluster.slug]), names),
-        *_issues_of(state.all(Network), states.NETWORK, reverse("networks", args=[cluster.slug]), names),
+        *_issues_of(state.all(Disk), states.DISK, page_address("storage", cluster.slug), names),
+        *_issues_of(state.all(Network), states.NETWORK, page_address("networks", cluster.slug), names),
         *_pool_issues(cluster.slug, state, names),
         *worst_roles,
     ]
@@ -130,7 +131,7 @@ def _joined_volumes(issue: Issue, volumes: Sequence[Issue], cause: Cause, names:
 
 
 def _quorum_issues(cluster: Cluster, quorum: QuorumWords, failure: str) -> Iterator[Issue]:
-    overview = reverse("cluster", args=[cluster.slug])
+    overview = page_address("cluster", cluster.slug)
     if quorum.severity >= NEEDS_ATTENTION:
         mark = states.mark(states.CLUSTER, quorum.severity)
         text = " ".join(part for part in (f"{quorum.sentence}.", failure) if part)
@@ -143,7 +144,7 @@ def _quorum_issues(cluster: Cluster, quorum: QuorumWords, failure: str) -> Itera
 def _node_issues(slug: str, state: State, names: Names) -> Iterator[Issue]:
     for node in state.nodes():
         if (level := states.node_severity(node)) >= NEEDS_ATTENTION:
-            mark, link = states.node_mark(node), reverse("node", args=[slug, node.id])
+            mark, link = states.node_mark(node), page_address("node", slug, node.id)
             yield Issue(level, "node", node.id, node.name, mark, sentence(node.information, names), link)
 
 

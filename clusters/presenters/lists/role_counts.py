@@ -14,7 +14,7 @@ from clusters.domain.changes import Change
 from clusters.domain.items import Role
 from clusters.domain.replication import UNHEALTHY
 from clusters.domain.state import State
-from clusters.domain.states import INTERNAL_ROLES
+from clusters.domain.states import INTERNAL_ROLES, RoleType
 from clusters.ledger import snapshots
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
@@ -32,13 +32,15 @@ def role_severity(role: Role) -> int:
 
 @dataclass(frozen=True, slots=True)
 class RoleCounts:
-    """The numbers of roles by status, owner node, severity and quick filter, and the roles that need attention."""
+    """The numbers of roles by status, owner node, severity and quick filter, the roles that need attention, and the ids
+    of the groups with core resources."""
 
     statuses: Counter[str]
     owners: Counter[str]
     severity: Counter[int]
     chips: Counter[str]
     with_issues: dict[str, Role]
+    core: frozenset[str]
 
     @property
     def total(self) -> int:
@@ -85,6 +87,7 @@ snapshots.on_removal(forget)
 def count(state: State) -> RoleCounts:
     """Count all roles."""
     roles = [role for role in state.all(Role) if role.type not in INTERNAL_ROLES]
+    core = RoleType.CORE
     severities = list(map(role_severity, roles))
     return RoleCounts(
         Counter(map(attrgetter("status"), roles)),
@@ -92,6 +95,7 @@ def count(state: State) -> RoleCounts:
         Counter(severities),
         +Counter({chip.name: chip.count(roles) for chip in KINDS["role"].chips}),
         {role.id: role for role, severity in zip(roles, severities, strict=True) if severity >= NEEDS_ATTENTION},
+        frozenset(role.id for role in state.all(Role) if role.type == core),
     )
 
 
@@ -105,10 +109,12 @@ def apply_changes(counts: RoleCounts, changes: Sequence[Change]) -> RoleCounts:
 def _updated(counts: RoleCounts, removed: Iterable[Any], added: Iterable[Any]) -> RoleCounts:
     statuses, owners = counts.statuses.copy(), counts.owners.copy()
     severity, chips = counts.severity.copy(), counts.chips.copy()
-    with_issues = dict(counts.with_issues)
+    with_issues, core = dict(counts.with_issues), counts.core
     for sign, roles in ((-1, removed), (1, added)):
         for role in roles:
             if role.type in INTERNAL_ROLES:
+                if role.type == RoleType.CORE:
+                    core = core | {role.id} if sign > 0 else core - {role.id}
                 continue
             statuses[role.status] += sign
             owners[role.owner] += sign
@@ -118,4 +124,4 @@ def _updated(counts: RoleCounts, removed: Iterable[Any], added: Iterable[Any]) -
             with_issues.pop(role.id, None)
             if sign > 0 and role_severity(role) >= NEEDS_ATTENTION:
                 with_issues[role.id] = role
-    return RoleCounts(+statuses, +owners, +severity, +chips, with_issues)
+    return RoleCounts(+statuses, +owners, +severity, +chips, with_issues, core)

@@ -75,11 +75,15 @@ class Summary:
         is_seen = self.issues and self.are_issues_seen and not self.contact.failing_since
         return replace(self.mark, tone="calm") if is_seen else self.mark
 
+    @property
+    def seen_nodes(self) -> frozenset[str]:
+        """The ids of the nodes whose issues users have acknowledged."""
+        return frozenset(issue.id for issue in self.issues if issue.seen_by and issue.kind == "node")
+
     def node_mark(self, node: Node) -> StateMark:
         """Return the mark of a node. It has no colour if users have acknowledged what is wrong."""
         mark = states.node_mark(node)
-        is_seen = any(issue.seen_by and (issue.kind, issue.id) == ("node", node.id) for issue in self.issues)
-        return replace(mark, tone="calm") if is_seen else mark
+        return replace(mark, tone="calm") if node.id in self.seen_nodes else mark
 
     @property
     def simulated(self) -> bool:

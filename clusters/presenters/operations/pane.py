@@ -16,6 +16,7 @@ from clusters.domain.operations import OPEN, Status
 from clusters.domain.undo import UNDO_PERIOD
 from clusters.incidents.acknowledging import unseen
 from clusters.models import Cluster, Operation
+from clusters.models.lookups import Prepared
 from clusters.operations import repeating, undoing
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.words import counts, states
@@ -101,8 +102,7 @@ _WRONG = [status for status, group in _GROUPS.items() if group in ("failed", "un
 @cached_until_change
 def tray(cluster: Cluster) -> Tray:
     """Return open operations, then the last ones that ended. Recent failures are always included."""
-    operations = Operation.objects.filter(cluster=cluster)
-    listed = _listed(operations)
+    listed = _listed(cluster)
     subjects = [operation.subject for operation in listed if operation.subject_kind == "role"]
     state = state_of(cluster)
     roles = {key: state.find(Role, key) for key in subjects}
@@ -113,7 +113,7 @@ def tray(cluster: Cluster) -> Tray:
         for row in listed
     )
     counts_by_group: Counter[str] = Counter()
-    for status, count in operations.order_by().values_list("status").annotate(Count("pk")):
+    for status, count in count_by_status(cluster).items():
         counts_by_group[_GROUPS.get(status, "unknown")] += count
     return Tray(
         cluster.slug, ops, counts_by_group["running"], counts_by_group["queued"], counts_by_group["done"],
@@ -123,9 +123,15 @@ def tray(cluster: Cluster) -> Tray:
     )  # fmt: skip
 
 
+@cached_until_change
+def count_by_status(cluster: Cluster) -> dict[str, int]:
+    """Return how many operations the cluster has now."""
+    return dict(_statuses(cluster.pk))
+
+
 def _unseen_failures(cluster: Cluster) -> int:
     """Return the number of failed operations whose incidents are open and not acknowledged."""
-    requests = list(unseen(cluster.pk).filter(rule=RuleCode.OPERATION_FAILED).values_list("key", flat=True))
+    requests = [key for (key,) in _unseen_requests(cluster.pk)]
     if not requests:
         return 0
     failed = Operation.objects.filter(cluster=cluster, status=Status.FAILED)
@@ -145,12 +151,27 @@ def _of_any(operation: Operation, cluster: Cluster) -> Op:
     return present_op(operation, names_of(state), cluster.slug, role)
 
 
-def _listed(operations: QuerySet[Operation]) -> list[Operation]:
-    running = list(operations.filter(status__in=_OPEN).order_by("id")[:MAX_OPEN])
-    # An operation may end between the two queries. Without `exclude` it would be listed twice.
-    ended = operations.exclude(status__in=_OPEN).exclude(pk__in=[operation.pk for operation in running])
-    newest = ended.order_by("-ended_at", "-id")
-    recent = {row.pk: row for row in (*newest[:MAX_ENDED], *newest.filter(status__in=_WRONG)[:MAX_ENDED])}.values()
+def _ended(cluster: int) -> QuerySet[Operation]:
+    return Operation.objects.filter(cluster=cluster).exclude(status__in=_OPEN).order_by("-ended_at", "-id")
+
+
+_oldest_open = Prepared(
+    lambda cluster: Operation.objects.filter(cluster=cluster, status__in=_OPEN).order_by("id")[:MAX_OPEN]
+)
+_last_ended = Prepared(lambda cluster: _ended(cluster)[:MAX_ENDED])
+_last_wrong = Prepared(lambda cluster: _ended(cluster).filter(status__in=_WRONG)[:MAX_ENDED])
+_statuses = Prepared(
+    lambda cluster: Operation.objects.filter(cluster=cluster).order_by().values_list("status").annotate(Count("pk"))
+)
+_unseen_requests = Prepared(lambda cluster: unseen(cluster).filter(rule=RuleCode.OPERATION_FAILED).values_list("key"))
+
+
+def _listed(cluster: Cluster) -> list[Operation]:
+    running = _oldest_open(cluster.pk)
+    # An operation may end between the queries, and must not be listed twice.
+    ended = (*_last_ended(cluster.pk), *_last_wrong(cluster.pk))
+    listed = {operation.pk for operation in running}
+    recent = {row.pk: row for row in ended if row.pk not in listed}.values()
     return running + sorted(recent, key=lambda row: (row.ended_at or row.requested_at, row.pk), reverse=True)
 
 

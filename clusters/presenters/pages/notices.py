@@ -16,6 +16,7 @@ from clusters.domain.incidents.rules import RuleCode
 from clusters.incidents.acknowledging import unseen
 from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
+from clusters.models.lookups import Prepared
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.incidents.listing import present_incident_line
 from clusters.presenters.words.copies import marked_name
@@ -23,6 +24,8 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
 MAX_ENTRIES = 6  # of one cluster
+
+_unseen = Prepared(unseen)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +58,7 @@ class Notices:
 @cached_until_change
 def notices(cluster: Cluster) -> Notices:
     """Return the notifications of a cluster, newest first."""
-    causes = by_cause(unseen(cluster.pk), cause_of_row)
+    causes = by_cause(_unseen(cluster.pk), cause_of_row)
     return Notices(
         cluster.slug, marked_name(cluster), tuple(_notice(cluster, rows) for rows in causes[:MAX_ENTRIES]), len(causes)
     )

@@ -5,10 +5,13 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.models import Cluster, PatchingRun
+from clusters.models.lookups import Prepared
 from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.words.states import StateMark
 from clusters.runs.patching import run_of
+
+_open_runs = Prepared(lambda cluster: PatchingRun.objects.filter(cluster=cluster, ended_at=None)[:1])
 
 
 @cached_until_change
@@ -16,7 +19,7 @@ def open_patching(cluster: Cluster) -> StateLink | None:
     """Return how far the open run of the cluster is, or that it waits for a person. None if there is no open run."""
     if moment_of(cluster):
         return _earlier_patching(cluster)
-    row = PatchingRun.objects.filter(cluster=cluster, ended_at=None).first()
+    row = next(iter(_open_runs(cluster.pk)), None)
     if row is None:
         return None
     run = run_of(row)

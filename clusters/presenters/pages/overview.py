@@ -5,22 +5,26 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
 
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from clusters.domain.cluster_changes import core_state
 from clusters.domain.commands import CLUSTER
-from clusters.domain.items import ClusterInfo, Network, Role, Witness
+from clusters.domain.items import ClusterInfo, Network, Witness
 from clusters.domain.properties import has_effect
-from clusters.domain.states import QuorumModel, RoleType, WitnessKind
+from clusters.domain.states import QuorumModel, WitnessKind
 from clusters.models import Cluster, ValidationRun
+from clusters.models.lookups import Prepared
+from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
 from clusters.presenters.details.details import Subject
 from clusters.presenters.details.places import selected
 from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import Fact, Facts, Note, Table, TableRow
 from clusters.presenters.lists.issues import MAX_ISSUES
+from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.rows import href
 from clusters.presenters.pages.pools import pool_table
 from clusters.presenters.pages.start import ClusterLine, present_line
@@ -63,13 +67,14 @@ def present_overview(cluster: Cluster) -> Overview:
     subject = Subject(cluster, state, names_of(state), "cluster", "self", info, {})
     notes = _notes(subject, info) if info else ()
     if protected := protected_objects_text(state):
-        notes += (Note("", protected, "", reverse("protections", args=[cluster.slug]), _("Show protected objects")),)
+        notes += (Note("", protected, "", page_address("protections", cluster.slug), _("Show protected objects")),)
     panels = tuple(address(cluster.slug) for address in PANELS)
     line = present_line(cluster, max_issues=MAX_ISSUES)
     facts = Facts(()) if info is None else Facts((_quorum(subject, info), _host_and_networks(subject, line)))
     properties, pools = _properties(info, subject.names), pool_table(state, subject.names)
-    core, protection = _core_resources(subject), protection_line(cluster, state, CLUSTER)
-    return Overview(line, facts, core, _core_owner(subject), properties, notes, panels, pools, protection)
+    core_roles = sorted(role_counts(cluster).core)
+    core, protection = _core_resources(subject, core_roles), protection_line(cluster, state, CLUSTER)
+    return Overview(line, facts, core, _core_owner(subject, core_roles), properties, notes, panels, pools, protection)
 
 
 def _notes(subject: Subject, info: ClusterInfo) -> tuple[Note, ...]:
@@ -83,7 +88,7 @@ def _quorum(subject: Subject, info: ClusterInfo) -> tuple[Fact, ...]:
     model = values.word(values.QUORUM_MODELS, info.quorum_model)
     dynamic = str(values.DYNAMIC_QUORUM) if info.dynamic_quorum and info.quorum_model != QuorumModel.DISK_ONLY else ""
     return (
-        Fact(_("Quorum"), model, reverse("quorum", args=[subject.cluster.slug]), hint=dynamic),
+        Fact(_("Quorum"), model, page_address("quorum", subject.cluster.slug), hint=dynamic),
         Fact(_("Votes"), votes),
         _witness_fact(subject.state.find(Witness, "witness")),
     )
@@ -107,20 +112,28 @@ def _host_and_networks(subject: Subject, line: ClusterLine) -> tuple[Fact, ...]:
     slug, networks = subject.cluster.slug, sorted(network.name for network in subject.state.all(Network))
     return (
         Fact(_("Current Host Server"), subject.names.get(host, "–"), address),
-        Fact(_("Networks"), ", ".join(networks) or "–", reverse("networks", args=[slug])),
+        Fact(_("Networks"), ", ".join(networks) or "–", page_address("networks", slug)),
         *_recent_events(line),
         _validation(subject.cluster),
     )
 
 
+def _validations(cluster: int) -> QuerySet[ValidationRun]:
+    return ValidationRun.objects.filter(cluster=cluster).defer("run")
+
+
+_last_validation = Prepared(lambda cluster: _validations(cluster)[:1])
+
+
 def _validation(cluster: Cluster) -> Fact:
     """Return the result of the newest validation report."""
-    moment, runs = moment_of(cluster), ValidationRun.objects.filter(cluster=cluster).defer("run")
-    label, newest = _("Validation"), (runs.filter(requested_at__lt=moment.wall) if moment else runs).first()
+    moment = moment_of(cluster)
+    runs = _validations(cluster.pk).filter(requested_at__lt=moment.wall)[:1] if moment else _last_validation(cluster.pk)
+    label, newest = _("Validation"), next(iter(runs), None)
     if moment and newest and newest.ended_at and newest.ended_at >= moment.wall:
         newest.ended_at = None
     if newest is None:
-        return Fact(label, _("Not validated yet"), reverse("validation", args=[cluster.slug]))
+        return Fact(label, _("Not validated yet"), page_address("validation", cluster.slug))
     word = _("In progress")
     if newest.ended_at:
         word = _result(cluster.pk, newest.pk, newest.seq, newest.requested_at, get_language())
@@ -162,9 +175,8 @@ def _properties(info: ClusterInfo | None, names: Names) -> Facts:
     return Facts((facts[:half], facts[half:]))
 
 
-def _core_resources(subject: Subject) -> Table:
+def _core_resources(subject: Subject, core_roles: list[str]) -> Table:
     """Return the core resources of the cluster: its name and address, and the witness."""
-    core_roles = [role.id for role in subject.state.all(Role) if role.type == RoleType.CORE]
     witness = subject.state.find(Witness, "witness")
     rows = list(_name_and_address(subject)) if not core_roles else []
     rows += [_witness_row(subject, witness)] if witness and witness.type != WitnessKind.NONE else []
@@ -185,11 +197,11 @@ def _core_resources(subject: Subject) -> Table:
     return Table(_("Cluster Core Resources"), heads, tuple(rows), _("This cluster reports no core resources."))
 
 
-def _core_owner(subject: Subject) -> str:
+def _core_owner(subject: Subject, core_roles: list[str]) -> str:
     """Return the owner node of the core resources, or "" for a cluster without them. Such a cluster has a host server,
     too."""
     info = subject.state.cluster
-    has_core = info.address or any(role.type == RoleType.CORE for role in subject.state.all(Role))
+    has_core = info.address or core_roles
     if not has_core or not info.current_host:
         return ""
     return _("Owner Node: %(node)s") % {"node": subject.names.get(info.current_host, info.current_host)}

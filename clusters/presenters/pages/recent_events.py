@@ -3,13 +3,16 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import lru_cache
+from typing import Any
 
-from django.db.models import Count
+from django.db.models import Count, QuerySet
 from django.urls import reverse
 from django.utils.translation import ngettext
 
 from clusters.domain.periods import Period
 from clusters.models import Cluster, LogEntry
+from clusters.models.lookups import Prepared
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.conditions import Conditions
 from clusters.presenters.lists.specification import ListSpec
@@ -17,6 +20,7 @@ from clusters.presenters.until_moment import happened
 
 RECENT = timedelta(days=1)
 WARNING = 2
+MAX_ADDRESSES = 1024
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,21 +40,36 @@ def recent_events(cluster: Cluster, at: datetime) -> RecentEvents:
     reset_at = cluster.events_reset_at
     reset_at = reset_at if reset_at is not None and reset_at > at - RECENT else None
     reset_at = None if reset_at and moment_of(cluster) and reset_at >= at else reset_at
-    recent = LogEntry.objects.filter(
-        happened(cluster), cluster=cluster, level__gte=WARNING, at__gte=reset_at or at - RECENT
-    )
-    count_by_level = dict(recent.order_by("-level").values_list("level").annotate(Count("id")))
+    counted = ", ".join(_level_counts(count_by_level(cluster, reset_at or at - RECENT)))
+    return RecentEvents(counted, _address(cluster.slug, reset_at), reset_at)
+
+
+def count_by_level(cluster: Cluster, since: datetime) -> dict[int, int]:
+    """Return the numbers of warnings and worse events since this moment of cluster time."""
+    if moment_of(cluster):
+        return dict(_levels(cluster.pk, since).filter(happened(cluster)))
+    return dict(_present_levels(cluster.pk, since))
+
+
+def _levels(cluster: int, since: datetime) -> QuerySet[Any, Any]:
+    recent = LogEntry.objects.filter(cluster=cluster, level__gte=WARNING, at__gte=since)
+    return recent.order_by("-level").values_list("level").annotate(Count("id"))
+
+
+_present_levels = Prepared(_levels)
+
+
+@lru_cache(maxsize=MAX_ADDRESSES)
+def _address(slug: str, reset_at: datetime | None) -> str:
     period = Period(since=reset_at.isoformat(timespec="minutes")) if reset_at else Period("day")
     query = ListSpec("event", chip="critical,error,warning", sort="at", conditions=Conditions(period)).url()
-    return RecentEvents(
-        ", ".join(_level_counts(count_by_level)), reverse("events", args=[cluster.slug]) + query, reset_at
-    )
+    return reverse("events", args=[slug]) + query
 
 
-def _level_counts(count_by_level: dict[int, int]) -> Iterator[str]:
-    if count := count_by_level.get(4, 0):
+def _level_counts(by_level: dict[int, int]) -> Iterator[str]:
+    if count := by_level.get(4, 0):
         yield ngettext("%(count)s critical", "%(count)s critical", count) % {"count": count}
-    if count := count_by_level.get(3, 0):
+    if count := by_level.get(3, 0):
         yield ngettext("%(count)s error", "%(count)s errors", count) % {"count": count}
-    if count := count_by_level.get(2, 0):
+    if count := by_level.get(2, 0):
         yield ngettext("%(count)s warning", "%(count)s warnings", count) % {"count": count}

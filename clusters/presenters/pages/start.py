@@ -1,17 +1,19 @@
 """The start page: a line for each cluster, objects that need attention, operations and moves."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import lru_cache
 
 from django.urls import reverse
+from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 
-from clusters.domain.items import Role
+from clusters.domain.items import Node, Role
 from clusters.domain.states import INTERNAL_ROLES
 from clusters.domain.windows_versions import windows_version
 from clusters.models import Cluster, Transition
+from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_any_change, cached_until_change, state_of
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
@@ -30,6 +32,7 @@ MAX_ISSUES_ON_LINE = 4
 MAX_ISSUES = 10
 MAX_OPERATIONS = 8
 MAX_MOVES = 4
+MAX_CACHED_NODES = 4096
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,21 +84,14 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
         cluster=cluster.pk,
         slug=cluster.slug,
         name=cluster.name,
-        href=reverse("roles", args=[cluster.slug]),
+        href=page_address("roles", cluster.slug),
         mark=summary.page_mark,
         tone=summary.page_mark.tone,
         description=_description(summary),
         quorum=f"{summary.quorum.sentence}.",
         witness=summary.quorum.witness,
         votes=summary.quorum.votes,
-        nodes=tuple(
-            NodeBox(
-                f"{node.name}: {states.node_mark(node).word}",
-                summary.node_mark(node),
-                reverse("node", args=[cluster.slug, node.id]),
-            )
-            for node in summary.nodes
-        ),
+        nodes=_node_boxes(summary),
         nodes_up=""
         if summary.never_responded
         else summary.mark_if_old(_("%(up)s of %(all)s up") % {"up": up, "all": len(summary.nodes)}),
@@ -109,6 +105,19 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
         speed=summary.info.speed if summary.info else 1.0,
         hint=summary.hint,
     )
+
+
+def _node_boxes(summary: Summary) -> tuple[NodeBox, ...]:
+    seen, language = summary.seen_nodes, get_language()
+    return tuple(_node_box(summary.slug, node, node.id in seen, language) for node in summary.nodes)
+
+
+@lru_cache(maxsize=MAX_CACHED_NODES)
+def _node_box(slug: str, node: Node, is_seen: bool, _language: str | None) -> NodeBox:
+    """Return the box of a node. It has no colour if users have acknowledged what is wrong."""
+    mark = states.node_mark(node)
+    shown = replace(mark, tone="calm") if is_seen else mark
+    return NodeBox(f"{node.name}: {mark.word}", shown, page_address("node", slug, node.id))
 
 
 def _description(summary: Summary) -> str:

@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -11,6 +10,7 @@ from clusters.domain.items import Node
 from clusters.domain.node_losses import Loss
 from clusters.domain.states import DrainState
 from clusters.models import Cluster
+from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cache_id, cached_until_change, state_of
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
@@ -60,10 +60,10 @@ def present_strip(cluster: Cluster) -> Strip:
     worst = summary.issues[0] if summary.issues else None
     return Strip(
         slug=cluster.slug,
-        href=reverse("cluster", args=[cluster.slug]),
+        href=page_address("cluster", cluster.slug),
         mark=summary.page_mark,
         headline=_headline(summary, worst),
-        headline_href=worst.href if worst else reverse("cluster", args=[cluster.slug]),
+        headline_href=worst.href if worst else page_address("cluster", cluster.slug),
         quorum=summary.quorum.sentence,
         quorum_tone=states.TONES[summary.quorum.severity],
         witness=summary.quorum.witness,
@@ -71,7 +71,7 @@ def present_strip(cluster: Cluster) -> Strip:
         capacity=summary.mark_if_old(capacity),
         capacity_tone="calm" if summary.contact.old else capacity_tone,
         drains=tuple(
-            StateLink(_drain(node, summary), reverse("node", args=[cluster.slug, node.id]))
+            StateLink(_drain(node, summary), page_address("node", cluster.slug, node.id))
             for node in summary.nodes
             if node.paused or node.drain != DrainState.NONE
         )[:3],

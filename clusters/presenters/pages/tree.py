@@ -2,24 +2,27 @@
 
 from collections.abc import Container, Iterator
 from dataclasses import dataclass, replace
-from datetime import timedelta
 from functools import lru_cache
 
-from django.urls import reverse
+from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node
 from clusters.domain.keys import Key, dom_id
-from clusters.models import Cluster, LogEntry
-from clusters.presenters.current_state import cached_until_change
+from clusters.domain.operations import OPEN
+from clusters.models import Cluster
+from clusters.presenters.addresses import page_address
+from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import Summary, summarize
-from clusters.presenters.until_moment import happened, open_operations
+from clusters.presenters.operations.pane import count_by_status
+from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level
+from clusters.presenters.until_moment import open_operations
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
 
 MAX_NODES = 64
-MAX_CACHED_ADDRESSES = 4096
+MAX_CACHED_NODES = 4096
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,9 +81,9 @@ def cluster_item(cluster: Cluster) -> TreeItem:
         children.append(_item(slug, "break", _("Break panel"), "bug", None))
     tag = _("copy") if cluster.is_copy else _("sim") if summary.simulated else _("real")
     item = TreeItem(
-        f"tree-{slug}", 1, "topology-ring-3", cluster.name, reverse("cluster", args=[slug]),
+        f"tree-{slug}", 1, "topology-ring-3", cluster.name, page_address("cluster", slug),
         badge=_badge(summary.severity), tag=tag, old=summary.contact.old,
-        children=tuple(children), branch=reverse("branch", args=[slug]),
+        children=tuple(children), branch=page_address("branch", slug),
     )  # fmt: skip
     return item if summary.page_mark == summary.mark else _without_colour(item)
 
@@ -92,15 +95,17 @@ def _without_colour(item: TreeItem) -> TreeItem:
 
 
 def _open_operations(cluster: Cluster) -> int:
-    return open_operations(cluster).count()
+    if moment_of(cluster):
+        return open_operations(cluster).count()
+    return sum(count for status, count in count_by_status(cluster).items() if status in OPEN)
 
 
 def _recent_errors(cluster: Cluster, summary: Summary) -> int:
     """Return the number of errors in the last 24 hours of cluster time, like Recent Cluster Events in FCM."""
     if summary.contact.cluster_at is None:
         return 0
-    since = summary.contact.cluster_at - timedelta(days=1)
-    return LogEntry.objects.filter(happened(cluster), cluster=cluster, level__gte=3, at__gte=since).count()
+    by_level = count_by_level(cluster, summary.contact.cluster_at - RECENT)
+    return sum(count for level, count in by_level.items() if level > WARNING)
 
 
 def _errors_tone(summary: Summary) -> str:
@@ -113,7 +118,7 @@ def _item(
 ) -> TreeItem:
     """Return the item of a page. `page` is the URL name, and `count` the number of objects on the page."""
     number, count_label = ("", "") if count is None else (str(count), counts.count_text(page, count))
-    href, badge = reverse(page, args=[slug]), _badge(bad)
+    href, badge = page_address(page, slug), _badge(bad)
     return TreeItem(f"tree-{slug}-{page}", 2, icon, label, href, number, count_label, badge, children=children)
 
 
@@ -121,7 +126,7 @@ def _item_with_badge(slug: str, page: str, label: str, icon: str, count: int, to
     """Return the item of a page with a badge that contains the count as text. Without a count there is no badge."""
     shape = "moving" if tone == "work" else "crit"
     badge = StateMark(shape, tone, counts.count_text(page, count)) if count else None
-    return TreeItem(f"tree-{slug}-{page}", 2, icon, label, reverse(page, args=[slug]), badge=badge)
+    return TreeItem(f"tree-{slug}-{page}", 2, icon, label, page_address(page, slug), badge=badge)
 
 
 def flatten(item: TreeItem) -> Iterator[TreeItem]:
@@ -132,19 +137,17 @@ def flatten(item: TreeItem) -> Iterator[TreeItem]:
 
 
 def _nodes(slug: str, summary: Summary) -> tuple[TreeItem, ...]:
-    return tuple(
-        TreeItem(
-            dom_id(Key("node", node.id), f"tree-{slug}"), 3, "server", node.name, _node_address(slug, node.id),
-            str(summary.roles_on[node.id]), counts.count_text("roles", summary.roles_on[node.id]), _node_badge(node),
-        )
-        for node in summary.nodes[:MAX_NODES]
+    language = get_language()
+    return tuple(_node_item(slug, node, summary.roles_on[node.id], language) for node in summary.nodes[:MAX_NODES])
+
+
+@lru_cache(maxsize=MAX_CACHED_NODES)
+def _node_item(slug: str, node: Node, roles: int, _language: str | None) -> TreeItem:
+    # Cached, because each update of the tree has every node, and few of them have changed.
+    return TreeItem(
+        dom_id(Key("node", node.id), f"tree-{slug}"), 3, "server", node.name, page_address("node", slug, node.id),
+        str(roles), counts.count_text("roles", roles), _node_badge(node),
     )  # fmt: skip
-
-
-@lru_cache(maxsize=MAX_CACHED_ADDRESSES)
-def _node_address(slug: str, node: str) -> str:
-    # Cached, because each update of the tree needs the address of every node.
-    return reverse("node", args=[slug, node])
 
 
 def _node_badge(node: Node) -> StateMark | None:
