@@ -13,7 +13,7 @@ from clusters.access import tokens
 from clusters.api import open_responses, waiting
 from clusters.api.caller import Caller
 from clusters.domain.scopes import Scope
-from clusters.live import page_limit
+from clusters.live import page_limit, waits
 from clusters.live.hub import local_hub
 from tests.live.ledger_writer import LedgerWriter
 
@@ -91,3 +91,12 @@ async def test_a_client_that_leaves_is_forgotten(answer, token, monkeypatch):
     await body.aclose()
     assert not local_hub()._wakes
     assert not page_limit.accounts()
+
+
+@in_threads
+async def test_a_process_that_stops_answers_with_the_present_value(answer, monkeypatch):
+    monkeypatch.setattr(open_responses, "SILENCE_SECONDS", 0)
+    body = aiter(answer(lambda: "running", factory=AsyncRequestFactory))
+    await anext(body)
+    waits.end_all()
+    assert [json.loads(part)["is"] async for part in body] == ["running"]
