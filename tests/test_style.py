@@ -19,6 +19,7 @@ MAY_SLEEP = (
     "tests/servers",
     "tests/lab",
     "tests/kill",
+    "tests/processes",
     "tests/live",
     "tests/soak",
     "tests/backends/libvirt/libvirt_simulation.py",

@@ -263,11 +263,17 @@ async def test_an_idle_cluster_is_given_to_a_process_that_has_fewer(
     monkeypatch.setattr(supervisor, "READ_PROCESSES_SECONDS", 0)
     monkeypatch.setattr(sharing, "WAIT_SECONDS", PATIENCE_SECONDS)
     watched = await in_thread(services.add_cluster)("watched", "Watched", "pretend")
-    async with running_supervisor(), asyncio.timeout(PATIENCE_SECONDS):
-        while len(connections.CONTROLLED) < 2:  # noqa: ASYNC110 (nothing announces it)
-            await asyncio.sleep(0.01)
-        async with connections.shared_backend(watched):
+    loop, release, is_released = asyncio.get_running_loop(), lease.release, asyncio.Event()
+
+    def note_release(cluster_id: int, term: int) -> None:
+        release(cluster_id, term)
+        loop.call_soon_threadsafe(is_released.set)
+
+    monkeypatch.setattr(lease, "release", note_release)
+    async with notifications_of(cluster) as one, notifications_of(watched) as other, running_supervisor():
+        await wait_for_commit(cluster, one)
+        await wait_for_commit(watched, other)
+        async with connections.shared_backend(watched), asyncio.timeout(PATIENCE_SECONDS):
             monkeypatch.setattr(sharing, "running_controllers", lambda: frozenset({"another"}))
-            while not await Ledger.objects.filter(lease_holder="").aexists():  # noqa: ASYNC110
-                await asyncio.sleep(0.01)
+            await is_released.wait()
             assert connections.CONTROLLED.keys() == {watched.pk}

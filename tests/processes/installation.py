@@ -19,7 +19,7 @@ from tests.servers.proxy import NGINX, SITE, printed, wait_for
 ADDRESS = "127.0.0.1"
 OTHER_COMPUTER = {"DJANGO_SETTINGS_MODULE": "tests.processes.other_computer"}
 _NEW_CERTIFICATE = "openssl req -x509 -noenc -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -subj /"
-_EVENTS = "worker_rlimit_nofile 16384;\nevents { worker_connections 8192; }"
+_EVENTS = printed("worker_rlimit_nofile 16384;")
 
 
 class Nginx:
