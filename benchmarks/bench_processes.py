@@ -1,7 +1,10 @@
 """Measures the same load on one console process and on three, both with PostgreSQL and Redis, in turns.
 
 A change is a live migration with all that follows from it: its request, its commits, and the updates of all browsers.
-Browsers and requests are spread evenly over the processes, as a proxy does.
+
+in-turn: the browsers show many pages, and connect to one process after the other, as a proxy does by default.
+by-page: the same pages, but all browsers of a page connect to the same process.
+one-page: all browsers show the same page, and connect in turn.
 """
 
 import asyncio
@@ -10,10 +13,9 @@ import sys
 import time
 from argparse import ArgumentParser, Namespace
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
-from itertools import count
 from pathlib import Path
 from zlib import crc32
 
@@ -29,6 +31,7 @@ BROWSERS = 1000
 CHANGES_PER_SECOND = 1.0
 ROUNDS, ROUND_SECONDS = 2, 12
 SETTLE_SECONDS = 1.5
+LAYOUTS = ("in-turn", "by-page", "one-page")
 PROCESSES = {"one process": 1, "three processes": 3}
 FOR_EACH = "console, µs for a change and a browser"
 TARGET = 1.2
@@ -43,18 +46,15 @@ def slug(number: int) -> str:
     return f"bench{number + 1:03}"
 
 
-def many_pages(browser: int, clusters: int) -> str:
-    """Return the page of a browser: of the 20 for each cluster, 12 show its roles, 6 its overview, 2 the start page."""
-    cluster, place = slug(browser // 20 % clusters), browser % 20
-    return f"/clusters/{cluster}/roles/" if place < 12 else f"/clusters/{cluster}/" if place < 18 else "/"
+def place_of(browser: int, layout: str, clusters: int, processes: int) -> tuple[str, int]:
+    """Return the page of a browser, and the number of its process.
 
-
-def one_page(browser: int, clusters: int) -> str:
-    """Return the same page for all browsers."""
-    return f"/clusters/{slug(0)}/roles/"
-
-
-LOADS: dict[str, Callable[[int, int], str]] = {"many-pages": many_pages, "one-page": one_page}
+    Of the 20 browsers for each cluster, 12 show its roles, 6 its overview, and 2 the start page.
+    """
+    cluster, place = (0, 0) if layout == "one-page" else divmod(browser, 20)
+    overview = f"/clusters/{slug(cluster % clusters)}/"
+    page = f"{overview}roles/" if place < 12 else overview if place < 18 else "/"
+    return page, (crc32(page.encode()) if layout == "by-page" else browser) % processes
 
 
 class Load:
@@ -64,23 +64,20 @@ class Load:
         self._installation, self._options = installation, options
         installation.wait_until(lambda: installation.number(OBSERVED) == options.clusters)
         self._visitors = [Visitor(process) for process in installation.processes]
-        self._numbers = count()
         self._crowd = Crowd()
         self._sums: dict[str, float] = {}
 
-    def open_pages(self) -> None:
-        """Connect the browsers, each to the next process or to that of its page."""
-        processes, page_of = self._installation.processes, LOADS[self._options.load]
+    def open_pages(self, layout: str) -> None:
+        """Connect the browsers, and make the first changes."""
+        processes, options = self._installation.processes, self._options
         cookie = f"sessionid={self._visitors[0].cookie('sessionid')}"
-        places = Counter[tuple[str, int]]()
-        for browser in range(self._options.browsers):
-            page = page_of(browser, self._options.clusters)
-            turn = crc32(page.encode()) if self._options.by_page else browser
-            places[page, processes[turn % len(processes)].port] += 1
+        places = Counter(place_of(n, layout, options.clusters, len(processes)) for n in range(options.browsers))
         addresses: dict[str, str] = {}
-        for (page, port), number in places.items():
+        for (page, process), number in places.items():
+            port = processes[process].port
             addresses[page] = addresses.get(page) or live_address(port, page, cookie)
             asyncio.run(self._crowd.connect(number, port, addresses[page], cookie))
+        self.change(3)  # the first update of a page is larger, and each process loads its templates
 
     def change(self, seconds: float) -> int:
         """Request live migrations at an even pace, and wait until all are done. Return their number."""
@@ -88,7 +85,7 @@ class Load:
         changes = max(1, round(seconds * pace))
         for step in range(changes):
             time.sleep(max(0.0, began + step / pace - time.monotonic()))
-            number = next(self._numbers)
+            number = done + step
             machine, cluster = divmod(number, self._options.clusters)
             path = f"/clusters/{slug(cluster)}/do/live-migrate-best?kind=role"
             visitor = self._visitors[number % len(self._visitors)]
@@ -104,10 +101,11 @@ class Load:
         used = {name: value - before[name] for name, value in self._counters().items()} | {"changes": changes}
         self._sums = {name: self._sums.get(name, 0) + value for name, value in used.items()}
 
-    def figures(self) -> Figures:
-        """Return the figures of all rounds. Raises RuntimeError if a browser has lost its connection."""
+    def finish(self) -> Figures:
+        """Close the pages, and return the figures. Raises RuntimeError if a browser has lost its connection."""
         if self._crowd.connected != self._options.browsers:
             raise RuntimeError(f"only {self._crowd.connected} browsers are still connected")
+        self._crowd.close()
         sums, pairs = self._sums, self._sums["changes"] * self._options.browsers
         servers = ("console", "PostgreSQL", "Redis")
         return {
@@ -124,33 +122,23 @@ class Load:
         return {**counted, **self._installation.processor_seconds(), "seconds": time.monotonic()}
 
 
-def measure(options: Namespace) -> dict[str, Figures]:
-    """Start both installations, and let them take turns."""
-    add_clusters = ADD_CLUSTERS.format(count=options.clusters, nodes=NODES, machines=MACHINES)
-    installations = {name: Installation(options.checkout.resolve(), n, add_clusters) for name, n in PROCESSES.items()}
-
-    def prepare(installation: Installation) -> Load:
-        load = Load(stops.enter_context(installation), options)
-        load.open_pages()
-        load.change(3)  # the first update of a page is larger, and each process loads its templates
-        return load
-
-    with ExitStack() as stops:
-        with ThreadPoolExecutor() as threads:
-            loads = dict(zip(installations, threads.map(prepare, installations.values()), strict=True))
-        for name, installation in installations.items():
-            print(f"{name}:", *(process.pid for process in installation.processes), file=sys.stderr)  # for a profiler
-        for _ in range(options.rounds):
-            for load in loads.values():
-                load.measure_round()
-        return {name: load.figures() for name, load in loads.items()}
+def measure(installations: Mapping[str, Installation], layout: str, options: Namespace) -> dict[str, Figures]:
+    """Open the pages in both installations, and let them take turns."""
+    loads = {name: Load(installation, options) for name, installation in installations.items()}
+    with ThreadPoolExecutor() as threads:
+        list(threads.map(lambda load: load.open_pages(layout), loads.values()))
+    for _ in range(options.rounds):
+        for load in loads.values():
+            load.measure_round()
+    one, three = (load.finish() for load in loads.values())
+    times = {name: three[name] / one[name] if one[name] else 0.0 for name in one}
+    return {**dict(zip(loads, (one, three), strict=True)), "times": times}
 
 
 def main() -> None:
     """Read the options, and measure."""
     parser = ArgumentParser(description=__doc__)
-    parser.add_argument("--load", choices=LOADS, default="many-pages", help="which pages the browsers show")
-    parser.add_argument("--by-page", action="store_true", help="connect all browsers of a page to the same process")
+    parser.add_argument("--only", choices=LAYOUTS, action="append", help="measure only this; may be repeated")
     parser.add_argument("--clusters", type=int, default=CLUSTERS)
     parser.add_argument("--browsers", type=int, default=BROWSERS)
     parser.add_argument("--pace", type=float, default=CHANGES_PER_SECOND, help="changes a second")
@@ -160,11 +148,16 @@ def main() -> None:
     add_json(parser)
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that all servers are stopped
-    figures = measure(options)
-    one, three = figures.values()
-    figures["three to one"] = {name: three[name] / one[name] if one[name] else 0.0 for name in one}
-    name = f"{options.clusters} clusters, {options.browsers:,} browsers, {options.load}"
-    show(name, figures, {FOR_EACH: TARGET}, options.json)
+    add_clusters = ADD_CLUSTERS.format(count=options.clusters, nodes=NODES, machines=MACHINES)
+    installations = {name: Installation(options.checkout.resolve(), n, add_clusters) for name, n in PROCESSES.items()}
+    with ExitStack() as stops:
+        with ThreadPoolExecutor() as threads:
+            list(threads.map(stops.enter_context, installations.values()))
+        for name, installation in installations.items():
+            print(f"{name}:", *(process.pid for process in installation.processes), file=sys.stderr)  # for a profiler
+        for layout in options.only or LAYOUTS:
+            title = f"{options.clusters} clusters, {options.browsers:,} browsers, {layout}"
+            show(title, measure(installations, layout, options), {FOR_EACH: TARGET}, options.json)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,8 @@
 """How benchmarks calculate and print their figures. The figures themselves are not judged here."""
 
+from collections import Counter
+
+from benchmarks.bench_processes import place_of
 from benchmarks.bench_walls import SCREENS, TARGETS, VIEWERS, compared
 from benchmarks.browser import delays
 from benchmarks.report import flatten, table
@@ -38,3 +41,12 @@ def test_each_commit_ends_migrations_of_the_last_one_and_begins_others():
         state = changed(state, 4, first)
     names = [role.id for role in state.all(Role)]
     assert [names.index(role.id) for role in state.all(Role) if role.severity] == [0, 1, 6, 7]
+
+
+def test_browsers_are_spread_over_pages_and_processes():
+    def places(layout):
+        return [place_of(browser, layout, clusters=50, processes=3) for browser in range(1000)]
+
+    assert sorted(Counter(process for _, process in places("in-turn")).values()) == [333, 333, 334]
+    assert len({page for page, _ in places("in-turn")}) == len(set(places("by-page"))) == 101
+    assert set(places("one-page")) == {("/clusters/bench001/roles/", process) for process in range(3)}

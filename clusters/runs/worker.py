@@ -56,8 +56,10 @@ class RunWorker(Generic[Row]):
 
     def step(self) -> bool:
         """Continue each open run once. Return whether another step is possible now."""
-        open_runs = self._model._default_manager.filter(ended_at=None, cluster__enabled=True)
-        controlled = open_runs.filter(cluster__ledger__lease_holder=self._process)
+        open_runs = self._model._default_manager.filter(ended_at=None)
+        if not open_runs.exists():
+            return False  # every process asks every second, and the next query takes much longer to build
+        controlled = open_runs.filter(cluster__enabled=True, cluster__ledger__lease_holder=self._process)
         continued = [self._continue(row) for row in controlled.select_related("cluster", "requested_by")]
         return any(continued)
 
