@@ -11,7 +11,7 @@ from contextlib import contextmanager, suppress
 from random import Random
 from urllib.parse import urlencode
 
-from websockets.asyncio.client import connect
+from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, WebSocketException
 from websockets.typing import Origin
 
@@ -36,6 +36,11 @@ def behind(position: str, heads: Mapping[int, int]) -> list[int]:
     return [int(cluster) for cluster, _, seq in marks if int(seq) < heads[int(cluster)]]
 
 
+async def _next_text(socket: ClientConnection) -> str:
+    async with asyncio.timeout(OLD_AFTER):
+        return str(await socket.recv())
+
+
 class OpenPage:
     """`texts` are the page as it was last loaded, and all updates since."""
 
@@ -51,7 +56,7 @@ class OpenPage:
 
     @property
     def position(self) -> str:
-        return str(POSITION.findall(self.texts[-1])[-1][0])
+        return str(POSITION.findall(text := self.texts[-1], text.rfind('id="at"'))[0][0])
 
     async def stay_open(self, port: int, tls: ssl.SSLContext) -> None:
         """Connect again and again, until the console refuses the page."""
@@ -74,7 +79,7 @@ class OpenPage:
                 additional_headers={"Cookie": self.cookie}, open_timeout=CONNECT_TIMEOUT, close_timeout=1,
             ) as socket:  # fmt: skip
                 self.counts["connections"] += 1
-                while "data-resync" not in (text := str(await asyncio.wait_for(socket.recv(), OLD_AFTER))):
+                while "data-resync" not in (text := await _next_text(socket)):
                     self.texts.append(sys.intern(text))
                     self.is_connected, self._attempts = True, 0
                     self.counts["updates"] += 1

@@ -22,6 +22,9 @@ BROWSERS = int(os.environ.get("PROCESSES_BROWSERS", "1000"))
 CLUSTERS = [f"c{number:02}" for number in range(int(os.environ.get("PROCESSES_CLUSTERS", "50")))]
 GUARDED = "guarded"  # one more cluster, which requires a second person
 PAGES_PER_PERSON = 10
+TEAMS = [CLUSTERS[first : first + 5] for first in range(0, len(CLUSTERS), 5)]
+PEOPLE = [TEAMS[number % len(TEAMS)] if number % 11 else [] for number in range(ceil(BROWSERS / PAGES_PER_PERSON))]
+"""The clusters that each person operates. Those without a team are administrators, who see all clusters."""
 PASSWORD = "a password of the test"
 
 
@@ -47,9 +50,8 @@ def company(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Company]:
         stack.callback(alerts.shutdown)
         stack.callback(events.shutdown)
         site = stack.enter_context(installation(tmp_path_factory.mktemp("installation"), OTHER_COMPUTER, {}, {}))
-        people = ceil(BROWSERS / PAGES_PER_PERSON)
         made = site.call(
-            "tests.processes.population.populate", CLUSTERS, GUARDED, people, PASSWORD, alerts.url, events.url
+            "tests.processes.population.populate", CLUSTERS, GUARDED, PEOPLE, PASSWORD, alerts.url, events.url
         )
         site.start()
         script = Caller(site, made["token"])

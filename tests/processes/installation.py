@@ -98,8 +98,9 @@ def installation(folder: Path, *settings: Mapping[str, str]) -> Iterator[Install
         postgresql, redis = stack.enter_context(services())
         shared = {"DATABASE_URL": postgresql.url, "REDIS_URL": redis.url, "CLUSTERMGR_HTTPS": "yes"}
         processes = [stack.enter_context(Console(folder, **{**shared, **own})) for own in settings]
-        processes[0].manage("migrate", "--verbosity", "0")
-        processes[0].manage("collectstatic", "--no-input", "--verbosity", "0")
+        processes[0].manage("check")  # creates the keys, which all commands must share
+        with ThreadPoolExecutor() as threads:
+            list(threads.map(lambda name: processes[0].manage(name, "--no-input"), ("migrate", "collectstatic")))
         ports = [free_port() for _ in processes]
         nginx = Nginx(folder, ports)
         stack.callback(nginx.stop)

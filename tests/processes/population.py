@@ -11,15 +11,20 @@ from clusters.access import tokens
 from clusters.alerts import addresses, signing
 from clusters.alerts.address_formats import Parsed
 from clusters.alerts.channels import SERVICES
-from clusters.models import AlertAddress, ApprovalRule, Cluster, Wall
+from clusters.models import AlertAddress, ApprovalRule, Cluster, Grant, Wall
 from clusters.operations.services import add_cluster
 from vms.screens import tickets
 
 NODES, MACHINES = 8, 12
 
 
-def populate(slugs: list[str], guarded: str, people: int, password: str, alerts: str, events: str) -> dict[str, Any]:
-    """Return a token, and the sessions of so many people. The cluster `guarded` requires a second person."""
+def populate(
+    slugs: list[str], guarded: str, people: list[list[str]], password: str, alerts: str, events: str
+) -> dict[str, Any]:
+    """Return a token, and a session for each person, who operates these clusters; without any, an administrator.
+
+    The cluster `guarded` requires a second person.
+    """
     for slug in slugs:
         _add_cluster(slug)
     ApprovalRule.objects.create(cluster=_add_cluster(guarded), level="interrupts")
@@ -29,7 +34,7 @@ def populate(slugs: list[str], guarded: str, people: int, password: str, alerts:
     script, *_ = (User.objects.create_superuser(name, password=password) for name in ("script", "anna", "ben"))
     return {
         "token": tokens.create(script, "script", ["admin"], timezone.now())[1],
-        "sessions": [_session(User.objects.create_superuser(f"person-{number}")) for number in range(people)],
+        "sessions": [_session(_add_person(f"person-{number}", own)) for number, own in enumerate(people)],
     }
 
 
@@ -41,6 +46,13 @@ def issue_ticket(slug: str, role: str, name: str, session: str) -> str:
 def _add_cluster(slug: str) -> Cluster:
     size = {"sample": "sized", "profile": "2022", "nodes": NODES, "machines": MACHINES, "AutoBalancerMode": "0"}
     return add_cluster(slug, slug, "simulator", {**size, "began": timezone.now().isoformat()})
+
+
+def _add_person(name: str, slugs: list[str]) -> User:
+    user = User.objects.create_user(name, is_superuser=not slugs)
+    for cluster in Cluster.objects.filter(slug__in=slugs):
+        Grant.objects.create(user=user, cluster=cluster, tier=Grant.Tier.OPERATOR)
+    return user
 
 
 def _add_address(service: str, parsed: Parsed) -> None:

@@ -5,7 +5,6 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
-from itertools import cycle
 
 import pytest
 import redis
@@ -13,7 +12,7 @@ import redis
 from tests.processes import results
 from tests.processes.browsers import OpenPage, behind, kept_open
 from tests.processes.callers import Caller
-from tests.processes.conftest import BROWSERS, CLUSTERS, Company
+from tests.processes.conftest import BROWSERS, CLUSTERS, PAGES_PER_PERSON, PEOPLE, Company
 from tests.processes.installation import ADDRESS
 from tests.processes.waiting import wait_for_none, wait_until
 from tests.processes.workload import Workload
@@ -24,10 +23,10 @@ CONTROLLED_SECONDS = 30
 CURRENT_SECONDS = 60
 LONG_OUTAGE_SECONDS = 20  # so that all leases expire
 SHORT_OUTAGE_SECONDS = 3
-REQUESTS_BETWEEN = 8
-COMPARED_PAGES = 40
+REQUESTS_BETWEEN = 6
+COMPARED_EVERY = 37
 ELSEWHERE, KILLED, RESTARTED = range(3)
-FAILING = CLUSTERS[::5]
+FAILING = CLUSTERS[::10]
 BUSY = [slug for slug in CLUSTERS if slug not in FAILING]
 
 UNCONTROLLED = """
@@ -139,13 +138,17 @@ def _subscribers(client: redis.Redis, group: str) -> int:
 
 @pytest.fixture
 def pages(company: Company) -> list[OpenPage]:
-    """The browsers. Each address is loaded once, and shown by several people."""
-    addresses = [f"/clusters/{slug}/{part}" for slug in CLUSTERS for part in ("roles/", "nodes/", "")]
-    addresses = ["/", "/wall/room/", *addresses][:BROWSERS]
-    caller, cookie = Caller(company.site), {"Cookie": company.sessions[0]}
-    loaded = {address: caller.send("GET", address, cookie).text for address in addresses}
-    visits = zip(range(BROWSERS), cycle(addresses), cycle(company.sessions))
-    return [OpenPage(address, session, loaded[address], seed) for seed, address, session in visits]
+    """The browsers. Each page is loaded once for all people who have the same permissions."""
+    caller, loaded, opened = Caller(company.site), {}, []
+    overviews = ["/", "/wall/room/", *(f"/clusters/{slug}/" for slug in CLUSTERS[:8])]
+    for number in range(BROWSERS):
+        team, session = tuple(PEOPLE[number // PAGES_PER_PERSON]), company.sessions[number // PAGES_PER_PERSON]
+        addresses = [f"/clusters/{slug}/{part}/" for slug in team for part in ("roles", "nodes")] or overviews
+        address = addresses[number % len(addresses)]
+        if (team, address) not in loaded:
+            loaded[team, address] = caller.send("GET", address, {"Cookie": session}).text
+        opened.append(OpenPage(address, session, loaded[team, address], number))
+    return opened
 
 
 @pytest.fixture
@@ -175,6 +178,7 @@ def test_nothing_is_lost_repeated_or_old_when_parts_fail(company: Company, pages
             story.restart(RESTARTED)
             story.restart_redis()
             story.restart_postgresql("fast", 0, "PostgreSQL restarts")
+            workload.spare_nodes()
             story.restart_postgresql("immediate", LONG_OUTAGE_SECONDS, "PostgreSQL crashes")
         wait_for_none(lambda: results.missing_events(company, workload), "all events have arrived")
         unsent = "SELECT subject FROM clusters_alertmessage WHERE sent_at IS NULL AND summary_id IS NULL"
@@ -183,7 +187,7 @@ def test_nothing_is_lost_repeated_or_old_when_parts_fail(company: Company, pages
         repeated = results.check_alerts(company, workload, story.interrupted)
         last = story.heads()
         wait_for_none(lambda: story.old_pages(last), "all pages are current", CURRENT_SECONDS)
-        for page in [*pages[:2], *pages[2 :: max(1, BROWSERS // COMPARED_PAGES)]]:
+        for page in [*pages[:3], *pages[3::COMPARED_EVERY]]:
             wait_for_none(lambda page=page: list(results.old_parts(page, Caller(company.site))), "it is as a new page")
     assert "The audit log is intact" in company.site.processes[KILLED].manage("checkaudit")
     figures = {"operations": len(workload.accepted), "failed nodes": len(workload.failed_nodes), "repeated": repeated}

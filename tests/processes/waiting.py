@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 PATIENCE_SECONDS = 180  # only a fault takes so long, or a very busy computer
 PAUSE_SECONDS = 0.25
-TELL_SECONDS = 30
+TELL_SECONDS = 45
 
 
 def wait_until(is_done: Callable[[], object], what: str, seconds: float = PATIENCE_SECONDS) -> None:

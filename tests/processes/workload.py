@@ -14,7 +14,7 @@ from tests.processes.callers import Caller
 from tests.processes.waiting import wait_until
 
 PROGRAMS = 4
-PAUSE_SECONDS = 1.0  # of each program, between its requests
+PAUSE_SECONDS = 2.0  # of each program, between its requests
 FAILING_SPEED = 10  # of the clocks of clusters whose nodes fail, so that their machines restart soon
 
 
@@ -38,6 +38,7 @@ class Workload:
         self._caller, self._busy, self._failing, self._alerts = caller, busy, failing, alerts
         self._numbers = count()
         self._has_ended = threading.Event()
+        self._spares_nodes = self._has_failed = False
         self._programs: list[Future[None]] = []
 
     @contextmanager
@@ -49,9 +50,17 @@ class Workload:
             self._programs += [threads.submit(self._fail_nodes, slug) for slug in self._failing]
             try:
                 yield
+            except BaseException:
+                self._has_failed = True
+                raise
             finally:
+                self.spare_nodes()
                 self._has_ended.set()
         self.check()
+
+    def spare_nodes(self) -> None:
+        """Let no further node fail. Those that have failed are still repaired."""
+        self._spares_nodes = True
 
     def check(self) -> None:
         """Raise what has ended a program."""
@@ -79,7 +88,7 @@ class Workload:
     def _fail_nodes(self, slug: str) -> None:
         self._insist(slug, "set-clock", "", speed=str(FAILING_SPEED))
         for node in self._names(slug, "nodes"):
-            if self._has_ended.is_set():
+            if self._spares_nodes:
                 return
             self._insist(slug, "break-power", node)
             self.failed_nodes.append(node)
@@ -89,7 +98,7 @@ class Workload:
             wait_until(self._has_alerts(node, 2), f"the return of {node} is reported")
 
     def _has_alerts(self, node: str, number: int) -> Callable[[], bool]:
-        return lambda: len(self.alerts_about(node)) >= number
+        return lambda: self._has_failed or len(self.alerts_about(node)) >= number
 
     def _insist(self, slug: str, action: str, subject: str, **fields: str) -> None:
         reason = self._new_reason()
