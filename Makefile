@@ -47,6 +47,7 @@ full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, rea
 	$(BIN)/pytest -q -n auto --dist worksteal -m browser tests/browser tests/live
 	$(BIN)/pytest -q -m lab tests/lab tests/contract tests/servers
 	$(BIN)/pytest -q -s -rs -m processes tests/processes
+	$(BIN)/pytest -q -rs -m container tests/container
 	$(BIN)/pytest -q -s -m soak
 
 lab: ## start the real three-node cluster of tests/lab, as root; VERB=status or VERB=stop (docs/lab.md)

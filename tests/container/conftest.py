@@ -1,0 +1,79 @@
+"""Builds the images from a copy of the project, on a base from debootstrap. They are kept for the next run."""
+
+import ctypes
+import os
+import shutil
+import ssl
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.container.programs import attempt, run
+from tests.source_code import ROOT
+
+BASE, TAG = "localhost/clustermgr-test-base", "test"
+IMAGE = f"localhost/clustermgr:{TAG}"
+IMAGES = (IMAGE, *(f"localhost/clustermgr-{server}:{TAG}" for server in ("database", "redis", "proxy")))
+PRIVATE_FILES = ("var/secret-key", ".venv/pyvenv.cfg", "console.env")
+CLONE_NEWNET = 0x40000000
+
+
+@pytest.fixture(scope="session")
+def base(tmp_path_factory: pytest.TempPathFactory) -> str:
+    """Debian 12 as an image. Skips the tests if this computer cannot start containers."""
+    if missing := [name for name in ("podman", "podman-compose", "debootstrap") if not shutil.which(name)]:
+        pytest.skip(f"{', '.join(missing)} is missing: run .ci/packages container")
+    if os.geteuid():
+        pytest.skip("debootstrap needs root")
+    if attempt("podman", "image", "exists", BASE).returncode:
+        folder = tmp_path_factory.mktemp("base")
+        run("debootstrap", "--variant=minbase", "bookworm", folder / "root")
+        run("tar", "-C", folder / "root", "--exclude=*.deb", "-cf", folder / "base.tar", ".")
+        run("podman", "import", folder / "base.tar", BASE)
+        shutil.rmtree(folder)
+    trial = attempt("podman", "run", "--rm", "--pull=never", "--network=none", BASE, "/bin/true")
+    if trial.returncode:
+        pytest.skip(f"podman cannot start a container on this computer: {trial.stderr.strip()}")
+    return BASE
+
+
+@pytest.fixture(scope="session")
+def checkout(base: str, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A new folder with the files of the project, from which all images were built."""
+    folder = tmp_path_factory.mktemp("checkout") / f"clustermgr-test-{os.getpid()}"
+    for name in run("git", "ls-files", "--cached", "--others", "--exclude-standard", folder=ROOT).splitlines():
+        if (ROOT / name).is_file():
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(ROOT / name, folder / name)
+    for name in PRIVATE_FILES:
+        (folder / name).parent.mkdir(exist_ok=True)
+        (folder / name).write_text("private\n")
+    for target, image in zip(("console", "database", "redis", "proxy"), IMAGES, strict=True):
+        build(folder, target, image)
+    return folder
+
+
+def build(folder: Path, target: str, image: str) -> None:
+    """Build with the certificate authorities that this computer trusts."""
+    options = ["--format=docker", "--pull-never", "--network=host", f"--build-arg=BASE={BASE}"]
+    if authorities := ssl.get_default_verify_paths().cafile:
+        options.append(f"--secret=id=ca.crt,src={authorities}")
+    run("podman", "build", *options, "--target", target, "--tag", image, folder)
+
+
+@pytest.fixture(scope="module")
+def private_network(checkout: Path) -> Iterator[None]:
+    """Put the tests and their containers into a network namespace without a way out.
+
+    Podman's bridges and firewall rules end with it.
+    """
+    libc = ctypes.CDLL(None, use_errno=True)
+    with Path("/proc/thread-self/ns/net").open("rb") as former, pytest.MonkeyPatch.context() as patch:
+        assert libc.unshare(CLONE_NEWNET) == 0, os.strerror(ctypes.get_errno())
+        try:
+            run("ip", "link", "set", "lo", "up")
+            patch.setenv("no_proxy", "*")
+            yield
+        finally:
+            assert libc.setns(former.fileno(), CLONE_NEWNET) == 0, os.strerror(ctypes.get_errno())
