@@ -1,10 +1,14 @@
 """Measures how long it takes to observe a Pacemaker cluster of 16 nodes with 500 machines, and one of 64 with 2,000.
 
-`crm_mon` and `cibadmin` of Pacemaker read a configuration from `benchmarks.cib`, and the console reads their output:
+For the first, `crm_mon` and `cibadmin` read a configuration from `benchmarks.cib`, and the console reads their output:
 - first: after the start;
 - calm: the median without changes, so that the console does not read the configuration again;
 - changed: after the status of a resource has changed;
 - pushed: the time from a change to its observation when the cluster notifies the console, with and without probes.
+
+The second is read by its changes, from Pacemaker's own daemon, which only root can start:
+- complete: the peer; `file_s` is the part of `crm_mon_s` in which it loads and validates the file;
+- known: the time from a change to its observation.
 
 If these programs are not installed, the benchmark says so and measures nothing.
 """
@@ -28,6 +32,8 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.cib import cib
+from benchmarks.cib_daemon import can_start_daemon
+from benchmarks.large_cluster import measure_large_cluster
 from benchmarks.notifications import measure_notifications
 from benchmarks.report import add_json, flatten, show
 from clusters.backends.base import Unreachable
@@ -39,8 +45,8 @@ from clusters.backends.ssh.ports import PortStream
 from clusters.backends.ssh.transport import Finished
 from clusters.domain.items import Role
 
-ORDINARY = (16, 500)
-SIZES = {"ordinary": ORDINARY, "large": (64, 2000)}
+ORDINARY, LARGE = (16, 500), (64, 2000)
+TARGETS = {"large, known, most s": 10.0}
 TRIES = 5
 PROGRAMS = ("crm_mon", "cibadmin")
 
@@ -122,17 +128,37 @@ async def _observation_seconds(backend: Pacemaker) -> float:
     return round(time.perf_counter() - began, 2)
 
 
-def measure() -> dict[str, Any]:
-    """Measure each size in turn."""
-    figures: dict[str, Any] = {}
-    for name, (nodes, machines) in SIZES.items():
-        figures[name], output = recorded_output(nodes, machines)
-        figures[name] |= asyncio.run(measure_observations(nodes, output))
-        figures[name]["every_s"] = observation_interval(figures[name])
+def measure_ordinary() -> dict[str, Any]:
+    """Measure the cluster that is read completely."""
+    ordinary, output = recorded_output(*ORDINARY)
+    ordinary |= asyncio.run(measure_observations(ORDINARY[0], output))
+    figures = {"ordinary": {**ordinary, "every_s": observation_interval(ordinary)}}
     for name, probes in (("ordinary", True), ("ordinary_without_probes", False)):
         with tempfile.TemporaryDirectory() as folder:
             notified = asyncio.run(measure_notifications(ORDINARY[0], cib(*ORDINARY, probes), Path(folder)))
         figures[name] = figures.get(name, {}) | notified
+    return figures
+
+
+def measure_large() -> dict[str, Any]:
+    """Measure the cluster that is read by its changes, and its complete reading."""
+    text = cib(*LARGE)
+    with tempfile.TemporaryDirectory() as folder:
+        file = Path(folder) / "cib.xml"
+        file.write_text(text)
+        complete = {"crm_mon_s": program(MONITOR, file)[0], "file_s": program(STAMP, file)[0]}
+    figures = {"nodes": LARGE[0], "machines": LARGE[1], "complete": complete}
+    if not can_start_daemon():
+        print("Not measured: changes in the large cluster. They need root and pacemaker-based.", file=sys.stderr)
+        return {"large": figures}
+    with tempfile.TemporaryDirectory() as folder:
+        peer, changes = asyncio.run(measure_large_cluster(LARGE[0], text, Path(folder) / "pacemaker.log"))
+    return {"large": {**figures, "complete": complete | peer, **changes}}
+
+
+def measure(only: str | None) -> dict[str, Any]:
+    """Measure each size in turn."""
+    figures = ({} if only == "large" else measure_ordinary()) | ({} if only == "ordinary" else measure_large())
     return {**figures, "memory_mb": resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024}
 
 
@@ -146,12 +172,13 @@ def observation_interval(figures: dict[str, Any]) -> float:
 def main() -> None:
     """Measure, if the programs of Pacemaker are installed."""
     parser = ArgumentParser(description=__doc__)
+    parser.add_argument("--only", choices=("ordinary", "large"), help="measure only this size")
     add_json(parser)
     options, name = parser.parse_args(), "reading a Pacemaker cluster"
     if missing := [program for program in PROGRAMS if not shutil.which(program)]:
         print(f"Not measured: {name}. Not installed: {', '.join(missing)}.", file=sys.stderr)
     else:
-        show(name, {"this version": flatten(measure())}, {}, options.json)
+        show(name, {"this version": flatten(measure(options.only))}, TARGETS, options.json)
 
 
 if __name__ == "__main__":

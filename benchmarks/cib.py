@@ -17,6 +17,14 @@ def cib(nodes: int, machines: int, probes: bool = True) -> str:
     return "".join(_document(nodes, machines, probes))
 
 
+def with_operation(text: str, name: str, node: int, task: str, step: int, more: str = "") -> str:
+    """Return the document after a successful operation. `step` counts these operations, from 1."""
+    operation = _finished(name, task, node, 0).replace(f'call-id="{node}"', f'call-id="{1000 + step}" {more}')
+    record = text.index(f'<lrm_resource id="{name}"', text.index(f'<node_state id="{node}"'))
+    begin, end = text.index(">", record) + 1, text.index("</lrm_resource>", record)
+    return text[:begin] + operation.replace(str(LAST_CHANGE), str(LAST_CHANGE + step)) + text[end:]
+
+
 def _document(nodes: int, machines: int, probes: bool) -> Iterator[str]:
     yield (
         '<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="12" num_updates="4" admin_epoch="0" '

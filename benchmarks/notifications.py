@@ -54,26 +54,25 @@ class Watcher:
     def __init__(self, backend: Pacemaker) -> None:
         self._backend = backend
         self._notified = asyncio.Event()
-        self._pause_s = 1.0
+        self.pause_s = 1.0
         self._state = State()
         self._observed = asyncio.Event()
         backend.watch(self._notified.set)
 
-    async def wait_for_paused(self, names: list[str]) -> None:
-        """Wait until these nodes, and no others, are shown as paused."""
-        while [node.name for node in self._state.all(Node) if node.paused] != names:
+    async def wait_until(self, is_known: Callable[[State], bool]) -> None:
+        while not is_known(self._state):
             self._observed.clear()
             await self._observed.wait()
 
     async def observe_repeatedly(self) -> None:
         while True:
             with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout(self._pause_s):
+                async with asyncio.timeout(self.pause_s):
                     await self._notified.wait()
             self._notified.clear()
             with contextlib.suppress(Unreachable):
                 observation = await self._backend.observe("")
-                self._pause_s, self._state = observation.interval_s, observation.state
+                self.pause_s, self._state = observation.interval_s, observation.state
             self._observed.set()
 
 
@@ -110,5 +109,5 @@ async def _pause_node(watcher: Watcher, number: int, text: str, file: Path, log:
     with log.open("a") as lines:
         lines.write(LOG_LINE % number)
     async with asyncio.timeout(MAX_DELAY_S):
-        await watcher.wait_for_paused([name])
+        await watcher.wait_until(lambda state: [node.name for node in state.all(Node) if node.paused] == [name])
     return time.perf_counter() - began

@@ -1,6 +1,7 @@
 """Accounts with fewer permissions than root on the real cluster."""
 
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -9,7 +10,10 @@ from django.core.management.base import CommandError
 
 from clusters.backends.base import Refused, Unreachable
 from clusters.backends.pacemaker.backend import Pacemaker
+from clusters.backends.pacemaker.observing import large_clusters
+from clusters.backends.pacemaker.observing.queries import STAMP, query_node
 from clusters.backends.pacemaker.options import transports
+from clusters.backends.pacemaker.parsing.cib import read_stamp
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Interface, Network
 from clusters.domain.states import NetworkState
@@ -69,6 +73,24 @@ async def test_a_read_only_account_sees_the_cluster_and_its_actions_are_refused(
     with pytest.raises(Refused) as caught:
         await backend.submit("lab-reader", StopRole("vm1"))
     assert caught.value.message.code == "acl-forbids-changes"
+
+
+@pytest.mark.parametrize("name", ["root", "reader"])
+async def test_an_account_reads_the_same_by_changes_as_completely(
+    accounts: Callable[[str], dict[str, Any]], lab: Lab, monkeypatch: pytest.MonkeyPatch, name: str
+) -> None:
+    monkeypatch.setattr(large_clusters, "MIN_RECORDS", 0)
+    large, node = large_clusters.LargeCluster(large_clusters.MIN_NODES), transports(accounts(name))[0]
+    try:
+        for resource in ("vm1", "vm2"):
+            lab.run("exec", "node1", "crm_resource", "--refresh", "--resource", resource)
+            lab.settle()
+            view = await large.read(node, read_stamp((await node.run(STAMP, DEADLINE_S)).out))
+            assert view
+            whole = await query_node(node)
+            assert (replace(view[0], at=whole.monitor.at), view[1]) == (whole.monitor, whole.cib)
+    finally:
+        await node.close()
 
 
 async def test_a_read_only_account_sees_machines_and_cannot_change_them(

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 
 from clusters.backends.pacemaker.observing.cib_cache import CibCache
 from clusters.backends.pacemaker.observing.fan_out import ANSWER_TIMEOUT_S, MAX_ANSWER_AGE_S, FanOut
+from clusters.backends.pacemaker.observing.large_clusters import LargeCluster
 from clusters.backends.pacemaker.observing.queries import (
     COROSYNC_CONF,
     DEVICE,
@@ -52,6 +53,7 @@ FIRST_FALLBACK_AFTER_S = 8.0
 FALLBACK_FACTOR = 3.0  # a node is late after this multiple of the usual duration
 DURATION_DECAY = 0.95  # the usual duration is the longest one, reduced by this factor at each observation
 MAX_NODES_PER_VIEW = 2
+MAX_REST_S = 2.0  # after reading changes, which keeps Pacemaker busy only for a part of its duration
 COROSYNC_SETTINGS_AGE_S = 60.0
 
 
@@ -98,11 +100,14 @@ class Observer:
     """Observes one cluster. Concurrent calls are allowed."""
 
     def __init__(self, transports: Iterable[Transport]) -> None:
-        self._fan_out: FanOut[NodeAnswer] = FanOut(transports, self._query_node)
+        nodes = tuple(transports)
+        self._fan_out: FanOut[NodeAnswer] = FanOut(nodes, self._query_node)
         self._reading: dict[str, asyncio.Task[FullView]] = {}  # by node, also late ones
         self._cib_cache = CibCache()
+        self._large_cluster = LargeCluster(len(nodes))
         self._corosync_settings: dict[str, CorosyncSettings] = {}
         self._last_node = ""  # the node that returned the last full view
+        self._by_changes = False  # how the last full view was read
         self.duration_s = 0.0
         self._usual_duration_s = 0.0  # of observations after a change, which take much longer than others
 
@@ -111,7 +116,8 @@ class Observer:
         answers, errors = await self._fan_out.gather()
         if errors:
             self._cib_cache.clear()  # a node that was isolated may have another configuration with the same version
-        full_views = await self._full_views(_group_by_stamp(answers.values()))
+            self._large_cluster.clear()
+        full_views = await self._full_views(_group_by_stamp(answers.values(), self._large_cluster.is_large))
         durations = (view.took for view in full_views.values() if isinstance(view, FullView))
         self.duration_s = max(durations, default=self.duration_s)
         self._usual_duration_s = max(self.duration_s, DURATION_DECAY * self._usual_duration_s)
@@ -135,7 +141,7 @@ class Observer:
     @property
     def min_interval_s(self) -> float:
         """Minimum time between observations, also when nodes report changes."""
-        return min(INTERVALS_S[-1], self.duration_s)
+        return min(MAX_REST_S if self._by_changes else INTERVALS_S[-1], self.duration_s)
 
     async def close(self) -> None:
         """Cancel queries that are in progress."""
@@ -192,7 +198,8 @@ class Observer:
     async def _view_of_group(self, group: Group) -> ViewsOrErrors:
         """Return the view of a group from one of its nodes, or from the next one if that fails or is late."""
         last = self._last_node
-        left = deque(sorted(group, key=lambda answer: (answer.transport.node != last, answer.transport.node)))
+        preferred = sorted(group, key=lambda answer: (answer.transport.node != last, answer.transport.node))
+        left = deque(sorted(preferred, key=lambda answer: answer.stamp.version if answer.stamp else (), reverse=True))
         errors: ViewsOrErrors = {}
         tasks: set[asyncio.Task[FullView]] = set()
         while left or tasks:
@@ -220,6 +227,14 @@ class Observer:
 
     async def _read_full_view(self, answer: NodeAnswer) -> FullView:
         started = asyncio.get_running_loop().time()
+        by_changes = await self._large_cluster.read(answer.transport, answer.stamp)
+        monitor, cib = by_changes or await self._read_completely(answer)
+        self._by_changes = by_changes is not None
+        self._large_cluster.nodes = len(cib.node_names)  # the console may not be connected to all
+        now = asyncio.get_running_loop().time()
+        return FullView(answer.stamp, monitor, cib, now - started, now)
+
+    async def _read_completely(self, answer: NodeAnswer) -> tuple[Monitor, Cib]:
         monitor, cib = await asyncio.gather(
             query_monitor(answer.transport, PROGRAM_TIMEOUT_S),
             self._cib_cache.read(answer.transport, answer.stamp),
@@ -227,8 +242,7 @@ class Observer:
         )
         if isinstance(monitor, BaseException) or isinstance(cib, BaseException):
             raise _most_useful_error(monitor, cib)
-        now = asyncio.get_running_loop().time()
-        return FullView(answer.stamp, monitor, cib, now - started, now)
+        return monitor, cib
 
     @property
     def _fallback_after_s(self) -> float:
@@ -237,11 +251,16 @@ class Observer:
         return max(ANSWER_TIMEOUT_S, FALLBACK_FACTOR * self._usual_duration_s)
 
 
-def _group_by_stamp(answers: Iterable[NodeAnswer]) -> tuple[Group, ...]:
-    """Group nodes by their stamp. Nodes without one are separate."""
+def _group_by_stamp(answers: Iterable[NodeAnswer], is_large: bool) -> tuple[Group, ...]:
+    """Group nodes by their stamp. Nodes without one are separate.
+
+    While a large cluster records operations, nearly every node answers with another number of updates. Nodes with the
+    same configuration, coordinator and quorum are one group there, and the newest one answers for it.
+    """
     groups: dict[object, list[NodeAnswer]] = {}
     for answer in answers:
-        groups.setdefault(answer.stamp or answer.transport.node, []).append(answer)
+        key = answer.stamp.partition if is_large and answer.stamp else answer.stamp
+        groups.setdefault(key or answer.transport.node, []).append(answer)
     return tuple(map(tuple, groups.values()))
 
 

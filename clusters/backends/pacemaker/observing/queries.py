@@ -36,6 +36,7 @@ DEADLINE_S = 10.0
 OK = 0
 PERMISSION_DENIED = frozenset({4, 13})
 NOT_CONNECTED = 102
+NO_SUCH_OBJECT = 105
 EXISTS = 108
 
 
@@ -44,7 +45,7 @@ async def query_node(transport: Transport) -> View:
     monitor, cib, votes, links, rings = await asyncio.gather(
         *(run_or_error(transport, argv) for argv in (MONITOR, CIB, QUORUM, LINKS, COROSYNC_CONF))
     )
-    texts = _successful_output(transport.node, MONITOR, monitor), _cib_output(transport.node, cib)
+    texts = successful_output(transport.node, MONITOR, monitor), _cib_output(transport.node, cib)
     addresses = read_addresses(output_or_empty(rings))
     return View(
         transport.node,
@@ -60,7 +61,7 @@ async def query_node(transport: Transport) -> View:
 
 async def query_monitor(transport: Transport, deadline_s: float) -> Monitor:
     """Return the state of the cluster from `crm_mon`. Raises TransportError."""
-    text = _successful_output(transport.node, MONITOR, await run_or_error(transport, MONITOR, deadline_s))
+    text = successful_output(transport.node, MONITOR, await run_or_error(transport, MONITOR, deadline_s))
     return await parse_in_thread(transport, read_monitor, text)
 
 
@@ -71,16 +72,16 @@ async def query_cib(transport: Transport, deadline_s: float) -> Cib:
 
 
 async def run_or_error(
-    transport: Transport, argv: Sequence[str], deadline_s: float = DEADLINE_S
+    transport: Transport, argv: Sequence[str], deadline_s: float = DEADLINE_S, stdin: str = ""
 ) -> Finished | TransportError:
     """Run a program and return its result or its error, so that the caller can choose between errors."""
     try:
-        return await transport.run(argv, deadline_s)
+        return await transport.run(argv, deadline_s, stdin)
     except TransportError as error:
         return error
 
 
-def _successful_output(node: str, argv: Sequence[str], finished: Finished | TransportError) -> str:
+def successful_output(node: str, argv: Sequence[str], finished: Finished | TransportError) -> str:
     """Return the output of a program. Raises TransportError if it failed."""
     if isinstance(finished, TransportError):
         raise finished
@@ -93,7 +94,7 @@ def _cib_output(node: str, finished: Finished | TransportError) -> str:
     """Return the configuration. If it is missing, Pacemaker's access rules hide it from the account."""
     if isinstance(finished, Finished) and finished.code in PERMISSION_DENIED:
         raise ConfigurationHidden(node)
-    return _successful_output(node, CIB, finished)
+    return successful_output(node, CIB, finished)
 
 
 def output_or_empty(finished: Finished | TransportError) -> str:

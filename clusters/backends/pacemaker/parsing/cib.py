@@ -1,6 +1,6 @@
 """Reads the output of `cibadmin --query`: the configuration, and the last operations on each node. Pure."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import TypeVar
@@ -84,6 +84,12 @@ class Stamp:
     configuration: tuple[tuple[str, str], ...]
     rest: tuple[tuple[str, str], ...]
 
+    @property
+    def partition(self) -> tuple[tuple[str, str], ...]:
+        """The attributes that all nodes with the same coordinator share. Without one, all attributes."""
+        has_coordinator = bool(dict(self.rest).get("dc-uuid"))
+        return self.configuration + tuple(pair for pair in self.rest if pair[0] != "num_updates" or not has_coordinator)
+
 
 @dataclass(frozen=True, slots=True)
 class Cib:
@@ -149,7 +155,11 @@ class Cib:
 
 def read_stamp(text: str) -> Stamp:
     """Read the output of `cibadmin --query --no-children`. Raises Unreadable."""
-    top = parse_xml(text, "cib")
+    return stamp_of(parse_xml(text, "cib"))
+
+
+def stamp_of(top: Element) -> Stamp:
+    """Return the stamp of a <cib> element. Raises Unreadable."""
     permanent = {name: value for name, value in top.items() if name not in VOLATILE_ATTRIBUTES}
     return Stamp(
         _version(top),
@@ -162,15 +172,24 @@ def read_stamp(text: str) -> Stamp:
 def with_status(cib: Cib, stamp: Stamp, text: str) -> Cib:
     """Return the configuration with a new <status> element. Raises Unreadable."""
     top = parse_xml(text, "status")
-    operations = tuple(_operations(top))
+    return with_operations(cib, stamp, top, tuple(_operations(top)))
+
+
+def with_operations(cib: Cib, stamp: Stamp, status: Element, operations: Sequence[ResourceOperation]) -> Cib:
+    """Return the configuration with these operations, and the node attributes of a <status> element."""
     return replace(
         cib,
         version=stamp.version,
         have_quorum=stamp.have_quorum,
         operations=_by_resource(operations),
         excluding=_by_resource(filter(_is_excluding, operations)),
-        transient=_transient_attributes(top),
+        transient=_transient_attributes(status),
     )
+
+
+def read_configuration(text: str) -> Cib:
+    """Read a <configuration> element as a CIB without version and status. Raises Unreadable."""
+    return read_cib(f'<cib admin_epoch="0" epoch="0" num_updates="0">{text}<status/></cib>')
 
 
 def read_cib(text: str) -> Cib:
@@ -300,19 +319,24 @@ def _temporary(top: Element) -> Iterator[str]:
 def _operations(status: Element) -> Iterator[ResourceOperation]:
     for state in status.iterfind("node_state"):
         for resource in state.iterfind("lrm/lrm_resources/lrm_resource"):
-            for op in resource.iterfind("lrm_rsc_op"):
-                yield ResourceOperation(
-                    resource=resource.get("id", ""),
-                    node=op.get("on_node", state.get("uname", "")),
-                    task=op.get("operation", ""),
-                    rc=parse_number(op.get("rc-code")),
-                    call=parse_number(op.get("call-id")),
-                    at=parse_epoch(op.get("last-rc-change")),
-                    source=op.get("migrate_source", ""),
-                    target=op.get("migrate_target", ""),
-                    status=parse_number(op.get("op-status")),
-                    is_recurring=op.get("interval", "0") != "0",
-                )
+            yield from read_operations(resource, state.get("uname", ""))
+
+
+def read_operations(resource: Element, node: str) -> Iterator[ResourceOperation]:
+    """Return the operations in an <lrm_resource> element of the node with that name."""
+    for op in resource.iterfind("lrm_rsc_op"):
+        yield ResourceOperation(
+            resource=resource.get("id", ""),
+            node=op.get("on_node", node),
+            task=op.get("operation", ""),
+            rc=parse_number(op.get("rc-code")),
+            call=parse_number(op.get("call-id")),
+            at=parse_epoch(op.get("last-rc-change")),
+            source=op.get("migrate_source", ""),
+            target=op.get("migrate_target", ""),
+            status=parse_number(op.get("op-status")),
+            is_recurring=op.get("interval", "0") != "0",
+        )
 
 
 def _is_excluding(operation: ResourceOperation) -> bool:

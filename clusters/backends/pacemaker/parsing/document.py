@@ -32,19 +32,24 @@ class Unreadable(Exception):
         super().__init__(reason)
 
 
-def parse_xml(text: str, root: str) -> Element:
-    """Return the root element, which must have that tag. Raises Unreadable."""
+def parse_xml(text: str, *roots: str) -> Element:
+    """Return the root element, which must have one of these tags. Raises Unreadable."""
     if _DECLARATION.search(text):
         raise Unreadable("document type declaration")
     try:
-        root_element = ElementTree.fromstring(_ESCAPED_BYTES.sub(_decode_bytes, text.strip()))  # noqa: S314 nothing declares an entity, see above
+        root_element = ElementTree.fromstring(decode_names(text.strip()))  # noqa: S314 nothing declares an entity, see above
     except (ElementTree.ParseError, ValueError) as error:
         raise Unreadable(str(error)) from error
-    if root_element.tag != root:
-        raise Unreadable(f"no <{root}>")
+    if root_element.tag not in roots:
+        raise Unreadable(f"no <{roots[0]}>")
     if _deeper_than(root_element, MAX_DEPTH):
         raise Unreadable("nested too deeply")
     return root_element
+
+
+def decode_names(text: str) -> str:
+    """Return the XML with the characters that old versions write as numbers."""
+    return _ESCAPED_BYTES.sub(_decode_bytes, text)
 
 
 def _decode_bytes(escaped: re.Match[str]) -> str:

@@ -180,10 +180,7 @@ class Monitor:
 
 def read_monitor(text: str) -> Monitor:
     """Read the output. Raises Unreadable if it is incomplete."""
-    top = parse_xml(text, "pacemaker-result")
-    status = top.find("status")
-    if status is None or status.get("code") != "0":
-        raise Unreadable(str(status.get("message") if status is not None else "cut off"))
+    top = _successful_result(text)
     nodes, resources = top.find("nodes"), top.find("resources")
     if nodes is None:
         raise Unreadable("no <nodes>")
@@ -207,6 +204,19 @@ def read_monitor(text: str) -> Monitor:
         mixed_versions=bool_attribute(dc, "mixed_version"),
         earliest_time=parse_earliest_time(updated.get("time", "")),
     )
+
+
+def read_fencings(text: str) -> tuple[Fencing, ...]:
+    """Read the output of `stonith_admin --history`. Raises Unreadable if it is incomplete."""
+    return tuple(_fencing(event) for event in _successful_result(text).iter("fence_event"))
+
+
+def _successful_result(text: str) -> Element:
+    top = parse_xml(text, "pacemaker-result")
+    status = top.find("status")
+    if status is None or status.get("code") != "0":
+        raise Unreadable(str(status.get("message") if status is not None else "cut off"))
+    return top
 
 
 def read_nodes(nodes: Element, units: Iterable[Unit]) -> tuple[ReportedNode, ...]:
