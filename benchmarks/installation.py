@@ -11,7 +11,7 @@ from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
-from signal import SIGINT
+from signal import SIGINT, SIGTERM, Signals
 from typing import Any
 from urllib.parse import quote
 
@@ -93,7 +93,7 @@ class Installation:
         create = [str(found[-1]), "--pgdata=data", "--username=console", "--auth=trust", "--encoding=UTF8", "--no-sync"]
         subprocess.run(create, check=True, stdout=subprocess.DEVNULL, timeout=START_SECONDS, **options)
         command = [str(found[-1].with_name("postgres")), "-D", "data", "-h", "", "-k", str(folder)]
-        pid = self._start("postgresql", command, **options)
+        pid = self._start("postgresql", command, SIGINT, **options)  # after SIGTERM, it waits for its clients
         status = folder / "data/postmaster.pid"
         self.wait_until(lambda: status.exists() and "ready" in status.read_text("utf-8"))
         return pid
@@ -119,11 +119,11 @@ class Installation:
         found = re.search(r"Serving on http://127\.0\.0\.1:(\d+)", (self._folder / f"{name}.log").read_text("utf-8"))
         return int(found[1]) if found else 0
 
-    def _start(self, name: str, command: Sequence[str], **options: Any) -> int:
+    def _start(self, name: str, command: Sequence[str], stop: Signals = SIGTERM, **options: Any) -> int:
         with (self._folder / f"{name}.log").open("wb") as log:
             process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, **options)
         self._started.append(process)
-        self._stops.callback(_stop, process)
+        self._stops.callback(_stop, process, stop)
         return process.pid
 
     def _manage(self, *arguments: str) -> None:
@@ -151,8 +151,8 @@ class Installation:
         return {**kept, **private, **servers, "HOST": "127.0.0.1"}
 
 
-def _stop(process: "subprocess.Popen[bytes]") -> None:
-    process.send_signal(SIGINT)  # after SIGTERM, PostgreSQL waits for its clients
+def _stop(process: "subprocess.Popen[bytes]", stop: Signals) -> None:
+    process.send_signal(stop)
     try:
         process.wait(STOP_SECONDS)
     except subprocess.TimeoutExpired:
