@@ -37,7 +37,7 @@ class Watch:
         self._share_at = 0.0
 
     def prepare_pages(self) -> None:
-        """Call this before the first page is served, because other processes may be asked for its static files."""
+        """Call this before the first page is served, because other processes must have its static files, too."""
         own_version()
         with suppress(Error):  # the next look tries again
             self._share()
