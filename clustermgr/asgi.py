@@ -15,6 +15,7 @@ from channels.auth import AuthMiddlewareStack
 from channels.routing import ProtocolTypeRouter, URLRouter
 from channels.security.websocket import AllowedHostsOriginValidator
 
+from clustermgr.middleware.admission import FewAtATime
 from clustermgr.middleware.audit import RecordedSockets
 from clustermgr.middleware.origins import OwnPagesOnly
 from clustermgr.middleware.versions import SameVersionOnly
@@ -25,5 +26,5 @@ from vms.screens.routing import screen_urlpatterns
 _sockets = URLRouter([*websocket_urlpatterns, *screen_urlpatterns])  # type: ignore[list-item]  # its stubs know consumers only
 _with_user = AuthMiddlewareStack(SocketsOfProxy(RecordedSockets(_sockets, has_user=True)))
 # The origin is checked before the session is read, so that foreign pages cannot use it.
-_of_own_pages = AllowedHostsOriginValidator(OwnPagesOnly(SameVersionOnly(_with_user)))
+_of_own_pages = AllowedHostsOriginValidator(OwnPagesOnly(SameVersionOnly(FewAtATime(_with_user))))
 application = ProtocolTypeRouter({"http": _http, "websocket": RecordedSockets(_of_own_pages, has_user=False)})
