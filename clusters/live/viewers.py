@@ -9,6 +9,7 @@ from asyncio import AbstractEventLoop, Future, TimerHandle
 from collections import defaultdict
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
+from dataclasses import replace
 from functools import partial
 from typing import Protocol
 from weakref import WeakKeyDictionary
@@ -58,6 +59,7 @@ class Viewers:
         # By their functions, because `_write` needs nothing else of them until all texts are written.
         self._viewers: defaultdict[Page, dict[Write, Viewer]] = defaultdict(dict)
         self._requested: set[Page] = set()
+        self._lists_due: set[Page] = set()
         self._pause: TimerHandle | None = None  # no frame is requested before it ends
         self._paced_until = 0.0  # when the last pause would end if all updates had kept the pace
 
@@ -65,7 +67,7 @@ class Viewers:
         """Update this viewer from now on, until `remove` is called or its task is woken."""
         self._viewers[viewer.page][viewer.write] = viewer
         if list_pending:
-            self._loop.call_later(PENDING_LIST_SECONDS, self._request_frame, viewer.page)
+            self._loop.call_later(PENDING_LIST_SECONDS, self._complete_list, viewer.page)
         self.update()
 
     def remove(self, viewer: Viewer) -> None:
@@ -77,16 +79,42 @@ class Viewers:
     def update(self) -> None:
         """Request frames for outdated pages. After a heartbeat, send the position to all others."""
         self._wake_unchecked()
-        if self._pause is not None:
-            return  # `_end_pause` calls this again
+        # All pages go to the same position together. Otherwise, while frames are slow, pages that have connected at
+        # different moments would never share a frame again, which makes frames slower still.
+        if self._pause is not None or self._requested:
+            return  # `_end_pause` or `_deliver` calls this again
+        self._unite_equal_pages()
+        lists_due, self._lists_due = self._lists_due, set()
         previous, self._heartbeats = self._heartbeats, self._hub.heartbeats
         upto = self._hub.position(self._clusters)
         for page in tuple(self._viewers):
-            if page.position != upto:
+            if page.position != upto or page in lists_due:
                 self._request_frame(page)
             elif previous != self._heartbeats:
                 ages = updates.format_ages(self._hub.observed_at(self._clusters))
                 self._write(page, updates.position_of_page(page, ages), page)
+
+    def _unite_equal_pages(self) -> None:
+        """Let pages share their frames that differ only in what the server remembers to have sent to them."""
+        if len(self._viewers) < 2:
+            return
+        equal = defaultdict(list)
+        for page in self._viewers:
+            equal[page.position, page.token, page.list_seq].append(page)
+        for pages in (pages for pages in equal.values() if len(pages) > 1):
+            united = replace(pages[0], digests=pages[0].digests.intersection(*(page.digests for page in pages)))
+            viewers = {write: viewer for page in pages for write, viewer in self._viewers.pop(page).items()}
+            for viewer in viewers.values():
+                viewer.page = united
+            self._viewers[united] = viewers
+            if self._lists_due.intersection(pages):
+                self._lists_due.add(united)
+
+    def _complete_list(self, page: Page) -> None:
+        # The page may have been united with others since.
+        same = (page.position, page.list_seq)
+        self._lists_due.update(other for other in self._viewers if (other.position, other.list_seq) == same)
+        self.update()
 
     def _wake_unchecked(self) -> None:
         """Wake the viewers whose permissions may have changed. They get nothing before their tasks have checked."""
@@ -110,10 +138,11 @@ class Viewers:
         if not isinstance(outcome, Frame):
             for viewer in self._viewers.pop(page, {}).values():
                 viewer.wake()
+            self.update()
             return
         self._write(page, outcome.html, outcome.page)
         if outcome.list_pending:
-            self._loop.call_later(PENDING_LIST_SECONDS, self._request_frame, outcome.page)
+            self._loop.call_later(PENDING_LIST_SECONDS, self._complete_list, outcome.page)
         self._start_pause(requested_at)
 
     def _write(self, page: Page, html: str, after: Page) -> None:

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
+from dataclasses import replace
 
 import pytest
 from asgiref.sync import sync_to_async
@@ -93,6 +94,22 @@ async def test_one_rendering_updates_all_equal_pages(group: Viewers, page: Page,
     assert {reader.page.position[0].seq for reader in readers} == {seq}
     assert local_frames().rendered == rendered + 1
     assert not any(reader.notified.is_set() for reader in readers)
+
+
+async def test_pages_that_connected_at_different_moments_share_their_frames(
+    group: Viewers, page: Page, commit: Commit
+) -> None:
+    early = Reader(page)
+    group.add(early, list_pending=False)
+    await commit(status="failed", severity=4)
+    await wait_for(early.written)
+    late = Reader(replace(early.page, digests=frozenset()))
+    assert late.page != early.page
+    group.add(late, list_pending=False)
+    await commit(status="running")
+    await wait_for(late.written)
+    assert late.page is early.page
+    assert late.received[-1] is early.received[-1]
 
 
 async def test_a_slow_page_is_updated_separately(group: Viewers, page: Page, commit: Commit) -> None:

@@ -109,7 +109,7 @@ class OpenPage:
             self._attempts += 1
             with suppress(OSError):
                 status, _ = await asyncio.wait_for(self._request("HEAD", self._icon, port, tls), PROBE_TIMEOUT)
-            self.trouble = self.trouble if status == 200 else f"status {status}"
+            self.counts["failed probes"] += status != 200
         await asyncio.sleep(self._chance.random() * MAX_CONNECT_DELAY if self._attempts > 2 else 0)
 
     async def _request(self, method: str, path: str, port: int, tls: ssl.SSLContext) -> tuple[int, str]:

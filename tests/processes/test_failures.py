@@ -93,12 +93,16 @@ class Story:
             for what, (find, limit) in checks.items():
                 if what not in took:
                     left, seconds = find(), time.monotonic() - began
-                    assert seconds < limit, f"{name}: {len(left)} not {what} after {seconds:.0f} s: {left[:5]}"
+                    assert seconds < limit, (
+                        f"{name}: {len(left)} not {what} after {seconds:.0f} s: {left[:: len(left) // 9 + 1]}"
+                    )
                     took.update({} if left else {what: round(seconds, 1)})
             return checks.keys() - took.keys()
 
         wait_for_none(unfinished, name)
-        print(json.dumps({"failure": name, **took, "clusters": sorted(self.shares().values())}), flush=True)
+        connections = sum(page.counts["connections"] for page in self.pages)
+        figures = {**took, "clusters": sorted(self.shares().values()), "connections": connections}
+        print(json.dumps({"failure": name, **figures}), flush=True)
         self.workload.check()
         wait_until(lambda: len(self.workload.accepted) >= accepted + REQUESTS_BETWEEN, "requests are accepted")
         # Pages that have caught up must also follow later changes.

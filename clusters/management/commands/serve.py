@@ -29,6 +29,7 @@ from clusters.management.workers import run_workers
 MAX_PORT = 65535
 LOOPBACK = ("127.0.0.1", "::1")
 CLOSE_SECONDS = 5
+BACKLOG = 4096  # with Twisted's 50, the system drops connections when the pages of a failed process arrive
 SWITCH_SECONDS = 0.001  # with Python's 0.005, each query of a page may wait so long for a thread that calculates
 HANDSHAKE_SECONDS = 15  # as long as live.js waits, because after a restart all browsers connect at once
 
@@ -124,4 +125,4 @@ def _endpoint(host: str, port: int) -> str:
     """Return the endpoint in the syntax of Twisted, with escaped colons."""
     kind = "tcp6" if ":" in host else "tcp"
     escaped = host.replace(":", r"\:")
-    return f"{kind}:port={port}:interface={escaped}"
+    return f"{kind}:port={port}:interface={escaped}:backlog={BACKLOG}"
