@@ -32,7 +32,7 @@ from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker
 pytestmark = needs_pacemaker
 
 FILES = sorted([*recordings.FOLDER.glob("*.cib.xml"), *(Path(__file__).parent / "cases").glob("*.cib.xml")])
-ALWAYS = ("bundles-and-remotes", "migration-failed-blocked", "names-in-any-language")
+ALWAYS = ("bundles-and-remotes", "migration-failed-blocked", "names-in-any-language", "quorum-ignored")
 NODES, MACHINES = 8, 12
 EVERYWHERE = range(1, NODES + 1)
 

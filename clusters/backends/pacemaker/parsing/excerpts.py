@@ -64,7 +64,7 @@ def excerpt_path(known: Mapping[str, History]) -> str:
 def _changes_path(node: str, history: History) -> str:
     """Return the XPath of <lrm_resources> and the records that may have changed, if no known record was deleted."""
     count, (call, time) = len(history.records), history.newest_known()
-    in_place = f"[lrm_resource[{count}]/@id={_literal(list(history.records)[-1])}]" if count else ""
+    in_place = f"[lrm_resource[{count}]/@id={_literal(list(history.records)[-1])}]" if count else "[lrm_resource[1]]"
     records = f"{nodes_path([node])}/lrm/lrm_resources{in_place}"
     is_off = f'@rc-code="{NOT_RUNNING}" or @rc-code="0" and @operation="stop"'
     is_known = f"*[({is_off}) and @call-id<={call} and @last-rc-change<={time}]"
