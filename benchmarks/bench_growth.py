@@ -89,6 +89,10 @@ class Subject:
         time.sleep(CHANGE_PAUSE_SECONDS)
         return changes
 
+    def close_pages(self) -> None:
+        """End all websockets, so that the server can stop without waiting for them."""
+        self._crowd.close()
+
     def _has_succeeded(self) -> bool:
         with closing(self.server.database()) as database:
             return not database.execute("SELECT 1 FROM clusters_operation WHERE status <> 'succeeded'").fetchall()
@@ -110,6 +114,7 @@ def measure(grown: str) -> tuple[Figures, Figures]:
             first, second = threads.map(stops.enter_context, (server_of(SMALL), server_of(large)))
         subjects = Subject(first, SMALL["browsers"]), Subject(second, large["browsers"])
         for subject in subjects:
+            stops.callback(subject.close_pages)
             subject.change(1)  # the first update of a page is larger
             for path in PAGES.values():
                 subject.request(path, 0)

@@ -32,7 +32,7 @@ CHANGES_PER_SECOND = 1.0
 ROUNDS, ROUND_SECONDS = 2, 12
 SETTLE_SECONDS = 1.5
 LAYOUTS = ("in-turn", "by-page", "one-page")
-PROCESSES = {"one process": 1, "three processes": 3}
+PROCESSES = {"1 process": 1, "3 processes": 3}
 FOR_EACH = "console, µs for a change and a browser"
 TARGET = 1.2
 
