@@ -18,7 +18,7 @@ from tests.processes.waiting import wait_until
 from tests.servers.proxy import HOST, SITE, nginx, printed
 from tests.source_code import ROOT
 
-pytestmark = pytest.mark.servers
+pytestmark = [pytest.mark.servers, pytest.mark.thorough]
 
 NODES = "/clusters/amsterdam/nodes/"
 SETTINGS = {"CLUSTERMGR_HTTPS": "yes", "CLUSTERMGR_ALLOWED_HOSTS": HOST}
