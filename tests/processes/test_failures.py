@@ -191,8 +191,12 @@ def test_nothing_is_lost_repeated_or_old_when_parts_fail(company: Company, pages
         repeated = results.check_alerts(company, workload, story.interrupted)
         last = story.heads()
         wait_for_none(lambda: story.old_pages(last), "all pages are current", CURRENT_SECONDS)
-        for page in [*pages[:3], *pages[3::COMPARED_EVERY]]:
-            wait_for_none(lambda page=page: list(results.old_parts(page, Caller(company.site))), "it is as a new page")
+        compared, caller = [*pages[:3], *pages[3::COMPARED_EVERY]], Caller(company.site)
+        wait_for_none(
+            lambda: [part for page in compared for part in results.old_parts(page, caller)],
+            "open pages show the same as new ones",
+            CURRENT_SECONDS,
+        )
     assert "The audit log is intact" in company.site.processes[KILLED].manage("checkaudit")
     figures = {"operations": len(workload.accepted), "failed nodes": len(workload.failed_nodes), "repeated": repeated}
     messages = {"alerts": len(company.alerts.received), "events": len(company.events.received)}
