@@ -2,6 +2,7 @@
 
 import ctypes
 import os
+import resource
 import shutil
 import ssl
 from collections.abc import Iterator
@@ -16,26 +17,45 @@ BASE, TAG = "localhost/clustermgr-test-base", "test"
 IMAGE = f"localhost/clustermgr:{TAG}"
 IMAGES = (IMAGE, *(f"localhost/clustermgr-{server}:{TAG}" for server in ("database", "redis", "proxy")))
 PRIVATE_FILES = ("var/secret-key", ".venv/pyvenv.cfg", "console.env")
+LIMITS = (resource.RLIMIT_NOFILE, resource.RLIMIT_NPROC)
 CLONE_NEWNET = 0x40000000
 
 
 @pytest.fixture(scope="session")
-def base(tmp_path_factory: pytest.TempPathFactory) -> str:
-    """Debian 12 as an image. Skips the tests if this computer cannot start containers."""
-    if missing := [name for name in ("podman", "podman-compose", "debootstrap") if not shutil.which(name)]:
+def podman(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Let podman use runc in these tests, because Debian's crun does not work with hybrid cgroups."""
+    if missing := [name for name in ("podman", "runc", "podman-compose", "debootstrap") if not shutil.which(name)]:
         pytest.skip(f"{', '.join(missing)} is missing: run .ci/packages container")
     if os.geteuid():
         pytest.skip("debootstrap needs root")
+    settings = tmp_path_factory.mktemp("podman") / "containers.conf"
+    # By default, podman as root demands higher limits than some computers allow.
+    files, processes = (min(resource.getrlimit(kind)[1] % 2**64, 16384) for kind in LIMITS)
+    limits = f'["nofile={files}:{files}", "nproc={processes}:{processes}"]'
+    settings.write_text(f'[engine]\nruntime = "runc"\n[containers]\ndefault_ulimits = {limits}\n')
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("CONTAINERS_CONF", str(settings))
+        yield
+
+
+@pytest.fixture(scope="session")
+def base(podman: None, tmp_path_factory: pytest.TempPathFactory) -> str:
+    """Debian 12 as an image."""
     if attempt("podman", "image", "exists", BASE).returncode:
         folder = tmp_path_factory.mktemp("base")
         run("debootstrap", "--variant=minbase", "bookworm", folder / "root")
         run("tar", "-C", folder / "root", "--exclude=*.deb", "-cf", folder / "base.tar", ".")
         run("podman", "import", folder / "base.tar", BASE)
         shutil.rmtree(folder)
+    return BASE
+
+
+@pytest.fixture(scope="session")
+def containers(base: str) -> None:
+    """Skip a test if this computer cannot start containers."""
     trial = attempt("podman", "run", "--rm", "--pull=never", "--network=none", BASE, "/bin/true")
     if trial.returncode:
         pytest.skip(f"podman cannot start a container on this computer: {trial.stderr.strip()}")
-    return BASE
 
 
 @pytest.fixture(scope="session")
@@ -63,7 +83,7 @@ def build(folder: Path, target: str, image: str) -> None:
 
 
 @pytest.fixture(scope="module")
-def private_network(checkout: Path) -> Iterator[None]:
+def private_network(containers: None, checkout: Path) -> Iterator[None]:
     """Put the tests and their containers into a network namespace without a way out.
 
     Podman's bridges and firewall rules end with it.

@@ -5,7 +5,7 @@ import ssl
 import pytest
 
 from tests.container.conftest import BASE, TAG
-from tests.container.programs import attempt, inspect, is_healthy, log, run
+from tests.container.programs import SECONDS, attempt, inspect, is_healthy, log, run
 from tests.container.visits import NODES, pause_a_node, shows_paused, sign_in, wait_for_page
 from tests.processes.waiting import wait_until
 
@@ -36,7 +36,9 @@ class Installation:
         self.wait()
 
     def wait(self):
-        wait_until(lambda: all(is_healthy(self.container(name)) for name in PROCESSES), "all processes are healthy")
+        wait_until(
+            lambda: all(is_healthy(self.container(name)) for name in PROCESSES), "all processes are healthy", SECONDS
+        )
         self.trusted.write_text(served_certificate())
 
     def sign_in(self):

@@ -1,12 +1,15 @@
 """The image of the console: what it contains, and one process with SQLite (docs/container.md)."""
 
 import os
-import re
+from contextlib import contextmanager
+from importlib.metadata import distributions
+from pathlib import Path
 
 import pytest
+from packaging.utils import canonicalize_name
 
 from tests.container.conftest import IMAGE, IMAGES, PRIVATE_FILES, build
-from tests.container.programs import attempt, inspect, is_healthy, log, run
+from tests.container.programs import SECONDS, attempt, inspect, is_healthy, log, run
 from tests.container.visits import NODES, pause_a_node, shows_paused, sign_in
 from tests.processes.waiting import wait_until
 from tests.test_packages import pins
@@ -15,36 +18,55 @@ pytestmark = [pytest.mark.container, pytest.mark.timeout(3600), pytest.mark.usef
 
 NAME = f"clustermgr-test-{os.getpid()}"
 PYTHON = "/opt/console/bin/python"
+PACKAGES = "opt/console/lib/python3.11/site-packages"
 
 
 def inside(image, program, *arguments):
     return run("podman", "run", "--rm", "--network=none", "--entrypoint", program, image, *arguments)
 
 
+@contextmanager
+def files_of(image):
+    try:
+        yield Path(run("podman", "image", "mount", image))
+    finally:
+        attempt("podman", "image", "unmount", image)
+
+
 @pytest.mark.parametrize("image", IMAGES)
 def test_no_image_has_a_compiler_or_runs_as_root(image):
-    assert inside(image, "id", "-u") == "10001"
-    assert not inside(image, "sh", "-c", "for name in cc gcc g++ clang as ld make pip; do command -v $name; done; true")
-
-
-def test_ldap_kerberos_and_the_programs_for_backups_are_included():
-    assert inside(IMAGE, PYTHON, "-c", "import ldap, gssapi, krb5, django_auth_ldap; print('yes')") == "yes"
-    assert len(inside(IMAGE, "sh", "-ec", "pg_dump -V; pg_restore -V; psql -V").splitlines()) == 3
+    assert inspect(image, ".Config.User") == "10001:10001"
+    with files_of(image) as root:
+        programs = {
+            path.name for folder in ("usr", "usr/local", "opt/console") for path in root.glob(f"{folder}/bin/*")
+        }
+    assert "sh" in programs
+    assert not programs & {"cc", "gcc", "g++", "clang", "as", "ld", "make", "pip"}
 
 
 def test_every_python_package_has_its_fixed_version():
-    script = "import importlib.metadata as m; [print(d.name, d.version) for d in m.distributions()]"
-    installed = dict(map(str.split, inside(IMAGE, PYTHON, "-c", script).lower().splitlines()))
-    installed = {re.sub("[_.]", "-", name): version for name, version in installed.items() if name != "clustermgr"}
-    assert not installed.items() - pins("requirements.txt", "container/requirements.txt").items()
+    with files_of(IMAGE) as root:
+        found = distributions(path=[str(root / PACKAGES)])
+        installed = {canonicalize_name(package.name): package.version for package in found}
+        assert (root / PACKAGES / "clustermgr/static/novnc/core/rfb.js").is_file()
+    assert installed.keys() >= {"python-ldap", "gssapi"}
+    others = installed.items() - pins("requirements.txt", "container/requirements.txt").items()
+    assert [name for name, _version in others] == ["clustermgr"]
 
 
 def test_private_files_and_build_secrets_stay_outside(checkout):
     build(checkout, "build", stage := "localhost/clustermgr-build:test")
-    files = inside(stage, "find", "/source", "-type", "f").splitlines()
-    assert "/source/pyproject.toml" in files
-    assert not {f"/source/{name}" for name in PRIVATE_FILES} & set(files)
-    assert not inside(IMAGE, "find", "/run", "/tmp", "-type", "f", "-size", "+0", "-not", "-name", ".containerenv")  # noqa: S108
+    with files_of(stage) as root:
+        assert (root / "source/pyproject.toml").is_file()
+        assert not [name for name in PRIVATE_FILES if (root / "source" / name).exists()]
+    with files_of(IMAGE) as root:
+        assert not [path for path in (*root.glob("run/secrets/*"), *root.glob("tmp/*")) if path.stat().st_size]
+
+
+@pytest.mark.usefixtures("containers")
+def test_ldap_kerberos_and_the_programs_for_backups_work():
+    assert inside(IMAGE, PYTHON, "-c", "import ldap, gssapi, krb5, django_auth_ldap; print('yes')") == "yes"
+    assert len(inside(IMAGE, "sh", "-ec", "pg_dump -V; pg_restore -V; psql -V").splitlines()) == 3
 
 
 @pytest.fixture
@@ -56,7 +78,7 @@ def volume(private_network):
 
 def start(volume):
     run("podman", "run", "--detach", "--name", NAME, "--publish=127.0.0.1:8000:8000", volume, IMAGE)
-    wait_until(lambda: is_healthy(NAME), "the container is healthy")
+    wait_until(lambda: is_healthy(NAME), "the container is healthy", SECONDS)
 
 
 def test_one_process_with_sqlite_keeps_its_data_in_the_volume(volume):
