@@ -30,7 +30,7 @@ ROUNDS = 30
 WARM_UP = 5
 REST_SECONDS = 0.25  # longer than the shortest interval between two messages to the same page
 PAGE = "/bench/bench/"
-TARGETS = {"compared with nchan": 0.8, "compared with websockets": 0.5, "compared with group_send": 10}
+TARGETS = {"compared with nchan": 1.0, "compared with websockets": 0.5, "compared with group_send": 10}
 
 Send = Callable[[], Awaitable[float]]
 Broadcast = subprocess.Popen[str]

@@ -22,7 +22,7 @@ SOCKETS = 1000
 GROUPS_PER_SECOND, CHANGES = 10, 20
 SECONDS = 20
 PAGES = {"roles page": "/clusters/bench/roles/", "cluster page": "/clusters/bench/"}
-TARGETS = {f"change to {name}, p99 ms": 250 for name in PAGES}
+TARGETS = {f"change to {name}, p99 ms": 150 for name in PAGES}
 
 
 def measure(checkout: Path) -> Figures:

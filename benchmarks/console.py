@@ -94,9 +94,11 @@ def main(port: int, lean: bool) -> None:
     from clustermgr.garbage_collection import keep_collections_short
     from clustermgr.memory_arenas import share_memory_arenas
     from clustermgr.server.websockets import LeanServer
+    from clusters.management.commands.serve import SWITCH_SECONDS
 
     keep_collections_short()
     share_memory_arenas()
+    sys.setswitchinterval(SWITCH_SECONDS)
     call_command("migrate", verbosity=0)
     call_command("collectstatic", interactive=False, verbosity=0)
     console = import_string(settings.ASGI_APPLICATION)

@@ -85,6 +85,11 @@ class ListPage:
     never_responded: Contact | None = None  # set if the cluster has never responded
     creation: tuple[str, str] = ("", "")  # label and address of the page that creates an object of this list
 
+    @property
+    def has_until(self) -> bool:
+        """Whether the list has the column "Until" of an earlier moment."""
+        return any(head.css == UNTIL for head in self.heads)
+
 
 CREATION: dict[str, tuple[Promise, str]] = {}
 """By kind of list: the label and the name of the address. `vms` adds the page for virtual machines."""

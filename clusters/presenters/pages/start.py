@@ -71,6 +71,11 @@ class ClusterLine:
     speed: float
     hint: str
 
+    @property
+    def without_clock(self) -> "ClusterLine":
+        """The line without the time of the last commit, which is often all that has changed."""
+        return replace(self, contact=replace(self.contact, cluster_at=None, wall_at=None))
+
 
 @cached_until_change
 def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> ClusterLine:
