@@ -82,7 +82,7 @@ class Load:
     def change(self, seconds: float) -> int:
         """Request live migrations at an even pace, and wait until all are done. Return their number."""
         began, done, pace = time.monotonic(), self._installation.number(DONE), self._options.pace
-        changes = max(1, round(seconds * pace))
+        changes: int = max(1, round(seconds * pace))
         for step in range(changes):
             time.sleep(max(0.0, began + step / pace - time.monotonic()))
             number = done + step

@@ -122,7 +122,7 @@ def measure(site: Site) -> dict[str, float]:
         assert site.start_page_text in site.request(site.start_page, site.cookies)
         figures["then the start page, s"] = time.monotonic() - began
         children = Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text(encoding="ascii").split()
-        figures["processor time, s"] = sum(processor_seconds(int(pid)) for pid in (process.pid, *children))
+        figures["processor time, s"] = sum(map(processor_seconds, (process.pid, *map(int, children))))
     return figures
 
 

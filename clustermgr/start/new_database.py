@@ -39,7 +39,7 @@ def create_if_empty() -> bool:
             if model._meta.can_migrate(connection):
                 editor.create_model(model)
         for migration in migrations:
-            executor.record_migration(migration)
+            executor.record_migration(migration)  # type: ignore[arg-type, call-arg]  # the stubs describe it wrongly
     return True
 
 
