@@ -15,6 +15,7 @@ x-service: &service
   cap_drop: [ALL]
   security_opt: [no-new-privileges]
   stop_grace_period: 30s
+  ulimits: {nofile: 16384, nproc: 16384}  # each open page takes a file
 
 x-console: &console
   <<: *service
