@@ -8,6 +8,7 @@ from django.core.management import CommandError, call_command
 from django.core.management.commands import migrate
 from django.db import OperationalError
 
+from clustermgr.backups import occupancy
 from clustermgr.upgrades import refusals, registry, stored_format
 from clusters.ledger import lease, processes
 from clusters.models import Process
@@ -16,6 +17,14 @@ from tests.source_code import ROOT
 from tests.upgrades.conftest import other_process
 
 SECOND, THIRD = ("clusters", "0002_second"), ("clusters", "0003_third")
+
+
+@pytest.fixture(autouse=True)
+def _leave_process_unchanged(monkeypatch, settings):
+    """A console keeps its lock and its settings until its process ends. Later tests would meet them."""
+    monkeypatch.setattr(occupancy, "_lock", lambda kind: 0)
+    settings.ALLOWED_HOSTS = list(settings.ALLOWED_HOSTS)
+    settings.PEER_ADDRESS_IS_REAL = settings.PEER_ADDRESS_IS_REAL
 
 
 @pytest.fixture

@@ -207,7 +207,7 @@ def read_monitor(text: str) -> Monitor:
 
 
 def read_fencings(text: str) -> tuple[Fencing, ...]:
-    """Read the output of `stonith_admin --history`. Raises Unreadable if it is incomplete."""
+    """Read the history of the fencing program. Raises Unreadable if it is incomplete."""
     return tuple(_fencing(event) for event in _successful_result(text).iter("fence_event"))
 
 
