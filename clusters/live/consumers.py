@@ -115,6 +115,9 @@ class PageSocket:
         try:
             async with join_viewers(self.page.view) as viewers:
                 await self._send_position()
+                # After a process has failed, hundreds of pages are behind. The group renders one frame for equal ones.
+                if self._is_behind() and not self.is_check_due():
+                    await self._sleep(viewers, list_pending=False)
                 while True:
                     await self._check_permissions()
                     list_pending = await self._update()
@@ -127,6 +130,9 @@ class PageSocket:
     def wake(self) -> None:
         """Wake the task of this websocket."""
         self._woken.set()
+
+    def _is_behind(self) -> bool:
+        return self.page.position != self._hub.position(self.page.view.clusters)
 
     async def _restore_page(self) -> Page:
         """Return the page that the browser says it has. Raises CloseSocket if the visitor may not see it."""

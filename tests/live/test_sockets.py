@@ -124,6 +124,18 @@ async def test_a_page_is_updated_when_it_connects(ledger: LedgerWriter, browser:
     assert browser.names == ["alpha", "beta"]
 
 
+async def test_a_page_that_is_behind_is_updated_by_its_group(
+    ledger: LedgerWriter, browser: Browser, connect: Connect
+) -> None:
+    await sync_to_async(ledger.write)(role("beta"))
+    socket = await connect(browser)
+    written = writable(socket)  # only the group writes in this way
+    await socket.connect(PATIENCE_SECONDS)
+    while "beta" not in browser.names:
+        browser.apply(await asyncio.wait_for(written.get(), PATIENCE_SECONDS))
+    assert browser.names == ["alpha", "beta"]
+
+
 async def test_many_changes_are_a_few_updates(ledger: LedgerWriter, browser: Browser, connect: Connect) -> None:
     socket = await connect(browser)
     await socket.connect(PATIENCE_SECONDS)

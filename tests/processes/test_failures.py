@@ -49,8 +49,10 @@ class Story:
         began = time.monotonic()
         sending = "SELECT id FROM clusters_alertmessage WHERE split_part(sender, '.', 2) = %s"
         self.interrupted += [number for (number,) in self.site.postgresql.rows(sending, pid)]
-        self.recover(name, began)
-        self.site.start(place)
+        try:
+            self.recover(name, began)
+        finally:
+            self.site.start(place)  # the other tests need it, too
         self.wait_for_spread()
 
     def restart(self, place: int) -> None:
