@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import suppress
 from datetime import timedelta
-from typing import Any
 from urllib.parse import urlencode
 
 import pytest
@@ -25,11 +24,11 @@ from clusters.live.viewers import BURST_SECONDS, PACE_SECONDS, PENDING_LIST_SECO
 from clusters.models import Cluster, Grant
 from tests.live.ledger_writer import LedgerWriter, role
 from tests.live.simulated_browser import Browser
+from tests.live.socket_messages import PATIENCE_SECONDS, closed, next_message, writable
 
 ROLES = "/clusters/lab/roles/"
 pytestmark = pytest.mark.django_db(transaction=True)
 
-PATIENCE_SECONDS = 120  # only failing tests wait that long, and tests on a very busy computer
 Connect = Callable[..., Awaitable[WebsocketCommunicator]]
 
 
@@ -68,35 +67,6 @@ async def connect(websockets_return_connections: None) -> AsyncIterator[Connect]
     for socket in opened:
         with suppress(asyncio.CancelledError):  # otherwise a failed test would stop the clean-up, and others would fail
             await socket.disconnect()
-
-
-async def next_message(socket: WebsocketCommunicator, words: str) -> str:
-    """Return the next message with that text."""
-    while True:
-        message = str(await socket.receive_from(timeout=PATIENCE_SECONDS))
-        if words in message:
-            return message
-
-
-def writable(socket: WebsocketCommunicator, is_fast: bool = True) -> asyncio.Queue[str]:
-    """Let the server write immediately while the browser is fast; return what it writes."""
-    written: asyncio.Queue[str] = asyncio.Queue()
-
-    def write(text: str) -> bool:
-        if is_fast:
-            written.put_nowait(text)
-        return is_fast
-
-    scope: Any = socket.scope  # the type of a scope allows only dictionaries as extensions
-    scope["extensions"] = {consumers.WRITE_EXTENSION: write}
-    return written
-
-
-async def closed(socket: WebsocketCommunicator) -> Any:
-    """Wait until the server closes the websocket. Return the code."""
-    while (message := await socket.receive_output(timeout=PATIENCE_SECONDS))["type"] != "websocket.close":
-        pass
-    return message.get("code")
 
 
 async def test_a_current_page_gets_only_its_position(browser: Browser, connect: Connect) -> None:
