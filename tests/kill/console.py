@@ -10,7 +10,10 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from django.db import connection
+from django.db.migrations.loader import MigrationLoader
+from django.db.migrations.recorder import MigrationRecorder
 from django.db.models import Sum
+from django.test import override_settings
 
 from clusters.models import Ledger
 
@@ -24,6 +27,7 @@ class Console:
     """Runs `manage.py serve` with the given settings. Its output is in console.log."""
 
     def __init__(self, settings: str, folder: Path, **environment: str) -> None:
+        _record_migrations()
         self._environment = {
             **os.environ,
             "DJANGO_SETTINGS_MODULE": settings,
@@ -78,6 +82,15 @@ def wait_until(done: Callable[[], bool], seconds: float, log: Callable[[], str] 
     while not done():
         assert time.monotonic() < until, f"the condition was not met in time. {log()}"
         time.sleep(0.05)
+
+
+def _record_migrations() -> None:
+    """Tests create the newest tables without migrations. `serve` starts only if the database names them."""
+    recorder = MigrationRecorder(connection)
+    with override_settings(MIGRATION_MODULES={}):
+        missing = MigrationLoader(None).disk_migrations.keys() - recorder.applied_migrations().keys()
+    for app, name in missing:
+        recorder.record_applied(app, name)
 
 
 def _terms() -> int:

@@ -28,6 +28,8 @@ PAUSE_SECONDS = 0.05  # between two requests of a user
 
 @pytest.fixture
 def old(installation):
+    # Processes that earlier tests have killed would be listed for ten minutes.
+    installation.manage("shell", "-c", "from clusters.models import Process; Process.objects.all().delete()")
     with Console(installation.folder, **SETTINGS) as first, Console(installation.folder, **SETTINGS) as second:
         with ThreadPoolExecutor() as threads:
             list(threads.map(Console.serve, (first, second)))
