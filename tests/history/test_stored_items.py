@@ -37,7 +37,7 @@ def test_single_objects_equal_the_stored_ones(state: State) -> None:
 def test_all_objects_equal_the_stored_ones_and_are_frozen(state: State) -> None:
     assert {one.id: one for one in state.all(Resource)} == EXPECTED
     with pytest.raises(FrozenInstanceError):
-        state.all(Resource)[0].name = "other"  # type: ignore[misc]
+        state.all(Resource)[0].name = "other"
 
 
 def test_searches_find_the_same_as_in_the_present(state: State) -> None:

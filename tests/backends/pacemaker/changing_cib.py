@@ -173,7 +173,7 @@ class ChangingCib:
             lambda: self.set_mode(node, dice.choice(["standby", "maintenance", "other"])),
             lambda: self.lose(node, dice.random() < 0.5),
             lambda: self.restart(node),
-            lambda: dice.shuffle(self._records(node)),  # type: ignore[arg-type]  # as after an election
+            lambda: dice.shuffle(self._records(node)),  # as after an election
         ]
         dice.choice(changes)()
 
