@@ -3,7 +3,7 @@
 A change is a live migration with all that follows from it: its request, its commits, and the updates of all browsers.
 
 in-turn: the browsers show many pages, and connect to one process after the other, as a proxy does by default.
-by-page: the same pages, but all browsers of a page connect to the same process.
+by-cluster: the same pages, but those of a cluster connect to the same process, as with the documented proxy.
 one-page: all browsers show the same page, and connect in turn.
 """
 
@@ -31,7 +31,7 @@ BROWSERS = 1000
 CHANGES_PER_SECOND = 1.0
 ROUNDS, ROUND_SECONDS = 2, 12
 SETTLE_SECONDS = 1.5
-LAYOUTS = ("in-turn", "by-page", "one-page")
+LAYOUTS = ("by-cluster", "in-turn", "one-page")
 PROCESSES = {"1 process": 1, "3 processes": 3}
 FOR_EACH = "console, µs for a change and a browser"
 TARGET = 1.2
@@ -54,7 +54,8 @@ def place_of(browser: int, layout: str, clusters: int, processes: int) -> tuple[
     cluster, place = (0, 0) if layout == "one-page" else divmod(browser, 20)
     overview = f"/clusters/{slug(cluster % clusters)}/"
     page = f"{overview}roles/" if place < 12 else overview if place < 18 else "/"
-    return page, (crc32(page.encode()) if layout == "by-page" else browser) % processes
+    group = "/".join(page.split("/")[:3])  # as in static/js/live.js
+    return page, (crc32(group.encode()) if layout == "by-cluster" else browser) % processes
 
 
 class Load:

@@ -18,6 +18,7 @@ from channels.security.websocket import AllowedHostsOriginValidator
 from clustermgr.middleware.admission import FewAtATime
 from clustermgr.middleware.audit import RecordedSockets
 from clustermgr.middleware.origins import OwnPagesOnly
+from clustermgr.middleware.probes import AnsweredProbes
 from clustermgr.middleware.versions import SameVersionOnly
 from clusters.live.routing import websocket_urlpatterns
 from clusters.people.proxy.middleware import SocketsOfProxy
@@ -27,4 +28,6 @@ _sockets = URLRouter([*websocket_urlpatterns, *screen_urlpatterns])  # type: ign
 _with_user = AuthMiddlewareStack(SocketsOfProxy(RecordedSockets(_sockets, has_user=True)))
 # The origin is checked before the session is read, so that foreign pages cannot use it.
 _of_own_pages = AllowedHostsOriginValidator(OwnPagesOnly(SameVersionOnly(FewAtATime(_with_user))))
-application = ProtocolTypeRouter({"http": _http, "websocket": RecordedSockets(_of_own_pages, has_user=False)})
+application = ProtocolTypeRouter(
+    {"http": AnsweredProbes(_http), "websocket": RecordedSockets(_of_own_pages, has_user=False)}
+)

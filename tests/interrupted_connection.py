@@ -14,7 +14,7 @@ class Connection:
         self._is_interrupted = False
         self.attempts = 0
         page.route_web_socket("**/live/**", self._connect)
-        page.route("**/icon*.svg", self._answer)
+        page.route("**/live/", self._answer)
 
     def interrupt(self) -> None:
         """Close the websockets. Further attempts to connect fail."""

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from copy import copy
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Any
 
 from django.contrib.auth import models as auth_models
 from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
@@ -24,6 +25,7 @@ from clusters.domain.scopes import Scope, included
 from clusters.domain.state import State
 from clusters.models import ApiToken, Cluster, Copy, Grant, GroupGrant, LimitedPermission
 from clusters.models.limited_permission import valid_at
+from clusters.models.lookups import Prepared
 
 User = AbstractBaseUser | AnonymousUser
 Limits = frozenset[tuple[int | None, Permit]]
@@ -129,25 +131,31 @@ def _own_audience(user: User) -> Audience:
         return NOBODY
     if getattr(user, "is_superuser", False):
         return EVERYTHING
-    own = Grant.objects.filter(user_id=user.pk).values_list("cluster_id", "tier")
-    of_groups = GroupGrant.objects.filter(group__user=user.pk).values_list("cluster_id", "tier")
-    limited = limited_permissions(user, timezone.now())
-    # In place of a tier, these have the negative id of their original.
-    copies = (
-        Copy.objects.filter(names_replaced=False).exclude(original=None).values_list("cluster_id", -F("original_id"))
-    )
-    # One query for users without limited permissions.
-    found = list(own.union(of_groups, limited.values_list("cluster_id", Value(LIMITED)), copies))
+    now = timezone.now()
+    found = _grants(user.pk, now)
     closed = _closed_copies(found)
     grants = [(cluster, tier) for cluster, tier in found if tier >= LIMITED and cluster not in closed]
     has_limits = any(tier == LIMITED for _, tier in grants)
-    rows = [row for row in limited if row.is_understood and row.cluster_id not in closed] if has_limits else []
+    limited = limited_permissions(user, now) if has_limits else ()
+    rows = [row for row in limited if row.is_understood and row.cluster_id not in closed]
     operated = [cluster for cluster, tier in grants if tier >= Grant.Tier.OPERATOR]
     return Audience(
         _cluster_ids(cluster for cluster, _ in grants),
         _cluster_ids((*operated, *(row.cluster_id for row in rows if row.makes_operator))),
         frozenset((row.cluster_id, row.permit) for row in rows if not row.makes_operator and row.permit.actions),
     )
+
+
+@Prepared
+def _grants(user_id: int, now: datetime) -> QuerySet[Any, Any]:
+    """Return the clusters and tiers of all permissions, and the copies, with one query."""
+    own = Grant.objects.filter(user_id=user_id).values_list("cluster_id", "tier")
+    of_groups = GroupGrant.objects.filter(group__user=user_id).values_list("cluster_id", "tier")
+    # In place of a tier, these have the negative id of their original.
+    copies = (
+        Copy.objects.filter(names_replaced=False).exclude(original=None).values_list("cluster_id", -F("original_id"))
+    )
+    return own.union(of_groups, _limited(user_id, now).values_list("cluster_id", Value(LIMITED)), copies)
 
 
 def _closed_copies(found: Sequence[tuple[int | None, int]]) -> set[int | None]:
@@ -163,8 +171,12 @@ def _closed_copies(found: Sequence[tuple[int | None, int]]) -> set[int | None]:
 
 def limited_permissions(user: User, now: datetime) -> QuerySet[LimitedPermission]:
     """Return the limited permissions of the user and of the user's groups that have not expired."""
-    groups = auth_models.User.groups.through.objects.filter(user=user.pk).values("group_id")
-    return LimitedPermission.objects.filter(Q(user_id=user.pk) | Q(group_id__in=groups), valid_at(now))
+    return _limited(user.pk, now)
+
+
+def _limited(user_id: int | None, now: datetime) -> QuerySet[LimitedPermission]:
+    groups = auth_models.User.groups.through.objects.filter(user=user_id).values("group_id")
+    return LimitedPermission.objects.filter(Q(user_id=user_id) | Q(group_id__in=groups), valid_at(now))
 
 
 def _cluster_ids(granted: Iterable[int | None]) -> frozenset[int] | None:

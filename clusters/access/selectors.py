@@ -8,13 +8,20 @@ from django.db.models import QuerySet
 from clusters.access import permissions
 from clusters.access.permissions import Audience, User
 from clusters.models import Cluster, Wall
-from clusters.models.lookups import rows
+from clusters.models.lookups import Prepared, rows
+
+_enabled = Prepared(lambda: Cluster.objects.filter(enabled=True).order_by("name", "pk").values_list("slug", "pk"))
 
 
 def clusters(audience: Audience) -> QuerySet[Cluster]:
     """Return the clusters that the audience may read. Disabled clusters are left out, because their data is old."""
     enabled = Cluster.objects.filter(enabled=True)
     return enabled if audience.reads is None else enabled.filter(pk__in=audience.reads)
+
+
+def ids_by_slug(audience: Audience) -> dict[str, int]:
+    """Return the ids of the same clusters, in the order of the tree."""
+    return {slug: cluster_id for slug, cluster_id in _enabled() if audience.may_read(cluster_id)}
 
 
 def cluster(audience: Audience, slug: str) -> Cluster:

@@ -15,6 +15,7 @@ from clusters.domain.alerts.stages import Stage
 from clusters.domain.messages import NOTHING, Message
 from clusters.ledger import processes
 from clusters.models import AlertAddress, AlertMessage, Incident, Process, Silence
+from clusters.models.lookups import Prepared
 
 SENDER_TIME = timedelta(minutes=5)  # much longer than all time limits of one attempt together
 ABSENT_TIME = timedelta(seconds=30)  # a process that has not renewed its row for so long has ended
@@ -36,6 +37,8 @@ def claim(now: datetime, busy: frozenset[int], is_steady: bool = False) -> Claim
 
     `is_steady`: the database has been available for a while, so that a process that is absent has ended.
     """
+    if busy.issuperset(address for (address,) in _waiting_addresses()):
+        return None  # as usual, and the next query takes long to build
     for message in _due(now).exclude(address__in=busy)[:EXAMINED]:
         if message.sender and not _is_free(message, now) and not (is_steady and _is_absent(message.sender, now)):
             continue
@@ -85,8 +88,15 @@ def delete_old(before: datetime) -> None:
     Silence.objects.filter(ends_at__lt=before).delete()
 
 
+def _waiting() -> QuerySet[AlertMessage]:
+    return AlertMessage.objects.filter(due_at__isnull=False, held=False)
+
+
+_waiting_addresses = Prepared(lambda: _waiting().order_by().values_list("address_id").distinct())
+
+
 def _due(now: datetime) -> QuerySet[AlertMessage]:
-    waiting = AlertMessage.objects.filter(due_at__isnull=False, held=False)
+    waiting = _waiting()
     # "It is over" must not arrive before "it has begun".
     earlier = waiting.filter(address=OuterRef("address"), incident=OuterRef("incident"), pk__lt=OuterRef("pk"))
     ready = waiting.filter(~Exists(earlier)).exclude(_pausing(now))

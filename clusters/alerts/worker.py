@@ -4,6 +4,8 @@ import asyncio
 import logging
 from contextlib import suppress
 from datetime import datetime, timedelta
+from math import inf
+from time import monotonic
 
 from django.conf import settings
 
@@ -30,11 +32,14 @@ class AlertWorker:
 
     async def run(self) -> None:
         """Report incidents until cancelled, then wait for the results of what is being sent."""
-        delivery = Delivery()
+        delivery, composed_at = Delivery(), -inf
         try:
             while True:
                 try:
-                    await in_database_thread(self._compose)
+                    # Not after each message that was sent: there may be hundreds.
+                    if monotonic() - composed_at >= INTERVAL_SECONDS / 2:
+                        composed_at = monotonic()
+                        await in_database_thread(self._compose)
                     await delivery.start_due()
                 except Exception:
                     # The database may be unavailable. Incidents and messages stay there.

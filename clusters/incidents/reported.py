@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Mapping
 from datetime import datetime, timedelta
 
 from django.conf import settings
-from django.db.models import Exists, Max, OuterRef, Q
+from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
 from clusters.domain import codec, pauses
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
@@ -23,6 +23,7 @@ from clusters.ledger.changes_since import SOURCE
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.ledger.sources import MAIN
 from clusters.models import Incident, Operation, PatchingRun, Source, Transition
+from clusters.models.lookups import Prepared
 from clusters.runs.patching import run_of
 
 FAILURES = (Status.FAILED, Status.LOST, Status.UNKNOWN)
@@ -90,14 +91,19 @@ def _drain_progress(cluster_id: int, snapshot: Snapshot) -> Mapping[str, datetim
     return progress
 
 
-def _failed_operations(cluster_id: int, snapshot: Snapshot, now: datetime) -> Iterator[FailedOperation]:
+@Prepared
+def _unexplained_failures(cluster_id: int, first: datetime, last: datetime) -> QuerySet[Operation]:
     operations = Operation.objects.filter(cluster_id=cluster_id)
     same_object = operations.filter(subject_kind=OuterRef("subject_kind"), subject=OuterRef("subject"))
     repeated = same_object.filter(status=Status.SUCCEEDED, pk__gt=OuterRef("pk"))
-    recent = operations.filter(status__in=FAILURES, ended_at__range=pauses.begun(FAILURE_STANDS, now))
+    recent = operations.filter(status__in=FAILURES, ended_at__range=(first, last))
     own = Incident.objects.filter(cluster_id=cluster_id, kind=OuterRef("subject_kind"), key=OuterRef("subject"))
     explained = own.exclude(rule__in=NO_FAILURES).filter(Q(ended_at=None) | Q(changed_at__gte=OuterRef("ended_at")))
-    for row in recent.exclude(Exists(repeated) | Exists(explained)).order_by("pk"):
+    return recent.exclude(Exists(repeated) | Exists(explained)).order_by("pk")
+
+
+def _failed_operations(cluster_id: int, snapshot: Snapshot, now: datetime) -> Iterator[FailedOperation]:
+    for row in _unexplained_failures(cluster_id, *pauses.begun(FAILURE_STANDS, now)):
         subject, ended = Key(row.subject_kind, row.subject), cluster_time(snapshot, row.ended_at)
         reason = codec.decode_as(Message, row.message) if row.message else NOTHING
         yield FailedOperation(row.batch or row.key, row.action, subject, row.subject_name, ended, reason)

@@ -8,22 +8,26 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from django.db.models import QuerySet
+
 from clusters.domain.incidents.incident import SETTLED, Identity, Incident
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.incidents.unobserved import state_with_failed
 from clusters.domain.items import Resource, Role, key_of
 from clusters.incidents.history import Moment
 from clusters.models import LogEntry
+from clusters.models.lookups import Prepared
 
 RESOURCE_FAILED = 1069  # the cluster event
 MAX_AGE = timedelta(minutes=15)  # the logs of a node are read more often
 SAME_MOMENT = timedelta(seconds=10)
 
 
-def failures_after(cluster_id: int, seq: int, last_seq: int) -> list[LogEntry]:
+@Prepared
+def failures_after(cluster_id: int, seq: int, last_seq: int) -> QuerySet[LogEntry]:
     """Return the events of failed resources that were stored after one number, up to the other."""
     stored = LogEntry.objects.filter(cluster_id=cluster_id, seq__gt=seq, seq__lte=last_seq)
-    return list(stored.filter(code=RESOURCE_FAILED, subject_kind=Resource.kind).order_by("at", "id"))
+    return stored.filter(code=RESOURCE_FAILED, subject_kind=Resource.kind).order_by("at", "id")
 
 
 def unnoticed_restarts(

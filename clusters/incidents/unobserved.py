@@ -7,6 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import timedelta
 
+from django.db.models import QuerySet
+
 from clusters.domain.incidents.incident import Identity, Incident
 from clusters.domain.incidents.rules import RuleCode, family
 from clusters.domain.incidents.unobserved import state_during
@@ -15,6 +17,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.incidents.history import Moment
 from clusters.models import LogEntry
+from clusters.models.lookups import Prepared
 
 FENCED = 90001  # the cluster event
 OBSERVED_WITHIN = timedelta(minutes=1)  # the console reads an event sooner while it observes the cluster
@@ -29,8 +32,7 @@ def with_unobserved_failures(
 
     `state` is the state at that number, and the caller continues `incidents` after each moment.
     """
-    fenced = LogEntry.objects.filter(cluster_id=cluster_id, seq__gt=seq, code=FENCED, subject_kind=Node.kind)
-    events = list(fenced.order_by("at", "id"))
+    events = _fenced_after(cluster_id, seq)
     for moment in moments:
         since = None
         for event in (event for event in events if seq < event.seq <= moment.seq):
@@ -41,6 +43,12 @@ def with_unobserved_failures(
                 yield Moment(moment.seq - 1, event.at, state, since)
         yield replace(moment, since=since)
         seq, state = moment.seq, moment.state
+
+
+@Prepared
+def _fenced_after(cluster_id: int, seq: int) -> QuerySet[LogEntry]:
+    fenced = LogEntry.objects.filter(cluster_id=cluster_id, seq__gt=seq, code=FENCED, subject_kind=Node.kind)
+    return fenced.order_by("at", "id")
 
 
 def _is_known(node: Node, event: LogEntry, incidents: Mapping[Identity, Incident]) -> bool:

@@ -85,7 +85,12 @@ def revoke(cluster_id: int) -> None:
 
 def is_valid(now: datetime) -> Q:
     """Return the condition for leases that have not expired."""
-    return Q(lease_until__range=pauses.ending(timedelta(seconds=settings.LEASE_SECONDS), now))
+    return Q(lease_until__range=valid_ends(now))
+
+
+def valid_ends(now: datetime) -> tuple[datetime, datetime]:
+    """Return the first and the last end of a lease that has not expired."""
+    return pauses.ending(timedelta(seconds=settings.LEASE_SECONDS), now)
 
 
 def _until(now: datetime) -> datetime:

@@ -44,9 +44,13 @@ from clusters.ledger.pace import Pace, is_volatile
 from clusters.ledger.snapshots import Snapshot
 from clusters.ledger.upsert import upsert
 from clusters.models import Blob, Claim, Cluster, Gauge, Ledger, Operation, Sample, Source
+from clusters.models.lookups import Prepared
 
 MAX_CLOCK_DEVIATION = timedelta(seconds=5)  # wall time; a slow observation alone stays below this
 KEYS_PER_STATEMENT = 500  # some builds of SQLite accept only 999 values in a statement
+
+_seq = Prepared(lambda cluster: Ledger.objects.filter(cluster_id=cluster).values_list("seq"))
+_open = Prepared(lambda cluster: Operation.objects.filter(cluster_id=cluster, status__in=list(OPEN)).order_by("id"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +81,7 @@ def next_seq(cluster_id: int) -> int:
     # The database does the addition, because a number that was read before may be outdated.
     if not Ledger.objects.filter(cluster_id=cluster_id).update(seq=F("seq") + 1):
         raise Ledger.DoesNotExist(f"cluster {cluster_id}")
-    return Ledger.objects.values_list("seq", flat=True).get(cluster_id=cluster_id)
+    return _seq(cluster_id)[0][0]
 
 
 def commit(
@@ -183,7 +187,7 @@ def reset(cluster_id: int) -> int:
 def open_operations(cluster_id: int) -> tuple[operations.Operation, ...]:
     """Return the operations that have not ended, oldest first. Those that this version cannot read end as failed."""
     readable = []
-    for row in Operation.objects.filter(cluster_id=cluster_id, status__in=list(OPEN)).order_by("id"):
+    for row in _open(cluster_id):
         try:
             readable.append(operation_of(row))
         except codec.Unreadable:
@@ -287,7 +291,7 @@ def _next_seq_under_lease(cluster_id: int, term: int, observation: Observation |
     columns = {} if observation is None else {"at": observation.at, "read_at": read_at, "cursor": observation.cursor}
     if not Ledger.objects.filter(cluster_id=cluster_id, term=term).update(seq=F("seq") + 1, **columns):
         raise LeaseLost(f"cluster {cluster_id}, term {term}")
-    return Ledger.objects.values_list("seq", flat=True).get(cluster_id=cluster_id)
+    return _seq(cluster_id)[0][0]
 
 
 def _write(

@@ -21,6 +21,7 @@ from clusters.domain.items import Item
 from clusters.domain.json_texts import json_texts
 from clusters.domain.keys import Key
 from clusters.models import Observed
+from clusters.models.lookups import Prepared
 
 Convert = Callable[[Any], Any]
 ConvertColumn = Callable[[Iterable[Any]], Iterable[Any]]
@@ -52,11 +53,24 @@ class Mapping:
 
     def items(self, rows: QuerySet[Any]) -> Iterator[Item]:
         """Return the rows as items. Reads tuples, not model instances, because there may be thousands."""
-        read = self.read
         # In chunks, so that not all rows are in memory twice, as tuples and as items.
-        for values in rows.values_list(*self.columns).iterator(chunk_size=2000):
+        return self._items(rows.values_list(*self.columns).iterator(chunk_size=2000))
+
+    def changed_items(self, cluster_id: int, since: int) -> Iterator[Item]:
+        """Return the items of the cluster that were added or changed after this sequence number."""
+        return self._items(_changed_rows(self.model, self.columns)(cluster_id, since))
+
+    def _items(self, rows: Iterable[tuple[Any, ...]]) -> Iterator[Item]:
+        read = self.read
+        for values in rows:
             pairs = zip(read, values, strict=True)
             yield self.item(*[convert(value) if convert else value for convert, value in pairs])
+
+
+@cache
+def _changed_rows(model: type[Observed], columns: tuple[str, ...]) -> Prepared[Any]:
+    present = model._default_manager.filter(gone=False)
+    return Prepared(lambda cluster, since: present.filter(cluster_id=cluster, seq__gt=since).values_list(*columns))
 
 
 _MAPPINGS: dict[str, Mapping] = {}

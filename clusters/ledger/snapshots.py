@@ -16,6 +16,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.ledger import changes_since, mapping
 from clusters.models import Ledger
+from clusters.models.lookups import Prepared
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,8 +119,15 @@ def on_removal(forget: Callable[[int], None]) -> None:
     _removal_callbacks.append(forget)
 
 
+_heads = Prepared(
+    lambda cluster: Ledger.objects.only("cluster_id", "epoch", "seq", "at", "read_at").filter(cluster_id=cluster)
+)
+
+
 def _head(cluster_id: int) -> Ledger:
-    return Ledger.objects.only("cluster_id", "epoch", "seq", "at", "read_at").get(cluster_id=cluster_id)
+    for head in _heads(cluster_id):
+        return head
+    raise Ledger.DoesNotExist(f"cluster {cluster_id}")
 
 
 def _just_committed(head: Ledger) -> Snapshot | None:
@@ -147,7 +155,5 @@ def _advance(snapshot: Snapshot, head: Ledger) -> Snapshot:
 def _changes(cluster_id: int, since: int) -> Iterator[Change]:
     for kind, keys in changes_since.changes_since(cluster_id, since).items():
         if mapping.is_observed(kind):
-            table = mapping.of(kind)
-            rows = table.model._default_manager.filter(cluster_id=cluster_id, seq__gt=since, gone=False)
-            yield from (Change(key_of(item), None, item) for item in table.items(rows))
+            yield from (Change(key_of(item), None, item) for item in mapping.of(kind).changed_items(cluster_id, since))
             yield from (Change(Key(kind, key), None, None) for key, gone in keys.items() if gone)

@@ -13,7 +13,7 @@ from clusters.backends import base
 from clusters.domain import codec, pauses
 from clusters.ledger import outages
 from clusters.ledger.deferred_writes import DeferredWrites
-from clusters.models import Source
+from clusters.models import Source, lookups
 
 MAIN = base.MAIN_SOURCE
 MIN_INTERVAL = timedelta(seconds=5)
@@ -30,7 +30,7 @@ def changed_sources(
 
     If `clock_jumped`, the main source counts as changed, so that pages receive the new time.
     """
-    stored = {row.name: row for row in Source.objects.filter(cluster_id=cluster_id)}
+    stored = {row.name: row for row in lookups.rows(Source, "cluster", cluster_id)}
     changed = []
     for source in observed or (base.Source(MAIN, now),):
         row = stored.get(source.name) or Source(cluster_id=cluster_id, name=source.name)

@@ -41,8 +41,8 @@ def fragments(
     With a list of all clusters, these are the regions that show all of them.
     """
     cluster_id = shown.pk if isinstance(shown, Cluster) else ALL_CLUSTERS
-    for region in view.regions:
-        if region.cluster == cluster_id and REGIONS[region.region].is_touched(changed):
+    for region in view.regions_of(cluster_id):
+        if REGIONS[region.region].is_touched(changed):
             rendered, before = _render_region(view, region, shown, at), known.get(region, ())
             known[region] = rendered.digests
             yield from _changed_html(rendered, before)
@@ -68,17 +68,19 @@ def _render_region(view: View, on_page: PageRegion, shown: Cluster | list[Cluste
     region = REGIONS[on_page.region]
     # Only personal regions depend on the permissions. All others are shared by all users.
     key = (on_page, at, view.language, view.audience if region.personal else None)
-    if key not in _RENDERED:
+    rendered = _RENDERED.get(key)
+    if rendered is None:
         context = region.context(shown, on_page, view.audience)
         if region.split and context is not None:
-            _RENDERED[key] = _render_pieces(region.split(context))
+            rendered = _render_pieces(region.split(context))
         else:
             template = region.otherwise if context is None else region.template
             html = render_to_string(template, {"cluster": shown, **(context or {})})
-            _RENDERED[key] = RenderedRegion((hash(html),), (), partial(str, html))
+            rendered = RenderedRegion((hash(html),), (), partial(str, html))
+        _RENDERED[key] = rendered
         if len(_RENDERED) > MAX_REGIONS:
             _RENDERED.popitem(last=False)
-    return _RENDERED[key]
+    return rendered
 
 
 def _render_pieces(split: Split) -> RenderedRegion:

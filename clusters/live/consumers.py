@@ -10,12 +10,14 @@ websocket's own task handles the rest: slow browsers, permission checks, and pag
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import replace
 from random import uniform
 from typing import Any, NoReturn
 from urllib.parse import parse_qs
 
 from clusters.ledger import positions
 from clusters.ledger.notify import Account
+from clusters.ledger.positions import Position
 from clusters.live import page_limit, updates
 from clusters.live.frames import local_frames
 from clusters.live.hub import local_hub
@@ -114,6 +116,7 @@ class PageSocket:
         checking = asyncio.ensure_future(self._check_regularly())
         try:
             async with join_viewers(self.page.view) as viewers:
+                self.page = replace(self.page, view=viewers.view)  # the same object is compared much faster
                 await self._send_position()
                 # After a process has failed, hundreds of pages are behind. The group renders one frame for equal ones.
                 if self._is_behind() and not self.is_check_due():
@@ -132,7 +135,10 @@ class PageSocket:
         self._woken.set()
 
     def _is_behind(self) -> bool:
-        return self.page.position != self._hub.position(self.page.view.clusters)
+        return self.page.position != self._next_position()
+
+    def _next_position(self) -> Position:
+        return self._hub.next_position(self.page.position, self.page.view.other_clusters)
 
     async def _restore_page(self) -> Page:
         """Return the page that the browser says it has. Raises CloseSocket if the visitor may not see it."""
@@ -158,7 +164,7 @@ class PageSocket:
 
     async def _update(self) -> bool:
         """Send a frame if the page is out of date. Return whether its list is still pending."""
-        upto = self._hub.position(self.page.view.clusters)
+        upto = self._next_position()
         heartbeats, self._heartbeats = self._heartbeats, self._hub.heartbeats
         if updates.is_current(self.page, upto):
             if heartbeats != self._heartbeats:

@@ -8,7 +8,7 @@ import asyncio
 import logging
 from asyncio import AbstractEventLoop, Task
 from collections import Counter, defaultdict
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Set
 from contextlib import suppress
 from datetime import datetime
 from time import monotonic
@@ -23,6 +23,7 @@ from clusters.ledger import positions
 from clusters.ledger.cancellation import kept_cancellation
 from clusters.ledger.notify import WEB_PROCESSES, Account, group
 from clusters.ledger.positions import Mark, Position
+from clusters.live.held_changes import HeldChanges
 
 log = logging.getLogger(__name__)
 
@@ -61,15 +62,20 @@ class Hub:
         self._observed_at: dict[int, datetime | None] = {}
         self._watchers: dict[int, set[Wake]] = defaultdict(set)
         self._wakes: dict[Wake, tuple[int, ...]] = {}
+        self._held = HeldChanges(self._wake_for_others)
+        self._others: dict[Wake, Set[int]] = {}
         self._channel = ""
         self._is_subscribed = False
         self._tasks: list[Task[None]] = []
         self._lock = asyncio.Lock()  # `watch` and `unwatch` have several steps
 
-    async def watch(self, clusters: tuple[int, ...], wake: Wake) -> None:
-        """Call `wake` when one of the clusters changes. After this call, `position` knows these clusters."""
+    async def watch(self, clusters: tuple[int, ...], wake: Wake, others: Set[int] = frozenset()) -> None:
+        """Call `wake` when one of the clusters changes; for those in `others`, up to a second later.
+
+        After this call, `position` knows these clusters.
+        """
         async with self._lock:
-            self._wakes[wake] = clusters
+            self._wakes[wake], self._others[wake] = clusters, others
             for cluster in clusters:
                 self._watchers[cluster].add(wake)
             unknown = [cluster for cluster in clusters if cluster not in self._marks]
@@ -83,11 +89,13 @@ class Hub:
     async def unwatch(self, wake: Wake) -> None:
         """Stop calling `wake`, and forget clusters that no other page shows."""
         async with self._lock:
+            self._others.pop(wake, None)
             for cluster in self._wakes.pop(wake, ()):
                 self._watchers[cluster].discard(wake)
                 if not self._watchers[cluster]:
                     del self._watchers[cluster]
                     self._marks.pop(cluster, None)
+                    self._held.marks.pop(cluster, None)
                     if self._is_subscribed:
                         await self._leave_group(group(cluster))
             if not self._wakes and self._tasks:
@@ -96,6 +104,17 @@ class Hub:
     def position(self, clusters: tuple[int, ...]) -> Position:
         """Return the newest position of these clusters that this process knows."""
         return tuple(self._marks.get(cluster) or Mark(cluster, "", 0) for cluster in clusters)
+
+    def next_position(self, at: Position, others: Set[int]) -> Position:
+        """Return the position that a page should reach now: the newest, without the held changes of `others`."""
+        newest, held = self._marks, self._held.marks
+        upto = []
+        for own in at:
+            mark = held.get(own.cluster) if own.cluster in others else None
+            # A page that was just loaded may have some of the held changes already, and must not go back.
+            is_held = mark is not None and mark.epoch == own.epoch and mark.seq >= own.seq
+            upto.append((mark if is_held else newest.get(own.cluster)) or Mark(own.cluster, "", 0))
+        return tuple(upto)
 
     def observed_at(self, clusters: tuple[int, ...]) -> tuple[tuple[int, datetime | None], ...]:
         """Return when each cluster was last observed, as read at the last heartbeat."""
@@ -108,9 +127,7 @@ class Hub:
             return
         marks, ages = await self._read_heads(wanted)
         self._observed_at.update(ages)
-        for cluster, mark in marks.items():
-            if cluster in self._watchers:
-                self._advance(mark)
+        self._advance(*(mark for cluster, mark in marks.items() if cluster in self._watchers))
 
     async def receive(self, message: Mapping[str, Any]) -> None:
         """Handle one notification (see `clusters.ledger.notify`)."""
@@ -150,25 +167,39 @@ class Hub:
         """Make up for lost notifications, and wake all pages so that they repeat their position."""
         await self.read(tuple(self._watchers))
         self.heartbeats += 1
+        self._held.release()
         self._wake_all()
 
     def _wake_all(self) -> None:
         for wake in tuple(self._wakes):
             wake()
 
-    def _advance(self, mark: Mark) -> None:
-        old = self._marks.get(mark.cluster)
-        if old is not None and old.epoch == mark.epoch and mark.seq < old.seq:
-            return  # read from the database before a newer notification arrived
-        self._marks[mark.cluster] = mark
-        if old is not None and mark != old:
-            self._wake(mark.cluster)
+    def _advance(self, *marks: Mark) -> None:
+        changed = []
+        for mark in marks:
+            old = self._marks.get(mark.cluster)
+            if old is not None and old.epoch == mark.epoch and mark.seq < old.seq:
+                continue  # read from the database before a newer notification arrived
+            self._marks[mark.cluster] = mark
+            if old is not None and mark != old:
+                self._held.hold(old)
+                changed.append(mark.cluster)
+        # The pages of these clusters come first.
+        for cluster in changed:
+            for wake in [wake for wake in self._watchers[cluster] if cluster not in self._others[wake]]:
+                wake()
+        self._held.release_if_due()
+
+    def _wake_for_others(self, clusters: Set[int]) -> None:
+        for wake in [wake for wake, others in self._others.items() if not others.isdisjoint(clusters)]:
+            wake()
 
     def _wake(self, cluster: int) -> None:
         for wake in tuple(self._watchers.get(cluster, ())):
             wake()
 
     async def _stop(self) -> None:
+        self._held.clear()
         tasks, self._tasks = self._tasks, []
         for task in tasks:
             task.cancel()

@@ -7,6 +7,7 @@ from functools import lru_cache
 
 from clusters.access import permissions, selectors
 from clusters.access.permissions import Audience
+from clusters.ledger import snapshots
 from clusters.ledger.changes_since import Changed, changes_since
 from clusters.ledger.positions import Mark
 from clusters.models import Cluster
@@ -15,6 +16,17 @@ from clusters.presenters.current_state import load_state_once
 MAX_CHANGES = 32  # each keeps a state of its cluster in memory
 
 Loaded = tuple[Cluster | None, Changed]
+
+_last_loaded: dict[int, Cluster] = {}
+
+
+def at(audience: Audience, mark: Mark) -> Cluster | None:
+    """Return the cluster at `mark` or later, like `between`, but without its changes."""
+    if not audience.may_read(mark.cluster):
+        return None
+    known = _last_loaded.get(mark.cluster)
+    is_current = known is not None and known.ledger.epoch == mark.epoch and known.ledger.seq >= mark.seq
+    return known if is_current else _load(mark.cluster)
 
 
 def between(audience: Audience, old: Mark, new: Mark) -> Loaded:
@@ -30,6 +42,7 @@ def between(audience: Audience, old: Mark, new: Mark) -> Loaded:
 def clear_cache() -> None:
     """Forget all changes (for tests)."""
     _load_change.cache_clear()
+    _last_loaded.clear()
 
 
 @lru_cache(maxsize=MAX_CHANGES)
@@ -40,4 +53,15 @@ def _load_change(old: Mark, new: Mark) -> Loaded:
 
 def _load(cluster_id: int) -> Cluster | None:
     cluster = selectors.cluster_by_id(permissions.EVERYTHING, cluster_id)
-    return load_state_once(cluster) if cluster else None
+    if cluster is None:
+        _forget(cluster_id)
+        return None
+    _last_loaded[cluster_id] = load_state_once(cluster)
+    return cluster
+
+
+def _forget(cluster_id: int) -> None:
+    _last_loaded.pop(cluster_id, None)
+
+
+snapshots.on_removal(_forget)

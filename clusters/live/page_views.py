@@ -13,12 +13,12 @@ from urllib.parse import unquote, urlencode, urlsplit
 
 from django.db.models import Manager
 from django.http import QueryDict
-from django.urls import Resolver404, resolve
 
 from clusters.access import selectors
 from clusters.access.permissions import Audience
 from clusters.ledger.changes_since import SOURCE
 from clusters.live import board_view, regions, wall_view
+from clusters.live.addresses import match_of
 from clusters.live.list_window import PageList
 from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View
 from clusters.models import Cluster, Incident, PatchingRun, ValidationRun
@@ -68,20 +68,16 @@ def view_of(address: str, audience: Audience, language: str) -> View | None:
     """
     if "\0" in unquote(address):
         return None  # PostgreSQL refuses NUL characters
-    parts = urlsplit(address)
-    try:
-        match = resolve(parts.path)
-    except Resolver404:
+    if (match := match_of(address)) is None:
         return None
-    return view(match.url_name or "", match.kwargs, QueryDict(parts.query), audience, language)
+    return view(match.url_name or "", match.kwargs, QueryDict(urlsplit(address).query), audience, language)
 
 
 def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audience, language: str) -> View | None:
     """Return the same for an address that is already resolved."""
     if name == "wall":
         return wall_view.find_view(kwargs["slug"], audience)
-    # In the order of the tree.
-    readable = dict(selectors.clusters(audience).order_by("name", "pk").values_list("slug", "pk"))
+    readable = selectors.ids_by_slug(audience)
     clusters = tuple(readable.values())
     notices_of_all = tuple(PageRegion("notices", cluster) for cluster in clusters)
     if name == "start":
@@ -96,11 +92,12 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     cluster_id = readable[kwargs["slug"]]
     content_of, framed = _PAGES[name]
     own, page_list = content_of(cluster_id, kwargs, query)
+    others = frozenset(clusters) - {cluster_id}
     if not framed:
-        return View(clusters, (*own, *notices_of_all), page_list, language, audience)
+        return View(clusters, (*own, *notices_of_all), page_list, language, audience, others)
     frame = (PageRegion("strip", cluster_id), PageRegion("tray", cluster_id))
     tree = tuple(PageRegion("tree", cluster) for cluster in clusters)
-    return View(clusters, (*own, *frame, *tree, *notices_of_all), page_list, language, audience)
+    return View(clusters, (*own, *frame, *tree, *notices_of_all), page_list, language, audience, others)
 
 
 def _list_page(kind: str) -> ContentFunction:
@@ -258,7 +255,7 @@ def _split_operations(context: Mapping[str, Any]) -> Split:
 
 
 def _notices_as_one(context: Mapping[str, Any]) -> Split:
-    """Have the notifications rendered only if they differ, which they do after few changes of roles."""
+    """Have the notifications rendered only if they differ, which they do after few changes."""
     return Split(("clusters/_notices.html", "notices", context["notices"]), context["notices"], ())
 
 
@@ -271,13 +268,7 @@ regions.register(
         _presented("tray", tray),
         split=_split_operations,
     ),
-    Region(
-        "notices",
-        "clusters/_notices.html",
-        frozenset({"incident", "role", SOURCE}),
-        _presented("notices", notices),
-        split=_notices_as_one,
-    ),
+    Region("notices", "clusters/_notices.html", EVERY_KIND, _presented("notices", notices), split=_notices_as_one),
     Region("tree", "clusters/_treeitem.html", EVERY_KIND, _presented("item", cluster_item), split=_split_tree),
     Region("line", "clusters/_line.html", EVERY_KIND, _presented("line", present_line)),
     Region("start-strip", "clusters/_startstrip.html", EVERY_KIND, _start, personal=True),

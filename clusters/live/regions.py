@@ -4,8 +4,10 @@ A region depends only on the state of its cluster, the language and the permissi
 Therefore it is rendered once for all browsers. `clusters.live.page_views` registers them.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any, NamedTuple
 
 from clusters.access.permissions import Audience
@@ -71,20 +73,50 @@ Digests = tuple[int, ...]
 """Digests of a rendered region: one of all its HTML, or one of its shape followed by one for each piece."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class View:
-    """Everything that determines the content of a page. Pages with the same view and position are identical."""
+    """Everything that determines the content of a page. Pages with the same view and position are identical.
+
+    Of the `other_clusters`, the page shows only the tree and the notifications, which may come a little later.
+    """
 
     clusters: tuple[int, ...]
     regions: tuple[PageRegion, ...]
     page_list: PageList | None
     language: str
     audience: Audience
+    other_clusters: frozenset[int] = frozenset()
+
+    def __hash__(self) -> int:
+        return self._hash
 
     @property
     def shows_all_clusters(self) -> bool:
         """Whether a region shows all clusters together."""
-        return ALL_CLUSTERS in [region.cluster for region in self.regions]
+        return ALL_CLUSTERS in self._by_cluster
+
+    def regions_of(self, cluster_id: int) -> list[PageRegion]:
+        """Return the regions of one cluster, or those of ALL_CLUSTERS."""
+        return self._by_cluster.get(cluster_id, [])
+
+    def needs_changes(self, cluster_id: int) -> bool:
+        """Return whether a frame depends on which objects of the cluster have changed."""
+        regions = (*self.regions_of(cluster_id), *self.regions_of(ALL_CLUSTERS))
+        has_list = self.page_list is not None and self.page_list.cluster == cluster_id
+        return has_list or any(REGIONS[region.region].kinds is not EVERY_KIND for region in regions)
+
+    # Both are computed once, because a view has two regions for every cluster.
+
+    @cached_property
+    def _hash(self) -> int:
+        return hash((self.clusters, self.regions, self.page_list, self.language, self.audience))
+
+    @cached_property
+    def _by_cluster(self) -> dict[int, list[PageRegion]]:
+        found = defaultdict(list)
+        for region in self.regions:
+            found[region.cluster].append(region)
+        return dict(found)
 
 
 REGIONS: dict[str, Region] = {}

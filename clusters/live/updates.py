@@ -13,10 +13,9 @@ from functools import lru_cache
 
 from django.template.loader import render_to_string
 from django.utils import timezone, translation
-from django.utils.html import format_html
+from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString
 
-from clusters.access import selectors
 from clusters.access.permissions import Audience
 from clusters.domain.keys import Key, dom_id
 from clusters.ledger import positions
@@ -28,13 +27,14 @@ from clusters.live.list_window import LIST_WINDOWS, ROW_TOKENS, MergedRows, Page
 from clusters.live.regions import Digests, PageRegion, View
 from clusters.models import Cluster, Ledger, LogEntry, Operation
 from clusters.presenters import current_state
-from clusters.presenters.current_state import load_states_once, state_of
+from clusters.presenters.current_state import load_enabled_once, state_of
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.page import edge, list_page
 from clusters.presenters.lists.rows import present_row
 from clusters.presenters.words.names import names_of
 
 MAX_ROWS = 4096
+MAX_POSITION_TEXTS = 64
 MAX_LOADED = 4  # positions and permissions for which all clusters are kept
 ALL_CHANGED: Changed = {"everything": {}}
 OUTDATED_SUFFIX = "~"
@@ -117,12 +117,11 @@ def _render_frame(page: Page, upto: Position) -> Frame | Resync:
     token, list_seq, list_pending = page.token, page.list_seq, False
     clusters = _load_all(page.view.audience, upto) if page.view.shows_all_clusters and page.position != upto else {}
     changed_anywhere = dict(ALL_CHANGED)
+    listed = page.view.page_list.cluster if page.view.page_list else None
     for old, new in zip(page.position, upto, strict=True):
-        page_list = page.view.page_list
-        if page_list and page_list.cluster != old.cluster:
-            page_list = None
-        if old == new and not (page_list and _is_list_due(page, upto)):
+        if old == new and not (old.cluster == listed and _is_list_due(page, upto)):
             continue
+        page_list = page.view.page_list if old.cluster == listed else None
         cluster, changed = _load_change(page.view, clusters, old, new)
         # The cluster was removed, the user lost the permission, or the history began again: load the page again.
         if cluster is None or not _is_reachable(old, cluster.ledger):
@@ -144,6 +143,8 @@ def _render_frame(page: Page, upto: Position) -> Frame | Resync:
 
 def _load_change(view: View, clusters: dict[int, Cluster], old: Mark, new: Mark) -> loaded_changes.Loaded:
     """Return the cluster and its changes. `clusters` are all of them, if the page has regions that show all."""
+    if not view.needs_changes(old.cluster):
+        return clusters.get(old.cluster) or loaded_changes.at(view.audience, new), ALL_CHANGED
     if old.cluster in clusters:
         return clusters[old.cluster], changes_since(old.cluster, old.seq) if old.seq != new.seq else {}
     return loaded_changes.between(view.audience, old, new)
@@ -152,7 +153,7 @@ def _load_change(view: View, clusters: dict[int, Cluster], old: Mark, new: Mark)
 @lru_cache(maxsize=MAX_LOADED)
 def _load_all(audience: Audience, upto: Position) -> dict[int, Cluster]:
     """Return all clusters that these permissions allow to see. Different walls share the result for a position."""
-    return {cluster.pk: cluster for cluster in load_states_once(selectors.clusters(audience))}
+    return {cluster.pk: cluster for cluster in load_enabled_once(audience.may_read)}
 
 
 def format_ages(ages: Iterable[tuple[int, datetime | None]]) -> str:
@@ -173,10 +174,16 @@ def position_of_page(page: Page, ages: str | None = None) -> SafeString:
 
 def position_element(position: Position, token: str, ages: str = "", now: str = "") -> SafeString:
     """Return the element that stores the position of a page in the browser."""
-    values = positions.write(position), token, ages, now
+    values = _position_text(position), token, ages, now
     return format_html(
         '<i id="at" data-position="{}" data-token="{}" data-seen="{}" data-now="{}" hidden></i>', *values
     )
+
+
+@lru_cache(maxsize=MAX_POSITION_TEXTS)
+def _position_text(position: Position) -> SafeString:
+    """Return the position for an attribute. Cached, because it is long, and many views reach the same one."""
+    return escape(positions.write(position))
 
 
 def clear_caches() -> None:

@@ -16,6 +16,7 @@ from weakref import WeakKeyDictionary
 
 from django.conf import settings
 
+from clusters.ledger.positions import Position
 from clusters.live import updates
 from clusters.live.frames import Outcome, local_frames
 from clusters.live.hub import local_hub
@@ -24,6 +25,8 @@ from clusters.live.updates import Frame, Page
 
 PACE_SECONDS = settings.FRAME_PACE_MILLISECONDS / 1000
 LONGEST_PAUSE_SECONDS = 0.15
+OVERVIEW_PAUSE_FACTOR, LONGEST_OVERVIEW_PAUSE_SECONDS = 4, 1.0
+"""Walls and other pages that show several clusters together may have something new all the time."""
 BURST_SECONDS = 0.45
 """Updates of so much time may follow each other without a pause: one operation changes its cluster several times."""
 PENDING_LIST_SECONDS = 1.0
@@ -53,7 +56,7 @@ class Viewers:
 
     def __init__(self, view: View) -> None:
         self.count = 0
-        self._clusters = view.clusters
+        self.view = view
         self._hub, self._frames, self._loop = local_hub(), local_frames(), asyncio.get_running_loop()
         self._heartbeats, self._permission_changes = self._hub.heartbeats, self._hub.permission_changes
         # By their functions, because `_write` needs nothing else of them until all texts are written.
@@ -77,7 +80,7 @@ class Viewers:
             del self._viewers[viewer.page]
 
     def update(self) -> None:
-        """Request frames for outdated pages. After a heartbeat, send the position to all others."""
+        """Request frames for outdated pages. After a heartbeat, send the position to all pages."""
         self._wake_unchecked()
         # All pages go to the same position together. Otherwise, while frames are slow, pages that have connected at
         # different moments would never share a frame again, which makes frames slower still.
@@ -86,13 +89,17 @@ class Viewers:
         self._unite_equal_pages()
         lists_due, self._lists_due = self._lists_due, set()
         previous, self._heartbeats = self._heartbeats, self._hub.heartbeats
-        upto = self._hub.position(self._clusters)
+        has_heartbeat = previous != self._heartbeats
         for page in tuple(self._viewers):
+            upto = self._hub.next_position(page.position, self.view.other_clusters)
             if page.position != upto or page in lists_due:
-                self._request_frame(page)
-            elif previous != self._heartbeats:
-                ages = updates.format_ages(self._hub.observed_at(self._clusters))
-                self._write(page, updates.position_of_page(page, ages), page)
+                self._request_frame(page, upto, has_heartbeat)
+            elif has_heartbeat:
+                self._write_heartbeat(page)
+
+    def _write_heartbeat(self, page: Page) -> None:
+        ages = updates.format_ages(self._hub.observed_at(self.view.clusters))
+        self._write(page, updates.position_of_page(page, ages), page)
 
     def _unite_equal_pages(self) -> None:
         """Let pages share their frames that differ only in what the server remembers to have sent to them."""
@@ -125,13 +132,13 @@ class Viewers:
                     self.remove(viewer)
                     viewer.wake()
 
-    def _request_frame(self, page: Page) -> None:
+    def _request_frame(self, page: Page, upto: Position, has_heartbeat: bool) -> None:
         if page in self._viewers and page not in self._requested:
             self._requested.add(page)
-            frame = self._frames.request(page, self._hub.position(self._clusters))
-            frame.add_done_callback(partial(self._deliver, page, self._loop.time()))
+            frame = self._frames.request(page, upto)
+            frame.add_done_callback(partial(self._deliver, page, self._loop.time(), has_heartbeat))
 
-    def _deliver(self, page: Page, requested_at: float, done: "Future[Outcome]") -> None:
+    def _deliver(self, page: Page, requested_at: float, has_heartbeat: bool, done: "Future[Outcome]") -> None:
         """Write a finished frame to all viewers that still have the page for which it was requested."""
         self._requested.discard(page)
         outcome = None if done.cancelled() or done.exception() else done.result()
@@ -141,6 +148,8 @@ class Viewers:
             self.update()
             return
         self._write(page, outcome.html, outcome.page)
+        if has_heartbeat:  # only it says when each cluster was last observed
+            self._write_heartbeat(outcome.page)
         if outcome.list_pending:
             self._loop.call_later(PENDING_LIST_SECONDS, self._complete_list, outcome.page)
         self._start_pause(requested_at)
@@ -160,7 +169,7 @@ class Viewers:
     def _start_pause(self, requested_at: float) -> None:
         """Keep the pace on average, so that the first changes after a quiet moment are shown immediately."""
         now = self._loop.time()
-        longest = now + pause_after(now - requested_at)
+        longest = now + pause_after(now - requested_at, self.view.shows_all_clusters and len(self.view.clusters) > 1)
         paced = max(self._paced_until, requested_at) + longest - requested_at
         self._paced_until = min(paced, longest + BURST_SECONDS)
         if self._pause is not None:
@@ -172,11 +181,13 @@ class Viewers:
         self.update()
 
 
-def pause_after(took: float) -> float:
+def pause_after(took: float, is_overview: bool = False) -> float:
     """Return how many seconds to wait after a frame that took so long to render and write.
 
     The pace counts from request to request. Slow frames are followed by a longer pause, to leave time for other work.
     """
+    if is_overview:
+        return max(PACE_SECONDS - took, min(OVERVIEW_PAUSE_FACTOR * took, LONGEST_OVERVIEW_PAUSE_SECONDS))
     return max(PACE_SECONDS - took, min(took, LONGEST_PAUSE_SECONDS))
 
 
@@ -192,7 +203,7 @@ async def join_viewers(view: View) -> AsyncIterator[Viewers]:
         viewers = groups[view] = Viewers(view)
     viewers.count += 1
     try:
-        await local_hub().watch(view.clusters, viewers.update)
+        await local_hub().watch(view.clusters, viewers.update, view.other_clusters)
         yield viewers
     finally:
         viewers.count -= 1

@@ -6,22 +6,23 @@ Users, sessions and screens are read again at each check, because all of them ca
 from collections.abc import Mapping
 from importlib import import_module
 from typing import Any
-from urllib.parse import urlsplit
 
 from channels.db import database_sync_to_async
 from django.conf import settings
-from django.contrib.auth import HASH_SESSION_KEY, get_user_model
+from django.contrib.auth import HASH_SESSION_KEY
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.contrib.auth.models import User
-from django.urls import Resolver404, resolve
+from django.contrib.sessions.backends.base import SessionBase
 from django.utils import timezone
 from django.utils.crypto import constant_time_compare
 
 from clusters.access import permissions, view_as
 from clusters.ledger.notify import Account
 from clusters.live import page_limit, page_views, wall_view
+from clusters.live.addresses import match_of
 from clusters.live.regions import View
 from clusters.models import Screen
+from clusters.models.lookups import rows
 from clusters.people.factors import requirement
 from clusters.walls import screens
 
@@ -48,24 +49,33 @@ def _find_view_now(scope: Scope, address: str, language: str) -> View | None:
 
 def signed_in_user(scope: Scope) -> AbstractBaseUser | None:
     """Return the user as stored now; None if the account or the session has ended meanwhile."""
-    user = scope["user"]
-    fresh = get_user_model().objects.filter(pk=user.pk, is_active=True).first() if user.is_authenticated else None
-    return fresh if fresh and _is_signed_in(scope, fresh) else None
+    return _signed_in_user(scope, _stored_session(scope))
 
 
 def acting_user(scope: Scope) -> AbstractBaseUser | None:
     """Return the signed-in user; None also during "View as", in which nothing can be changed."""
-    user = signed_in_user(scope)
-    return user if user and (not permissions.may_configure(user) or _shown_user(scope) == user) else None
+    user = _shown_user(scope)
+    return user if user and user.pk == scope["user"].pk else None
 
 
 def _shown_user(scope: Scope) -> AbstractBaseUser | None:
     """Return the user whose permissions the page shows: during "View as", the other person."""
-    user, session = signed_in_user(scope), scope.get("session")
-    if user is None or session is None or not permissions.may_configure(user):
+    stored = _stored_session(scope)
+    user = _signed_in_user(scope, stored)
+    if user is None or stored is None or not permissions.may_configure(user):
         return user
-    stored = import_module(settings.SESSION_ENGINE).SessionStore(session.session_key)
     return view_as.viewed_person(user, stored) if view_as.VIEWED in stored else user
+
+
+def _stored_session(scope: Scope) -> SessionBase | None:
+    """Return the session as it is stored now. It is read when it is first used."""
+    session = scope.get("session")
+    return None if session is None else import_module(settings.SESSION_ENGINE).SessionStore(session.session_key)
+
+
+def _signed_in_user(scope: Scope, stored: SessionBase | None) -> User | None:
+    found = rows(User, "pk", scope["user"].pk) if scope["user"].is_authenticated else []
+    return next((user for user in found if user.is_active and (stored is None or _is_signed_in(user, stored))), None)
 
 
 def _find_screen_now(scope: Scope, address: str) -> Screen | None:
@@ -79,18 +89,11 @@ _find_screen = database_sync_to_async(_find_screen_now, thread_sensitive=False)
 
 
 def _is_wall(address: str, slug: str) -> bool:
-    try:
-        match = resolve(urlsplit(address).path)
-    except Resolver404:
-        return False
-    return match.url_name == "wall" and match.kwargs == {"slug": slug}
+    match = match_of(address)
+    return match is not None and match.url_name == "wall" and match.kwargs == {"slug": slug}
 
 
-def _is_signed_in(scope: Scope, user: User) -> bool:
+def _is_signed_in(user: User, stored: SessionBase) -> bool:
     """Return whether the session still exists, the password is the same, and no second factor is overdue."""
-    session = scope.get("session")
-    if session is None:
-        return True
-    stored = import_module(settings.SESSION_ENGINE).SessionStore(session.session_key)
     is_valid = constant_time_compare(stored.get(HASH_SESSION_KEY, ""), user.get_session_auth_hash())
     return is_valid and not requirement.is_overdue(user, stored, timezone.now())

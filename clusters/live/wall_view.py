@@ -38,8 +38,7 @@ def view_of_wall(wall: Wall) -> View:
         "wall-planned": (naming, settings.shows_moves),
     }
     parts = tuple(PageRegion(name, ALL_CLUSTERS, own.encode()) for name, (own, is_shown) in shown.items() if is_shown)
-    clusters = selectors.clusters(audience).order_by("name", "pk").values_list("pk", flat=True)
-    return View(tuple(clusters), parts, None, wall.language, audience)
+    return View(tuple(selectors.ids_by_slug(audience).values()), parts, None, wall.language, audience)
 
 
 def find_view(slug: str, audience: Audience) -> View | None:

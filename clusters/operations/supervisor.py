@@ -9,12 +9,14 @@ import logging
 from collections.abc import Callable, Coroutine
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import datetime
 from math import inf
 from time import monotonic
+from typing import Any
 
 from channels.layers import get_channel_layer
 from django.conf import settings
-from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q
+from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from clusters.backends.base import BackendError, Question
@@ -26,6 +28,7 @@ from clusters.ledger.database_threads import in_database_thread
 from clusters.ledger.deferred_writes import DeferredWrites
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Cluster, Inquiry, Ledger
+from clusters.models.lookups import Prepared
 from clusters.operations import connections, retention, sharing
 from clusters.operations.controller import Controller
 from clusters.operations.planner import Planner
@@ -295,13 +298,19 @@ async def _run_until_first_ends(*endless: Coroutine[None, None, None]) -> None:
         await asyncio.gather(*tasks, return_exceptions=True)
 
 
-def _read_clusters() -> dict[int, Head]:
-    """Return the heads of all enabled clusters."""
+@Prepared
+def _heads(first: datetime, last: datetime) -> QuerySet[Any, Any]:
+    """Return what a poll reads. Valid leases end between these times."""
     unanswered = Inquiry.objects.filter(cluster_id=OuterRef("cluster_id"), answered_at__isnull=True)
     enabled = Ledger.objects.filter(cluster__enabled=True)
-    is_held = Q(lease_until__isnull=False) & lease.is_valid(lease.clock())
+    is_held = Q(lease_until__isnull=False, lease_until__range=(first, last))
     rows = enabled.annotate(has_inquiry=Exists(unanswered), is_held=ExpressionWrapper(is_held, BooleanField()))
-    values = rows.values_list("cluster_id", "seq", "term", "has_inquiry", "lease_holder", "is_held")
+    return rows.values_list("cluster_id", "seq", "term", "has_inquiry", "lease_holder", "is_held")
+
+
+def _read_clusters() -> dict[int, Head]:
+    """Return the heads of all enabled clusters."""
+    values = _heads(*lease.valid_ends(lease.clock()))
     dead = {name for name in {row[4] for row in values} if processes.is_dead(name)}
     return {
         cluster_id: Head(seq, term, has_inquiry, Holder(name, not is_held) if name and name not in dead else Holder())

@@ -45,11 +45,12 @@
     if (pairs.some(([mine, other]) => mine[1] !== other[1])) return ''; /* another history: only a new page helps */
     return pairs.map(([mine, other]) => (Number(other[2]) < Number(mine[2]) ? other : mine).join(':')).join(' ');
   };
-  /* Have the server send again what has changed since the position of a part that has just arrived. */
+  /* Have the server send again what has changed since the position of a part that has just arrived. Also if the part is newer
+     than the page: it may show something that ends before the next frame, and the server would then see no difference. */
   const catchUp = (arrived) => {
-    const from = olderPosition(position, arrived);
-    if (from === position && address() === connectedAddress) return;
-    position = from;
+    const marks = new Set(position.split(' '));
+    if (arrived.split(' ').every((mark) => marks.has(mark)) && address() === connectedAddress) return;
+    position = olderPosition(position, arrived);
     reconnect();
   };
   /* After a list was filtered, the page shows other rows than the server knows from this connection. */
@@ -108,6 +109,8 @@
     retryLater();
   };
 
+  /* A proxy can send all pages of one `group` to the same process, which then renders their changes once. A page that has
+     reached a process of another version names any group, to reach another one. */
   const connect = () => {
     clearTimeout(timer);
     if (refusal || isReloading) return;
@@ -118,6 +121,7 @@
       at: position,
       list: token,
       version,
+      group: otherVersions ? Math.random() : location.pathname.split('/', 3).join('/'),
     });
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
     const mine = (socket = new WebSocket(`${scheme}://${location.host}/live/?${query}`));
@@ -158,15 +162,19 @@
 
   /* Firefox delays new websockets for up to a minute after some have failed. So the page opens one only after the server has
      answered a plain request. After a restart of the server, browsers return at different moments. */
-  const icon = document.querySelector('link[rel="icon"]').href;
   let probes = 0;
   const probe = async () => {
     clearTimeout(timer);
     const mine = ++probes;
-    const options = { method: 'HEAD', cache: 'no-store', signal: AbortSignal.timeout(PROBE_TIMEOUT) };
-    const answer = await fetch(icon, options).catch(() => null);
+    const options = {
+      method: 'HEAD',
+      cache: 'no-store',
+      redirect: 'manual',
+      signal: AbortSignal.timeout(PROBE_TIMEOUT),
+    };
+    const answer = await fetch('/live/', options).catch(() => null);
     if (mine !== probes || socket) return;
-    /* Also after 404: another version may have another icon. */
+    /* Also after 404 or a redirect: another version, or a proxy, may answer in that way. */
     if (answer?.status < 500) timer = setTimeout(connect, attempts > 2 ? Math.random() * MAX_CONNECT_DELAY : 0);
     else retryLater();
   };

@@ -194,7 +194,7 @@ def test_different_walls_load_the_clusters_once(
     ledger.write(role("alpha", owner="n1", status="failed", severity=4))
     upto = positions.now((ledger.id,))
     updates.render_frame(first, upto)
-    with django_assert_num_queries(1):  # what has changed
+    with django_assert_num_queries(0):
         outcome = updates.render_frame(second, upto)
     assert isinstance(outcome, updates.Frame)
     assert 'id="wall-strips"' in outcome.html

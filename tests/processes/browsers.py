@@ -5,10 +5,13 @@ import re
 import ssl
 import sys
 import threading
+from asyncio.sslproto import SSLProtocol
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
+from functools import lru_cache
 from random import Random
+from unittest.mock import patch
 from urllib.parse import urlencode
 
 from websockets.asyncio.client import ClientConnection, connect
@@ -19,21 +22,27 @@ from tests.processes.installation import ADDRESS, Nginx
 
 OLD_AFTER, CONNECT_TIMEOUT, RELOAD_TIMEOUT, PROBE_TIMEOUT = 20, 15, 60, 5
 MAX_RETRY_DELAY, MAX_CONNECT_DELAY = 1.5, 1.0
+TLS_RECORD = 16_384
 REFUSED, TOO_MANY = 4403, 4429
 POSITION = re.compile(r'id="at" data-position="([^"]*)" data-token="([^"]*)"')
-ICON = re.compile(r'<link rel="icon"[^>]*href="([^"]+)"')
 
 
 def live_path(address: str, html: str) -> str:
     """Return the address of the websocket for a page, or for its last update."""
     position, token = POSITION.findall(html)[-1]
-    return f"/live/?{urlencode({'page': address, 'lang': 'en', 'at': position, 'list': token})}"
+    query = {"page": address, "lang": "en", "at": position, "list": token, "group": "/".join(address.split("/")[:3])}
+    return f"/live/?{urlencode(query)}"
 
 
 def behind(position: str, heads: Mapping[int, int]) -> list[int]:
     """Return the clusters of a position that have not reached these sequence numbers."""
     marks = (mark.split(":") for mark in position.split())
     return [int(cluster) for cluster, _, seq in marks if int(seq) < heads[int(cluster)]]
+
+
+@lru_cache(maxsize=2048)
+def _position_in(text: str) -> str:
+    return str(POSITION.findall(text, text.rfind('id="at"'))[0][0])
 
 
 async def _next_text(socket: ClientConnection) -> str:
@@ -50,13 +59,12 @@ class OpenPage:
         self.trouble = ""  # why the last connection or request has failed
         self.refusal = ""  # why the page has given up
         self.counts = Counter[str]()
-        self._icon = ICON.findall(html)[0]
         self._attempts = 0
         self._chance = Random(seed)
 
     @property
     def position(self) -> str:
-        return str(POSITION.findall(text := self.texts[-1], text.rfind('id="at"'))[0][0])
+        return _position_in(self.texts[-1])
 
     async def stay_open(self, port: int, tls: ssl.SSLContext) -> None:
         """Connect again and again, until the console refuses the page."""
@@ -104,12 +112,12 @@ class OpenPage:
 
     async def _wait_for_answer(self, port: int, tls: ssl.SSLContext) -> None:
         status = 0
-        while status != 200:
+        while status != 204:
             await asyncio.sleep(min(MAX_RETRY_DELAY, 0.25 * 2**self._attempts) * self._chance.uniform(0.5, 1))
             self._attempts += 1
             with suppress(OSError):
-                status, _ = await asyncio.wait_for(self._request("HEAD", self._icon, port, tls), PROBE_TIMEOUT)
-            self.counts["failed probes"] += status != 200
+                status, _ = await asyncio.wait_for(self._request("HEAD", "/live/", port, tls), PROBE_TIMEOUT)
+            self.counts["failed probes"] += status != 204
         await asyncio.sleep(self._chance.random() * MAX_CONNECT_DELAY if self._attempts > 2 else 0)
 
     async def _request(self, method: str, path: str, port: int, tls: ssl.SSLContext) -> tuple[int, str]:
@@ -137,9 +145,11 @@ def kept_open(pages: Sequence[OpenPage], nginx: Nginx) -> Iterator[None]:
                 await asyncio.wait(tasks, timeout=2)
 
     thread = threading.Thread(target=lambda: asyncio.run(run()))
-    thread.start()
-    try:
-        yield
-    finally:
-        has_ended.set()
-        thread.join()
+    # asyncio clears 256 kB for each connection, which takes longer than the console needs to accept it.
+    with patch.object(SSLProtocol, "max_size", TLS_RECORD):
+        thread.start()
+        try:
+            yield
+        finally:
+            has_ended.set()
+            thread.join()

@@ -127,7 +127,9 @@ class Story:
         """Return the pages that are not connected, or have not reached these sequence numbers."""
         assert not [(page.address, page.refusal) for page in self.pages if page.refusal]
         old = [f"{page.address}: {page.trouble}" for page in self.pages if not page.is_connected]
-        old += [page.address for page in self.pages if page.is_connected and behind(page.position, heads)]
+        positions = {page: page.position for page in self.pages if page.is_connected}
+        late = {position for position in {*positions.values()} if behind(position, heads)}
+        old += [page.address for page, position in positions.items() if position in late]
         position, classes = self.tab.evaluate(
             "[document.getElementById('at').dataset.position, document.body.className]"
         )

@@ -13,6 +13,7 @@ from clusters.domain import factor_rule
 from clusters.domain.audit_events import AuditEvent
 from clusters.domain.factor_rule import Deadline, RequiredFor
 from clusters.models import FactorNotice, FactorRule
+from clusters.models.lookups import rows
 from clusters.people.factors import stored
 
 RULE_ID = 1
@@ -20,8 +21,7 @@ RULE_ID = 1
 
 def rule() -> RequiredFor:
     """Return who must have a second factor."""
-    row = FactorRule.objects.filter(pk=RULE_ID).first()
-    return RequiredFor(row.required_for) if row else RequiredFor.OPTIONAL
+    return next((RequiredFor(row.required_for) for row in rows(FactorRule, "pk", RULE_ID)), RequiredFor.OPTIONAL)
 
 
 @transaction.atomic
