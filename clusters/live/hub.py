@@ -90,14 +90,17 @@ class Hub:
         """Stop calling `wake`, and forget clusters that no other page shows."""
         async with self._lock:
             self._others.pop(wake, None)
-            for cluster in self._wakes.pop(wake, ()):
+            clusters = self._wakes.pop(wake, ())
+            for cluster in clusters:
                 self._watchers[cluster].discard(wake)
-                if not self._watchers[cluster]:
-                    del self._watchers[cluster]
-                    self._marks.pop(cluster, None)
-                    self._held.marks.pop(cluster, None)
-                    if self._is_subscribed:
-                        await self._leave_group(group(cluster))
+            unused = [cluster for cluster in clusters if not self._watchers[cluster]]
+            for cluster in unused:
+                del self._watchers[cluster]
+                self._marks.pop(cluster, None)
+                self._held.marks.pop(cluster, None)
+            # Last, because notifications arrive meanwhile.
+            for cluster in unused if self._is_subscribed else ():
+                await self._leave_group(group(cluster))
             if not self._wakes and self._tasks:
                 await self._stop()
 

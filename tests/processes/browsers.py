@@ -8,7 +8,7 @@ import threading
 from asyncio.sslproto import SSLProtocol
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from functools import lru_cache
 from random import Random
 from unittest.mock import patch
@@ -22,7 +22,7 @@ from tests.processes.installation import ADDRESS, Nginx
 
 OLD_AFTER, CONNECT_TIMEOUT, RELOAD_TIMEOUT, PROBE_TIMEOUT = 20, 15, 60, 5
 MAX_RETRY_DELAY, MAX_CONNECT_DELAY = 1.5, 1.0
-TLS_RECORD = 16_384
+TLS_RECORD, MAX_HANDSHAKES = 16_384, 32
 REFUSED, TOO_MANY = 4403, 4429
 POSITION = re.compile(r'id="at" data-position="([^"]*)" data-token="([^"]*)"')
 
@@ -66,8 +66,9 @@ class OpenPage:
     def position(self) -> str:
         return _position_in(self.texts[-1])
 
-    async def stay_open(self, port: int, tls: ssl.SSLContext) -> None:
+    async def stay_open(self, port: int, tls: ssl.SSLContext, handshakes: asyncio.Semaphore) -> None:
         """Connect again and again, until the console refuses the page."""
+        self._handshakes = handshakes
         while not self.refusal:
             received = self.counts["updates"]
             code = await self._follow(port, tls)
@@ -103,7 +104,7 @@ class OpenPage:
         return None
 
     async def _reload(self, port: int, tls: ssl.SSLContext) -> None:
-        status, html = await asyncio.wait_for(self._request("GET", self.address, port, tls), RELOAD_TIMEOUT)
+        status, html = await self._request("GET", self.address, port, tls, RELOAD_TIMEOUT)
         if status == 200 and "</html>" in html:
             self.texts, self._attempts = [html], 0
             self.counts["reloads"] += 1
@@ -115,17 +116,25 @@ class OpenPage:
         while status != 204:
             await asyncio.sleep(min(MAX_RETRY_DELAY, 0.25 * 2**self._attempts) * self._chance.uniform(0.5, 1))
             self._attempts += 1
-            with suppress(OSError):
-                status, _ = await asyncio.wait_for(self._request("HEAD", "/live/", port, tls), PROBE_TIMEOUT)
+            try:
+                status, _ = await self._request("HEAD", "/live/", port, tls, PROBE_TIMEOUT)
+            except OSError as error:
+                self.trouble = f"probe: {error!r}"
             self.counts["failed probes"] += status != 204
         await asyncio.sleep(self._chance.random() * MAX_CONNECT_DELAY if self._attempts > 2 else 0)
 
-    async def _request(self, method: str, path: str, port: int, tls: ssl.SSLContext) -> tuple[int, str]:
-        reader, writer = await asyncio.open_connection(ADDRESS, port, ssl=tls)
+    async def _request(self, method: str, path: str, port: int, tls: ssl.SSLContext, seconds: float) -> tuple[int, str]:
+        """Return the status and the text of the answer. `seconds` is the time that nginx and the console have for it.
+
+        Real browsers have a processor each. Here, hundreds of simultaneous handshakes would use up that time.
+        """
+        async with self._handshakes:
+            reader, writer = await asyncio.open_connection(ADDRESS, port, ssl=tls)
         try:
             lines = (f"{method} {path} HTTP/1.0", f"Host: {ADDRESS}:{port}", f"Cookie: {self.cookie}", "", "")
             writer.write("\r\n".join(lines).encode())
-            head, _, body = (await reader.read()).decode(errors="replace").partition("\r\n\r\n")
+            async with asyncio.timeout(seconds):
+                head, _, body = (await reader.read()).decode(errors="replace").partition("\r\n\r\n")
         finally:
             writer.transport.abort()
         return int(head.split()[1]) if head else 0, body
@@ -137,10 +146,11 @@ def kept_open(pages: Sequence[OpenPage], nginx: Nginx) -> Iterator[None]:
     tls, has_ended = ssl.create_default_context(cafile=nginx.certificate), threading.Event()
 
     async def run() -> None:
+        handshakes = asyncio.Semaphore(MAX_HANDSHAKES)
         async with asyncio.TaskGroup() as group:
-            tasks = [group.create_task(page.stay_open(nginx.port, tls)) for page in pages]
+            tasks = [group.create_task(page.stay_open(nginx.port, tls, handshakes)) for page in pages]
             await asyncio.to_thread(has_ended.wait)
-            # Again and again, because `wait_for` of Python 3.11 can lose a cancellation.
+            # Again and again, because a cancellation can get lost in a timeout.
             while [task for task in tasks if task.cancel()]:
                 await asyncio.wait(tasks, timeout=2)
 

@@ -20,7 +20,7 @@ from tests.processes.workload import Workload
 pytestmark = [pytest.mark.processes, pytest.mark.timeout(1800)]
 
 CONTROLLED_SECONDS = 30
-CURRENT_SECONDS = 60
+CURRENT_SECONDS = 120  # all parts share the cores; meanwhile, the pages say that they are not connected
 LONG_OUTAGE_SECONDS = 20  # so that all leases expire
 SHORT_OUTAGE_SECONDS = 3
 REQUESTS_BETWEEN = 6
@@ -102,8 +102,8 @@ class Story:
             return checks.keys() - took.keys()
 
         wait_for_none(unfinished, name)
-        connections = sum(page.counts["connections"] for page in self.pages)
-        figures = {**took, "clusters": sorted(self.shares().values()), "connections": connections}
+        counts = {kind: sum(page.counts[kind] for page in self.pages) for kind in ("connections", "failed probes")}
+        figures = {**took, "clusters": sorted(self.shares().values()), **counts}
         print(json.dumps({"failure": name, **figures}), flush=True)
         self.workload.check()
         wait_until(lambda: len(self.workload.accepted) >= accepted + REQUESTS_BETWEEN, "requests are accepted")
