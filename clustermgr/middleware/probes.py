@@ -22,4 +22,4 @@ class AnsweredProbes:
             await self._inner(scope, receive, send)
             return
         await send(dict(_ANSWER))
-        await send({"type": "http.response.body"})
+        await send({"type": "http.response.body", "body": b""})

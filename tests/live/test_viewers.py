@@ -201,6 +201,24 @@ def test_frames_are_requested_at_an_even_pace_unless_they_take_long(took: float,
     assert viewers.pause_after(took) == pytest.approx(pause)
 
 
+@pytest.mark.parametrize(("took", "pause"), [(0.01, 0.07), (0.05, 0.2), (0.5, 1.0)])
+def test_pages_with_several_clusters_leave_most_of_the_time_to_other_work(took: float, pause: float) -> None:
+    assert viewers.pause_after(took, is_overview=True) == pytest.approx(pause)
+
+
+async def test_a_heartbeat_also_reaches_a_page_that_gets_a_frame(
+    group: Viewers, page: Page, ledger: LedgerWriter
+) -> None:
+    reader = Reader(page)
+    group.add(reader, list_pending=False)
+    seq = await sync_to_async(ledger.write)(role("alpha", status="failed", severity=4))
+    await local_hub().heartbeat()
+    while not any('data-now="20' in text for text in reader.received):
+        await wait_for(reader.written)
+    assert "Failed" in reader.received[0]
+    assert f':{seq}"' in reader.received[-1]
+
+
 async def test_a_page_that_is_behind_is_updated_without_a_notification(
     group: Viewers, page: Page, ledger: LedgerWriter
 ) -> None:
