@@ -16,6 +16,7 @@ from urllib.parse import quote
 from urllib.request import Request, urlopen
 
 ARRIVE_WITHIN_SECONDS = 60
+MAX_CONNECTING = 100  # the server ends connections that have to wait for 15 seconds
 MAX_READ = 1 << 14  # more has its buffer mapped and unmapped at every read, which costs more than the read
 PING, PONG = 0x89, 0x8A
 LOAD_WITHIN_SECONDS = 600
@@ -46,7 +47,8 @@ class Crowd:
     async def connect(self, count: int, port: int, path: str, cookie: str = "") -> None:
         """Open so many more websockets, and read them."""
         is_read = bool(self._clients)
-        await asyncio.to_thread(self._open, count, port, path, cookie)
+        for first in range(0, count, MAX_CONNECTING):
+            await asyncio.to_thread(self._open, min(MAX_CONNECTING, count - first), port, path, cookie)
         if not is_read:
             threading.Thread(target=self._read, daemon=True).start()
 

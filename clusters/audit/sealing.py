@@ -17,6 +17,7 @@ from clusters.domain.audit.findings import has_valid_seal
 from clusters.domain.audit.seals import End, Link, end_parts, seal_parts
 from clusters.domain.audit_events import AuditEvent
 from clusters.models import AuditChain, AuditEntry
+from clusters.models.lookups import any_row_without
 
 BATCH = 1000
 MAX_DELETED = 10_000  # in one transaction
@@ -39,9 +40,9 @@ def deleted_link(ends: AuditChain) -> Link:
 
 def seal(now: datetime) -> int:
     """Seal the oldest entries that have no seal, and return their number. Without such entries, this is one query."""
-    waiting = AuditEntry.objects.filter(number=None)
-    if not waiting.exists():
+    if not any_row_without(AuditEntry, "number"):
         return 0
+    waiting = AuditEntry.objects.filter(number=None)
     keys, now = entries.keys(), now.replace(microsecond=now.microsecond // 1000 * 1000)
     with transaction.atomic():
         ends = _locked_chain()

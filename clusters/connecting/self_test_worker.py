@@ -16,6 +16,7 @@ from clusters.domain.messages import Message, say
 from clusters.ledger import processes
 from clusters.ledger.database_threads import in_database_thread
 from clusters.models import SelfTestRun
+from clusters.models.lookups import any_row_without
 
 PAUSE_S = 2.0
 ABANDONED = timedelta(minutes=1)
@@ -74,6 +75,8 @@ class SelfTestWorker:
         self._percent = percent
 
     def _claim(self, now: datetime) -> SelfTestRun | None:
+        if not any_row_without(SelfTestRun, "ended_at"):
+            return None
         for row in SelfTestRun.objects.filter(ended_at=None).select_related("cluster").order_by("pk"):
             if row.process == self._process or not is_running(row, now):
                 unchanged = SelfTestRun.objects.filter(pk=row.pk, ended_at=None, attempts=row.attempts)

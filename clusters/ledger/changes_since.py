@@ -34,7 +34,11 @@ def changes_since(cluster: int, seq: int) -> Changed:
     statement, tables = _statement()
     changed: dict[str, dict[str, bool]] = {}
     with connection.cursor() as cursor:
-        cursor.execute(statement, [cluster, seq] * tables)
+        if connection.vendor == "postgresql":
+            # psycopg would write the numbers into the text, too, but examine so long a text again at each call.
+            cursor.execute(statement % ((int(cluster), int(seq)) * tables))
+        else:
+            cursor.execute(statement, [cluster, seq] * tables)
         for kind, key, gone in cursor.fetchall():
             changed.setdefault(kind, {})[key] = bool(gone)
     return changed

@@ -16,6 +16,7 @@ from django.utils.asyncio import async_unsafe
 from clusters.domain import pauses
 from clusters.ledger import processes
 from clusters.models import Ledger
+from clusters.models.lookups import Prepared
 
 
 class LeaseLost(Exception):
@@ -54,11 +55,16 @@ def renew_all(holder: str, cluster_ids: Collection[int], now: datetime) -> None:
     Name only clusters that are being controlled: a lease that could not be released must expire.
     """
     soon = now + timedelta(seconds=settings.LEASE_SECONDS * 2 / 3)
+    if not any(cluster_id in cluster_ids for (cluster_id,) in _ending_outside(soon, _until(now))):
+        return
     leased = Ledger.objects.filter(lease_holder=holder, cluster__in=cluster_ids)
     due = leased.exclude(lease_until__range=(soon, _until(now)))
     # A long commit locks the row of its cluster. The other leases do not wait for it, and the next call tries again.
     with transaction.atomic():
         due.filter(pk__in=due.select_for_update(skip_locked=True).values("pk")).update(lease_until=_until(now))
+
+
+_ending_outside = Prepared(lambda *times: Ledger.objects.exclude(lease_until__range=times).values_list("cluster_id"))
 
 
 def extend(cluster_id: int, holder: str, now: datetime) -> bool:

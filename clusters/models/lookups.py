@@ -1,4 +1,4 @@
-"""Runs queries that follow every change.
+"""Runs queries that follow every change, or that every process runs every second.
 
 Django takes several times longer to build such a query than the database to answer it. Here its SQL is built once.
 """
@@ -86,3 +86,13 @@ def rows(model: type[Row], column: str, value: int) -> list[Row]:
 @cache
 def _by_column(model: type[Model], column: str) -> Prepared[Any]:
     return Prepared(lambda value: model._default_manager.order_by().filter(**{column: value}))
+
+
+def any_row_without(model: type[Model], column: str) -> bool:
+    """Return whether the column is NULL in any row, such as the end of work that is still open."""
+    return bool(_first_without(model, column)())
+
+
+@cache
+def _first_without(model: type[Model], column: str) -> Prepared[Any]:
+    return Prepared(lambda: model._default_manager.order_by().filter(**{column: None}).values_list("pk")[:1])

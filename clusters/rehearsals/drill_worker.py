@@ -18,6 +18,7 @@ from clusters.domain.state import State
 from clusters.ledger import processes, snapshots, sources
 from clusters.ledger.database_threads import in_database_thread
 from clusters.models import Cluster, DrillRun
+from clusters.models.lookups import any_row_without
 from clusters.operations.services import Refused
 from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.lists.summary import contact_of
@@ -97,6 +98,8 @@ class DrillWorker:
         self._percent = percent
 
     def _claim(self, now: datetime) -> DrillRun | None:
+        if not any_row_without(DrillRun, "ended_at"):
+            return None
         # Users wait for their runs, so these come first.
         for row in DrillRun.objects.filter(ended_at=None).select_related("cluster").order_by("is_nightly", "pk"):
             is_free = row.process == self._process or not is_running(row, now)

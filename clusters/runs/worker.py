@@ -12,6 +12,7 @@ from clusters.domain import pauses
 from clusters.ledger import processes, sources
 from clusters.ledger.database_threads import in_database_thread
 from clusters.models import PatchingRun, ValidationRun
+from clusters.models.lookups import any_row_without
 from clusters.models.run import StoredRun
 from clusters.runs import patching, validation
 
@@ -56,9 +57,9 @@ class RunWorker(Generic[Row]):
 
     def step(self) -> bool:
         """Continue each open run once. Return whether another step is possible now."""
-        open_runs = self._model._default_manager.filter(ended_at=None)
-        if not open_runs.exists():
+        if not any_row_without(self._model, "ended_at"):
             return False  # every process asks every second, and the next query takes much longer to build
+        open_runs = self._model._default_manager.filter(ended_at=None)
         controlled = open_runs.filter(cluster__enabled=True, cluster__ledger__lease_holder=self._process)
         continued = [self._continue(row) for row in controlled.select_related("cluster", "requested_by")]
         return any(continued)

@@ -7,7 +7,7 @@ from django.db.models import Count
 from django.forms import model_to_dict
 
 from clusters.models import Cluster, Source
-from clusters.models.lookups import Prepared, rows
+from clusters.models.lookups import Prepared, any_row_without, rows
 
 pytestmark = pytest.mark.django_db
 
@@ -58,6 +58,12 @@ def test_deferred_columns_are_read_when_they_are_needed(clusters: list[Cluster])
     (source,) = first(clusters[1].pk)
     assert source.get_deferred_fields() == {"error"}
     assert (source.name, source.error) == ("two-0", {"code": "two"})
+
+
+def test_a_row_without_a_value_is_found(clusters: list[Cluster]) -> None:
+    assert not any_row_without(Source, "seen_at")
+    Source.objects.filter(name="two-1").update(seen_at=None)
+    assert any_row_without(Source, "seen_at")
 
 
 def test_a_query_that_calculates_with_its_argument_is_refused() -> None:
