@@ -95,11 +95,11 @@ class Viewers:
             if page.position != upto or page in lists_due:
                 self._request_frame(page, upto, has_heartbeat)
             elif has_heartbeat:
-                self._write_heartbeat(page)
+                self._write(page, self._heartbeat(page), page)
 
-    def _write_heartbeat(self, page: Page) -> None:
-        ages = updates.format_ages(self._hub.observed_at(self.view.clusters))
-        self._write(page, updates.position_of_page(page, ages), page)
+    def _heartbeat(self, page: Page) -> str:
+        """Return the position with the times when the clusters were last observed, which frames do not contain."""
+        return updates.position_of_page(page, updates.format_ages(self._hub.observed_at(self.view.clusters)))
 
     def _unite_equal_pages(self) -> None:
         """Let pages share their frames that differ only in what the server remembers to have sent to them."""
@@ -147,9 +147,8 @@ class Viewers:
                 viewer.wake()
             self.update()
             return
-        self._write(page, outcome.html, outcome.page)
-        if has_heartbeat:  # only it says when each cluster was last observed
-            self._write_heartbeat(outcome.page)
+        html = outcome.html + self._heartbeat(outcome.page) if has_heartbeat else outcome.html
+        self._write(page, html, outcome.page)
         if outcome.list_pending:
             self._loop.call_later(PENDING_LIST_SECONDS, self._complete_list, outcome.page)
         self._start_pause(requested_at)

@@ -213,10 +213,12 @@ async def test_a_heartbeat_also_reaches_a_page_that_gets_a_frame(
     group.add(reader, list_pending=False)
     seq = await sync_to_async(ledger.write)(role("alpha", status="failed", severity=4))
     await local_hub().heartbeat()
-    while not any('data-now="20' in text for text in reader.received):
-        await wait_for(reader.written)
-    assert "Failed" in reader.received[0]
-    assert f':{seq}"' in reader.received[-1]
+    await wait_for(reader.written)
+    (text,) = reader.received
+    assert "Failed" in text
+    last = text.rpartition('<i id="at"')[2]
+    assert f':{seq}"' in last
+    assert 'data-now="20' in last
 
 
 async def test_a_page_that_is_behind_is_updated_without_a_notification(
