@@ -35,9 +35,10 @@ class AlertWorker:
         delivery, composed_at = Delivery(), -inf
         try:
             while True:
+                # Not after each message that was sent: there may be hundreds.
+                is_due = monotonic() - composed_at >= INTERVAL_SECONDS / 2
                 try:
-                    # Not after each message that was sent: there may be hundreds.
-                    if monotonic() - composed_at >= INTERVAL_SECONDS / 2:
+                    if is_due:
                         composed_at = monotonic()
                         await in_database_thread(self._compose)
                     await delivery.start_due()
@@ -46,7 +47,7 @@ class AlertWorker:
                     log.exception("alerts could not be written or sent")
                 with suppress(TimeoutError):
                     # Not `asyncio.wait_for`: on Python 3.11 it can lose a cancellation.
-                    async with asyncio.timeout(INTERVAL_SECONDS):
+                    async with asyncio.timeout(INTERVAL_SECONDS if is_due else INTERVAL_SECONDS / 2):
                         await delivery.has_place.wait()
                 delivery.has_place.clear()
         finally:

@@ -143,7 +143,8 @@ def _render_frame(page: Page, upto: Position) -> Frame | Resync:
 
 def _load_change(view: View, clusters: dict[int, Cluster], old: Mark, new: Mark) -> loaded_changes.Loaded:
     """Return the cluster and its changes. `clusters` are all of them, if the page has regions that show all."""
-    if not view.needs_changes(old.cluster):
+    # Not for a page that is ahead of the notifications: what is cached is older than that page.
+    if old.seq < new.seq and not view.needs_changes(old.cluster):
         return clusters.get(old.cluster) or loaded_changes.at(view.audience, new), ALL_CHANGED
     if old.cluster in clusters:
         return clusters[old.cluster], changes_since(old.cluster, old.seq) if old.seq != new.seq else {}

@@ -214,6 +214,20 @@ def test_pages_of_other_clusters_read_a_change_once(
     assert 'id="tree-other"' in outcome.html
 
 
+def test_a_page_that_is_ahead_of_the_notifications_is_neither_reloaded_nor_set_back(
+    ledger: LedgerWriter, client: Client, administrator: User
+) -> None:
+    other = LedgerWriter("other", ClusterInfo("self", "OTHER", votes=1, survives=0), Node("n1", "N1"))
+    early = page_of(Browser(client, ROLES), administrator)
+    other.write(Node("n2", "N2"))
+    notified = positions.now(early.view.clusters)
+    updates.render_frame(early, notified)
+    other.write(Node("n1", "N1", state=NodeState.DOWN))
+    outcome = updates.render_frame(page_of(Browser(client, ROLES), administrator), notified)
+    assert isinstance(outcome, updates.Frame)
+    assert "tree-other" not in outcome.html
+
+
 def test_a_change_that_was_read_for_others_is_not_sent_without_permission(
     ledger: LedgerWriter, client: Client, administrator: User
 ) -> None:
