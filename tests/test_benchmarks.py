@@ -48,5 +48,5 @@ def test_browsers_are_spread_over_pages_and_processes():
         return [place_of(browser, layout, clusters=50, processes=3) for browser in range(1000)]
 
     assert sorted(Counter(process for _, process in places("in-turn")).values()) == [333, 333, 334]
-    assert len({page for page, _ in places("in-turn")}) == len(set(places("by-page"))) == 101
+    assert len({page for page, _ in places("in-turn")}) == len(set(places("by-cluster"))) == 101
     assert set(places("one-page")) == {("/clusters/bench001/roles/", process) for process in range(3)}

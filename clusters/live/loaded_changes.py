@@ -11,13 +11,21 @@ from clusters.ledger import snapshots
 from clusters.ledger.changes_since import Changed, changes_since
 from clusters.ledger.positions import Mark
 from clusters.models import Cluster
-from clusters.presenters.current_state import load_state_once
+from clusters.models.lookups import Prepared
+from clusters.presenters.current_state import VERSION_FIELDS, load_changed, load_state_once
 
 MAX_CHANGES = 32  # each keeps a state of its cluster in memory
 
 Loaded = tuple[Cluster | None, Changed]
 
 _last_loaded: dict[int, Cluster] = {}
+_versions = Prepared(lambda: selectors.clusters(permissions.EVERYTHING).values_list(*VERSION_FIELDS))
+
+
+def all_readable(audience: Audience) -> list[Cluster]:
+    """Return all clusters that the audience may read, as they are now. Usually one has changed, and is read again."""
+    readable = (version for version in _versions() if audience.may_read(version[0]))
+    return load_changed(readable, lambda cluster_ids: filter(None, map(_load, cluster_ids)))
 
 
 def at(audience: Audience, mark: Mark) -> Cluster | None:

@@ -27,7 +27,7 @@ from clusters.live.list_window import LIST_WINDOWS, ROW_TOKENS, MergedRows, Page
 from clusters.live.regions import Digests, PageRegion, View
 from clusters.models import Cluster, Ledger, LogEntry, Operation
 from clusters.presenters import current_state
-from clusters.presenters.current_state import load_enabled_once, state_of
+from clusters.presenters.current_state import state_of
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.page import edge, list_page
 from clusters.presenters.lists.rows import present_row
@@ -154,7 +154,7 @@ def _load_change(view: View, clusters: dict[int, Cluster], old: Mark, new: Mark)
 @lru_cache(maxsize=MAX_LOADED)
 def _load_all(audience: Audience, upto: Position) -> dict[int, Cluster]:
     """Return all clusters that these permissions allow to see. Different walls share the result for a position."""
-    return {cluster.pk: cluster for cluster in load_enabled_once(audience.may_read)}
+    return {cluster.pk: cluster for cluster in loaded_changes.all_readable(audience)}
 
 
 def format_ages(ages: Iterable[tuple[int, datetime | None]]) -> str:

@@ -6,7 +6,7 @@ Every page and every frame shows something of all clusters, and few of them chan
 from collections import OrderedDict, defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from copy import copy
-from functools import wraps
+from functools import partial, wraps
 from typing import Any, Concatenate, ParamSpec, TypeVar, cast
 
 from django.db.models import QuerySet
@@ -17,7 +17,7 @@ from clusters.ledger import snapshots
 from clusters.ledger.past import Moment
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Ledger
-from clusters.models.lookups import Prepared, rows
+from clusters.models.lookups import rows
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -27,16 +27,15 @@ Results = defaultdict[int, dict[object, tuple[Version, object]]]
 """By cluster, language and arguments. There are few different arguments, so nothing has to be removed."""
 
 MAX_COMBINED = 16  # results about several clusters
-MAX_LOADED_SINGLY = 3  # changed clusters; for so few, prepared queries are faster than one that has to be built
 
-_VERSION_FIELDS = (
+VERSION_FIELDS = (
     *(field.attname for field in Cluster._meta.concrete_fields),
     *(f"ledger__{name}" for name in ("epoch", "seq", "horizon")),
 )
 """Any change of a cluster changes one of these. The first is its id."""
 
 _loaded: dict[int, tuple[tuple[object, ...], Cluster]] = {}
-"""By id: the values of `_VERSION_FIELDS`, and the cluster with its state."""
+"""By id: the values of `VERSION_FIELDS`, and the cluster with its state."""
 
 _caches: list[Results] = []
 _combined: list[OrderedDict[Any, Any]] = []
@@ -83,31 +82,21 @@ def load_states_once(clusters: QuerySet[Cluster]) -> list[Cluster]:
     Unchanged clusters are the same objects as before, because creating them takes longer than all else that a page
     needs of them. Do not change them.
     """
-    return _with_states(clusters.values_list(*_VERSION_FIELDS))
+    return load_changed(clusters.values_list(*VERSION_FIELDS), partial(_load_together, clusters))
 
 
-def load_enabled_once(is_wanted: Callable[[int], bool]) -> list[Cluster]:
-    """Do the same for the enabled clusters with these ids, by name. This is faster, for the updates of pages."""
-    return _with_states(version for version in _enabled_versions() if is_wanted(version[0]))
-
-
-_enabled_versions = Prepared(lambda: Cluster.objects.filter(enabled=True).values_list(*_VERSION_FIELDS))
-
-
-def _with_states(found: Iterable[tuple[Any, ...]]) -> list[Cluster]:
+def load_changed(found: Iterable[tuple[Any, ...]], load: Callable[[list[int]], Iterable[Cluster]]) -> list[Cluster]:
+    """Do the same for rows of `VERSION_FIELDS`. `load` returns the clusters with these ids, with their states."""
     versions = {version[0]: version for version in found}
     outdated = [pk for pk, version in versions.items() if pk not in _loaded or _loaded[pk][0] != version]
-    for cluster in _load(outdated):
+    for cluster in load(outdated) if outdated else ():
         # A newer cluster than this version is loaded again the next time.
         _loaded[cluster.pk] = versions[cluster.pk], cluster
     return [_loaded[pk][1] for pk in versions if pk in _loaded]
 
 
-def _load(cluster_ids: list[int]) -> Iterator[Cluster]:
-    if len(cluster_ids) <= MAX_LOADED_SINGLY:
-        yield from (load_state_once(cluster) for pk in cluster_ids for cluster in rows(Cluster, "pk", pk))
-        return
-    for cluster in Cluster.objects.filter(pk__in=cluster_ids).select_related("ledger"):
+def _load_together(clusters: QuerySet[Cluster], cluster_ids: list[int]) -> Iterator[Cluster]:
+    for cluster in clusters.filter(pk__in=cluster_ids).select_related("ledger"):
         if hasattr(cluster, "ledger"):
             vars(cluster)["_snapshot"] = snapshots.at_head(cluster.ledger)
         yield cluster

@@ -209,10 +209,10 @@ def test_pages_with_several_clusters_leave_most_of_the_time_to_other_work(took: 
 async def test_a_heartbeat_also_reaches_a_page_that_gets_a_frame(
     group: Viewers, page: Page, ledger: LedgerWriter
 ) -> None:
-    reader = Reader(page)
+    seq, reader = await sync_to_async(ledger.write)(role("alpha", status="failed", severity=4)), Reader(page)
+    await local_hub().read(page.view.clusters)
+    local_hub().heartbeats += 1  # as during a pause of the group
     group.add(reader, list_pending=False)
-    seq = await sync_to_async(ledger.write)(role("alpha", status="failed", severity=4))
-    await local_hub().heartbeat()
     await wait_for(reader.written)
     (text,) = reader.received
     assert "Failed" in text

@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from operator import itemgetter
 from typing import Any
 
 from django.db.models import Count, Q, QuerySet
@@ -141,20 +140,9 @@ def _unseen_failures(cluster: Cluster) -> int:
 
 def in_progress(clusters: Sequence[Cluster], limit: int) -> tuple[tuple[Op, ...], int]:
     """Return the oldest open operations of these clusters, and the number of all of them."""
-    found = sorted((pair for cluster in clusters for pair in _in_progress(cluster, limit)), key=itemgetter(0))
-    return tuple(op for _, op in found[:limit]), sum(map(count_open, clusters))
-
-
-def count_open(cluster: Cluster) -> int:
-    """Return how many operations of the cluster have not ended."""
-    return sum(count for status, count in count_by_status(cluster).items() if status in OPEN)
-
-
-@cached_until_change
-def _in_progress(cluster: Cluster, limit: int) -> tuple[tuple[int, Op], ...]:
-    """Return the oldest open operations of one cluster, each with its id."""
-    rows = _oldest_open(cluster.pk)[:limit] if count_open(cluster) else ()
-    return tuple((row.pk, _of_any(row, cluster)) for row in rows)
+    rows = Operation.objects.filter(cluster__in=clusters, status__in=_OPEN).order_by("id")
+    by_id = {cluster.pk: cluster for cluster in clusters}
+    return tuple(_of_any(row, by_id[row.cluster_id]) for row in rows[:limit]), rows.count()
 
 
 def _of_any(operation: Operation, cluster: Cluster) -> Op:

@@ -9,12 +9,13 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node
 from clusters.domain.keys import Key, dom_id
+from clusters.domain.operations import OPEN
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import Summary, summarize
-from clusters.presenters.operations.pane import count_open
+from clusters.presenters.operations.pane import count_by_status
 from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level
 from clusters.presenters.until_moment import open_operations
 from clusters.presenters.words import counts, states
@@ -96,7 +97,7 @@ def _without_colour(item: TreeItem) -> TreeItem:
 def _open_operations(cluster: Cluster) -> int:
     if moment_of(cluster):
         return open_operations(cluster).count()
-    return count_open(cluster)
+    return sum(count for status, count in count_by_status(cluster).items() if status in OPEN)
 
 
 def _recent_errors(cluster: Cluster, summary: Summary) -> int:
