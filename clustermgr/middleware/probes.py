@@ -8,8 +8,6 @@ from typing import Any
 
 from clustermgr.middleware.admission import LIVE_PATH
 
-_ANSWER = {"type": "http.response.start", "status": 204, "headers": [(b"cache-control", b"no-store")]}
-
 
 class AnsweredProbes:
     """Answers `HEAD /live/` with an empty response, also for visitors who are not signed in."""
@@ -21,5 +19,5 @@ class AnsweredProbes:
         if (scope["method"], scope["path"]) != ("HEAD", LIVE_PATH):
             await self._inner(scope, receive, send)
             return
-        await send(dict(_ANSWER))
+        await send({"type": "http.response.start", "status": 204, "headers": [(b"cache-control", b"no-store")]})
         await send({"type": "http.response.body", "body": b""})

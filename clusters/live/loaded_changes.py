@@ -1,6 +1,6 @@
 """Reads a change of a cluster once for all pages.
 
-Every page shows something of every cluster, so a process renders a frame for each of its views after each commit.
+Every page shows something of every cluster, so the frames of many views need the same change.
 """
 
 from functools import lru_cache

@@ -20,7 +20,7 @@ from tests.processes.workload import Workload
 pytestmark = [pytest.mark.processes, pytest.mark.timeout(1800)]
 
 CONTROLLED_SECONDS = 30
-CURRENT_SECONDS = 120  # all parts share the cores; meanwhile, the pages say that they are not connected
+CURRENT_SECONDS = 60
 LONG_OUTAGE_SECONDS = 20  # so that all leases expire
 SHORT_OUTAGE_SECONDS = 3
 REQUESTS_BETWEEN = 6
