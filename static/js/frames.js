@@ -40,9 +40,10 @@
 
   /* After new content is on the page, htmx and the clocks must know it. */
   const settle = (element) => {
-    window.htmx?.process(element);
+    const isRow = element.matches('.row'); /* rows have no attributes of htmx */
+    if (!isRow) window.htmx?.process(element);
     window.clusterConsole.writeTimes(element);
-    if (!element.matches('.row')) window.htmx?.trigger(element, 'htmx:oobAfterSwap', {});
+    if (!isRow) window.htmx?.trigger(element, 'htmx:oobAfterSwap', {});
   };
 
   /* Update one element. Return the row if its state or owner has changed. */

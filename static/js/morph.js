@@ -7,12 +7,15 @@
    inside: only the children are changed, not the element itself. */
 (() => {
   const TYPED = 'input, textarea, select';
+  const hasFields = (element) => element.matches(TYPED) || element.querySelector(TYPED) !== null;
 
   const morphAttributes = (old, fresh, rules) => {
-    for (const { name, value } of [...fresh.attributes]) {
+    /* By name, because `attributes` creates an object for each. */
+    for (const name of fresh.getAttributeNames()) {
+      const value = fresh.getAttribute(name);
       if (old.getAttribute(name) !== value && !rules.keepsAttribute(name, old)) old.setAttribute(name, value);
     }
-    for (const { name } of [...old.attributes]) {
+    for (const name of old.getAttributeNames()) {
       if (!fresh.hasAttribute(name) && !rules.keepsAttribute(name, old)) old.removeAttribute(name);
     }
   };
@@ -42,9 +45,14 @@
   };
 
   const morphChildren = (parent, fresh, rules) => {
-    const wanted = new Set([...fresh.children].map((child) => child.id).filter(Boolean));
+    const children = [],
+      wanted = new Set();
+    for (let child = fresh.firstChild; child; child = child.nextSibling) {
+      children.push(child);
+      if (child.id) wanted.add(child.id);
+    }
     let next = parent.firstChild;
-    for (const child of [...fresh.childNodes]) {
+    for (const child of children) {
       const match = findMatch(next, child, wanted);
       if (!match) {
         parent.insertBefore(child, next);
@@ -77,10 +85,10 @@
       old.replaceWith(fresh);
       return fresh;
     }
-    if (old.isEqualNode(fresh) && !old.querySelector(TYPED) && !old.matches(TYPED)) return old;
+    if (old.isEqualNode(fresh) && !(rules.hasFields && hasFields(old))) return old;
     morphAttributes(old, fresh, rules);
     morphChildren(old, fresh, rules);
-    morphField(old, fresh, rules);
+    if (rules.hasFields) morphField(old, fresh, rules);
     return old;
   };
 
@@ -88,7 +96,8 @@
     const active = document.activeElement;
     const isTyping = active?.matches('input, textarea') && old.contains(active);
     const selection = isTyping && active.selectionStart !== null ? [active.selectionStart, active.selectionEnd] : null;
-    const rules = { keepsAttribute, keepsElement, active: active?.matches(TYPED) ? active : null };
+    const field = active?.matches(TYPED) ? active : null;
+    const rules = { keepsAttribute, keepsElement, active: field, hasFields: hasFields(old) };
     const now = inside ? old : morphNode(old, fresh, rules);
     if (inside) morphChildren(old, fresh, rules);
     /* Return the focus to an element that was moved, or replaced by one with the same id. */
