@@ -30,9 +30,8 @@ def measure(checkout: Path) -> Figures:
     with Console(root=checkout) as server:
         cluster = server.ask("load", slug="bench", nodes=NODES, roles=MACHINES)["cluster"]
         cookie = server.ask("session")["cookie"]
-        asyncio.run(
-            Crowd().connect(SOCKETS, server.port, live_address(server.port, PAGES["roles page"], cookie), cookie)
-        )
+        live = live_address(server.port, PAGES["roles page"], cookie)
+        asyncio.run(Crowd(offers_compression=True).connect(SOCKETS, server.port, live, cookie))
         address = f"http://127.0.0.1:{server.port}"
         with chromium(address, cookie.partition("=")[2], reduced_motion="reduce") as context:
             pages = {name: open_page(context, address + path) for name, path in PAGES.items()}

@@ -18,6 +18,7 @@ from urllib.request import Request, urlopen
 ARRIVE_WITHIN_SECONDS = 60
 MAX_CONNECTING = 100  # the server ends connections that have to wait for 15 seconds
 MAX_READ = 1 << 14  # more has its buffer mapped and unmapped at every read, which costs more than the read
+COMPRESSION_OFFER = "Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits"
 PING, PONG = 0x89, 0x8A
 LOAD_WITHIN_SECONDS = 600
 POSITION = re.compile(r'id="at" data-position="([^"]*)" data-token="([^"]*)"')
@@ -33,10 +34,14 @@ def live_address(port: int, page: str, cookie: str) -> str:
 
 
 class Crowd:
-    """The clients of one address. `arrivals` are the times of all messages of at least `least` bytes."""
+    """The clients of one address. `arrivals` are the times of all messages of at least `least` bytes.
 
-    def __init__(self, least: int = 1) -> None:
+    With `offers_compression`, the clients accept compressed messages, as browsers do.
+    """
+
+    def __init__(self, least: int = 1, offers_compression: bool = False) -> None:
         self.least = least
+        self._headers = [COMPRESSION_OFFER] if offers_compression else []
         self.sizes: list[int] = []
         self.arrivals: list[float] = []
         self._clients: dict[int, Client] = {}
@@ -70,7 +75,8 @@ class Crowd:
             raise TimeoutError(f"{len(self.arrivals) - already} of {count} messages arrived")
 
     def _open(self, count: int, port: int, path: str, cookie: str) -> None:
-        clients = [Client(port, path, cookie, self._note) for _ in range(count)]
+        headers = [*self._headers, *([f"Cookie: {cookie}"] if cookie else [])]
+        clients = [Client(port, path, headers, self._note) for _ in range(count)]
         for client in clients:
             client.complete_handshake()
             self._clients[client.socket.fileno()] = client
@@ -94,16 +100,16 @@ class Crowd:
 
 
 class Client:
-    """A websocket that only receives text, without compression."""
+    """A websocket that only counts the messages that it receives."""
 
-    def __init__(self, port: int, path: str, cookie: str, note: Callable[[int], None]) -> None:
+    def __init__(self, port: int, path: str, headers: list[str], note: Callable[[int], None]) -> None:
         self._note = note
         self._unread = b""
         self.socket = socket.create_connection(("127.0.0.1", port))
         lines = (
             f"GET {path} HTTP/1.1", "Host: 127.0.0.1", "Upgrade: websocket", "Connection: Upgrade",
             f"Sec-WebSocket-Key: {b64encode(os.urandom(16)).decode()}", "Sec-WebSocket-Version: 13",
-            "Origin: http://127.0.0.1", *([f"Cookie: {cookie}"] if cookie else []), "", "",
+            "Origin: http://127.0.0.1", *headers, "", "",
         )  # fmt: skip
         self.socket.sendall("\r\n".join(lines).encode())
 

@@ -6,25 +6,17 @@ a slow browser gets its missed changes in one message and does not fill the memo
 
 import asyncio
 from collections.abc import Callable, Mapping
-from functools import lru_cache
 from typing import Any
 
-from autobahn.websocket.protocol import PreparedMessage
 from daphne.server import Server
 from daphne.ws_protocol import WebSocketProtocol
 
 from clustermgr.server.long_responses import BodyWriter, break_after_error, paced
+from clustermgr.server.websocket_messages import accept_compression, encode, encode_compressed
 from clusters.live.consumers import WRITE_BODY_EXTENSION, WRITE_EXTENSION
 
+PAGES_PATH = "/live/"
 CLOSE_SECONDS = 10  # so that a browser on a slow line still learns why the connection was closed
-MAX_ENCODED = 64  # messages that are being sent now: one in each language, and heartbeats
-
-
-@lru_cache(MAX_ENCODED)
-def _encode(text: str) -> bytes:
-    """Return a text message in the format of websockets: one frame, not masked, not compressed."""
-    wire: bytes = PreparedMessage(text.encode(), isBinary=False, applyMask=False, doNotCompress=True).payloadHybi
-    return wire
 
 
 class DirectWriter:
@@ -34,10 +26,11 @@ class DirectWriter:
     therefore small, and separate from the large ones of Twisted and Daphne. That halves the time for 500 browsers.
     """
 
-    __slots__ = ("_connection", "send")
+    __slots__ = ("_connection", "encode", "send")
 
     def __init__(self, connection: "LeanSocket") -> None:
         self._connection = connection
+        self.encode = encode
         self.send: Callable[[bytes], int] | None = None
         """The function of the socket, or None if the connection has to check first whether something waits."""
 
@@ -45,7 +38,7 @@ class DirectWriter:
         """Send a text message if that is possible without waiting. Return whether it was sent."""
         if self.send is None and not self._connection.can_write():
             return False
-        wire = _encode(text)
+        wire = self.encode(text)
         try:
             sent = self.send(wire) if self.send else 0
         except OSError:  # not `suppress`, which would take as long as the rest of this method
@@ -65,9 +58,17 @@ class LeanSocket(WebSocketProtocol):  # type: ignore[misc]
         self._can_send.set()
         super().connectionMade()
 
+    def onConnect(self, request: Any) -> Any:
+        """Allow compression for pages. The screens of virtual machines compress their pictures themselves."""
+        if request.path == PAGES_PATH:
+            self.perMessageCompressionAccept = accept_compression
+        return super().onConnect(request)
+
     def onOpen(self) -> None:
         """Replace the HTTP channel as the producer of this connection."""
         super().onOpen()
+        if self.websocket_extensions_in_use:
+            self.direct.encode = encode_compressed
         self.transport.unregisterProducer()
         self.transport.registerProducer(self, True)
 
@@ -97,7 +98,7 @@ class LeanSocket(WebSocketProtocol):  # type: ignore[misc]
     async def send_text(self, text: str) -> None:
         """Send a text message, and wait until the next one can be sent."""
         if not self.direct.write(text):
-            self.sendData(_encode(text))
+            self.sendData(self.direct.encode(text))
         await self.wait_until_read()
 
     async def wait_until_read(self) -> None:

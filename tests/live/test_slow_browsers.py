@@ -18,7 +18,8 @@ class Reader:
 
     def __init__(self, console: Console, cluster: int, seq: int) -> None:
         query = urlencode({"page": "/clusters/lab/roles/", "lang": "en", "at": f"{cluster}:bench:{seq}"})
-        client = Client(console.port, f"/live/?{query}", console.ask("session")["cookie"], lambda size: None)
+        cookie = console.ask("session")["cookie"]
+        client = Client(console.port, f"/live/?{query}", [f"Cookie: {cookie}"], lambda size: None)
         client.complete_handshake()
         client.socket.settimeout(PATIENCE_SECONDS)
         client.socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 16)

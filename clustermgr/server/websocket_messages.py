@@ -1,0 +1,47 @@
+"""Encodes a text as a websocket message, once for all browsers.
+
+Twenty changed rows are 20 kB of HTML, and a twentieth of that when they are compressed. Each message is compressed by
+itself (RFC 7692), so that the same bytes fit every connection.
+"""
+
+import zlib
+from collections.abc import Iterable
+from functools import lru_cache
+
+from autobahn.websocket.compress import PerMessageDeflateOffer, PerMessageDeflateOfferAccept
+from autobahn.websocket.protocol import PreparedMessage
+
+MAX_ENCODED = 64  # messages that are being sent now: one in each language, and heartbeats
+MIN_COMPRESSED_CHARACTERS = 4096  # shorter messages are sent as fast without it
+COMPRESSED_BIT = 0x40
+END_OF_FLUSH = b"\0\0\xff\xff"  # browsers add it themselves
+
+
+@lru_cache(MAX_ENCODED)
+def encode(text: str) -> bytes:
+    """Return a text message in the format of websockets: one frame, not masked, not compressed."""
+    return _frame(text.encode())
+
+
+@lru_cache(MAX_ENCODED)
+def encode_compressed(text: str) -> bytes:
+    """Return the same for a browser that accepts compression. Short texts stay as they are."""
+    if len(text) < MIN_COMPRESSED_CHARACTERS:
+        return encode(text)
+    compressor = zlib.compressobj(zlib.Z_BEST_SPEED, wbits=-zlib.MAX_WBITS)
+    compressed = compressor.compress(text.encode()) + compressor.flush(zlib.Z_SYNC_FLUSH)
+    wire = _frame(compressed.removesuffix(END_OF_FLUSH))
+    return bytes((wire[0] | COMPRESSED_BIT,)) + wire[1:]
+
+
+def accept_compression(offers: Iterable[object]) -> PerMessageDeflateOfferAccept | None:
+    """Accept the first offer of a browser that `encode_compressed` fits, if there is one."""
+    for offer in offers:
+        if isinstance(offer, PerMessageDeflateOffer) and not offer.request_max_window_bits:
+            return PerMessageDeflateOfferAccept(offer, no_context_takeover=True)
+    return None
+
+
+def _frame(payload: bytes) -> bytes:
+    wire: bytes = PreparedMessage(payload, isBinary=False, applyMask=False, doNotCompress=True).payloadHybi
+    return wire
