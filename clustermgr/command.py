@@ -3,6 +3,7 @@
 import os
 import sys
 
+from clustermgr.compiled_dataclasses import keep_compiled_dataclasses
 from clustermgr.garbage_collection import collect_seldom
 
 SERVERS = frozenset({"run", "serve", "runcontroller"})  # their work is that of the console, not of who started them
@@ -11,6 +12,7 @@ SERVERS = frozenset({"run", "serve", "runcontroller"})  # their work is that of 
 def main() -> None:
     """Run the command that the arguments name."""
     collect_seldom()
+    keep_compiled_dataclasses()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
     from django.core.management import execute_from_command_line
