@@ -13,7 +13,7 @@ from clustermgr.memory_arenas import return_free_memory
 EXAMINE_ALL_SECONDS = 3600
 FULL = 2  # the generation of a full collection
 USUAL_THRESHOLD = gc.get_threshold()[0]
-LOADING_THRESHOLD = 100_000  # new objects between two collections
+LOADING_THRESHOLD = 500_000  # new objects between two collections; loading the console creates fewer
 
 
 class ShortCollections:

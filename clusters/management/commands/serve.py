@@ -10,6 +10,7 @@ from typing import Any
 
 from daphne.server import Server  # before all others, because it installs the asyncio reactor of Twisted
 from django.conf import settings
+from django.core.checks import Tags
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.module_loading import import_string
 from twisted.internet import defer
@@ -40,6 +41,8 @@ class Command(BaseCommand):
     """Runs until SIGTERM or SIGINT, then ends its leases and finishes its requests."""
 
     help = "Serve the console on HOST:PORT and control its clusters."
+    # Not those of models and of the admin: they take time, and only find mistakes in the code, as `make check` does.
+    requires_system_checks = (Tags.security, Tags.staticfiles, Tags.translation, Tags.urls)
     _control: "asyncio.Task[None] | None" = None
 
     def add_arguments(self, parser: ArgumentParser) -> None:
