@@ -29,7 +29,7 @@ from benchmarks.sockets import Crowd, live_address
 CLUSTERS, NODES, MACHINES = 50, 4, 40
 BROWSERS = 1000
 CHANGES_PER_SECOND = 1.0
-ROUNDS, ROUND_SECONDS = 2, 12
+ROUNDS, ROUND_SECONDS = 8, 12  # single rounds differ by a quarter
 SETTLE_SECONDS = 1.5
 LAYOUTS = ("by-cluster", "in-turn", "one-page")
 PROCESSES = {"1 process": 1, "3 processes": 3}

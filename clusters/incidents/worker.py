@@ -18,6 +18,7 @@ from clusters.ledger import notify, processes
 from clusters.ledger.database_threads import in_database_thread
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Ledger
+from clusters.models.lookups import Prepared
 
 MIN_PAUSE_SECONDS = 1.0
 MAX_PAUSE_SECONDS = 10.0
@@ -35,7 +36,8 @@ class IncidentWorker:
     """The incidents of the clusters that one process controls."""
 
     def __init__(self, process: str = "") -> None:
-        self._process = process or processes.own_name()
+        leased = Ledger.objects.filter(lease_holder=process or processes.own_name(), cluster__enabled=True)
+        self._leased_heads = Prepared(lambda: leased.values_list(*HEAD))  # no instances: most clusters have not changed
         self._evaluators: dict[int, Evaluator] = {}
         self._failed_at: dict[int, datetime] = {}  # clusters whose evaluation failed
         self._thresholds: ChangedThresholds | None = None
@@ -64,9 +66,7 @@ class IncidentWorker:
 
         `now` is wall time.
         """
-        leased = Ledger.objects.filter(lease_holder=self._process, cluster__enabled=True)
-        # No model instances, because most clusters have not changed.
-        heads = {head[0]: head for head in leased.values_list(*HEAD)}
+        heads = {head[0]: head for head in self._leased_heads()}
         for cluster_id in self._evaluators.keys() - heads.keys():
             del self._evaluators[cluster_id]
         all_thresholds = self._read_thresholds(now)

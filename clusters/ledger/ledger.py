@@ -67,6 +67,12 @@ class _Content:
     def __bool__(self) -> bool:
         return any((self.changes, self.updated, self.transitions, self.events, self.sources, self.explained))
 
+    @property
+    def is_progress(self) -> bool:
+        """Whether it only has volatile fields, and operations that stay open."""
+        stay_open = all(operation.status in OPEN for operation in self.updated)
+        return stay_open and all(map(is_volatile, self.changes)) and not replace(self, changes=(), updated=())
+
 
 def create(cluster: Cluster) -> Ledger:
     """Create the ledger of a new cluster."""
@@ -130,6 +136,8 @@ def commit(
     # After the transaction, because a change that was not written must not wait for another second.
     volatile = (change.key for change in due_changes if is_volatile(change))
     pace.record([*volatile, *(Key("operation", operation.key) for operation in updated)], now)
+    if content.is_progress:
+        pace.progress_commit = number
     return number
 
 

@@ -39,11 +39,12 @@ def group(cluster_id: int) -> str:
     return f"cluster.{cluster_id}"
 
 
-async def position_changed(cluster_id: int, seq: int) -> None:
-    """Notify web processes that the cluster is at `seq`."""
+async def position_changed(cluster_id: int, seq: int, is_progress: bool = False) -> None:
+    """Notify web processes that the cluster is at `seq`, and whether that commit contains only progress."""
     # Another console on the same Redis server may have a cluster with the same id, but never the same epoch.
     epoch = snapshots.epoch(cluster_id)
-    await _send(group(cluster_id), {"type": "advanced", "cluster": cluster_id, "seq": seq, "epoch": epoch})
+    message = {"type": "advanced", "cluster": cluster_id, "seq": seq, "epoch": epoch}
+    await _send(group(cluster_id), message | {"progress": True} if is_progress else message)
 
 
 async def wake_controller(cluster_id: int) -> None:

@@ -28,6 +28,8 @@ class Pace:
     """When the progress of each object was last written. Each controller has one."""
 
     def __init__(self) -> None:
+        self.progress_commit = 0
+        """The number of the last commit that contained only progress."""
         self._written: dict[Key, datetime] = {}
 
     def is_due(self, change: Change, now: datetime) -> bool:

@@ -152,7 +152,9 @@ class Hub:
             # another console on the same Redis server: the database knows.
             await self.read((cluster,))
         elif int(message["seq"]) > mark.seq:
-            self._advance(mark._replace(seq=int(message["seq"])))
+            # After a gap, the commits in between may have been more than progress.
+            is_progress = bool(message.get("progress")) and int(message["seq"]) == mark.seq + 1
+            self._advance(mark._replace(seq=int(message["seq"])), is_progress=is_progress)
 
     def permissions_version(self, account: Account | None) -> tuple[int, int]:
         """Return a value that changes when the permissions of this user or screen may have changed."""
@@ -170,14 +172,14 @@ class Hub:
         """Make up for lost notifications, and wake all pages so that they repeat their position."""
         await self.read(tuple(self._watchers))
         self.heartbeats += 1
-        self._held.release()
+        self._held.release_all()
         self._wake_all()
 
     def _wake_all(self) -> None:
         for wake in tuple(self._wakes):
             wake()
 
-    def _advance(self, *marks: Mark) -> None:
+    def _advance(self, *marks: Mark, is_progress: bool = False) -> None:
         changed = []
         for mark in marks:
             old = self._marks.get(mark.cluster)
@@ -185,7 +187,7 @@ class Hub:
                 continue  # read from the database before a newer notification arrived
             self._marks[mark.cluster] = mark
             if old is not None and mark != old:
-                self._held.hold(old)
+                self._held.hold(old, is_progress)
                 changed.append(mark.cluster)
         # The pages of these clusters come first.
         for cluster in changed:

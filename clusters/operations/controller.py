@@ -145,7 +145,7 @@ class Controller:
                 # A request was stored after the database was read for requests.
                 self.wake()
             self.number = number
-            await notify.position_changed(self.cluster_id, number)
+            await notify.position_changed(self.cluster_id, number, is_progress=number == self._pace.progress_commit)
         for effect in effects:
             self._start(self._submit(effect) if isinstance(effect, Submit) else self._cancel(effect))
         if attempt and attempt.observation:

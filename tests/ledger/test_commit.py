@@ -94,6 +94,16 @@ def test_progress_is_shown_and_not_recorded(books: LedgerWriter) -> None:
     assert Change.objects.filter(kind="role").count() == 1
 
 
+def test_only_a_commit_with_nothing_but_progress_counts_as_progress(books: LedgerWriter) -> None:
+    books.see(N1, N2, WEB)
+    assert books.see(N1, N2, replace(WEB, progress=10), at=after(2)) == books.pace.progress_commit == 2
+    assert books.see(N1, replace(N2, paused=True), replace(WEB, progress=20), at=after(4)) == 3
+    state = State.of([N1, replace(N2, paused=True), replace(WEB, progress=30)])
+    event = LogEntry(after(6), Level.ERROR, 1135, N1_KEY)
+    assert books.commit(Observation(after(6), state, log=(event,)), now=after(6)) == 4
+    assert books.pace.progress_commit == 2
+
+
 def test_progress_is_written_at_most_once_a_second(books: LedgerWriter) -> None:
     books.see(WEB)
     numbers = [books.see(replace(WEB, progress=int(10 * second)), at=after(second)) for second in (1, 1.4, 1.9, 2)]

@@ -16,13 +16,14 @@ from clusters.domain.commands import Command, MoveRole, PauseNode, ShutDownNode
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase, Status
 from clusters.domain.state import State
-from clusters.ledger import lease, ledger, snapshots
+from clusters.ledger import lease, ledger, notify, snapshots
 from clusters.ledger.deferred_writes import DeferredWrites
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Claim, Cluster, Ledger, Operation, Source, Transition
 from clusters.operations import services
 from clusters.operations.controller import Controller
 from clusters.operations.decisions import MAX_SILENCE
+from clusters.presenters.pages.tree import cluster_item
 from tests.ledger.conftest import NOON
 from tests.ledger.fake_cluster import STEPS_OF_A_MOVE, FakeBackend, FakeCluster
 
@@ -86,6 +87,20 @@ async def test_an_operation_is_carried_out(controlled: ControlledCluster) -> Non
     assert (ended.status, ended.progress, controlled.engine.owners["web01"]) == (Status.SUCCEEDED, 100, "n3")
     assert ended.ended_at is not None
     assert not await Claim.objects.aexists()
+
+
+async def test_a_notification_of_progress_leaves_the_tree_as_it_is(controlled, monkeypatch):
+    await controlled.request(MoveRole("web01", "n3"))
+    trees, same_as_before = [await in_thread(cluster_item)(controlled.cluster)], {True: [], False: []}
+
+    async def note(cluster_id, seq, is_progress):
+        trees.append(await in_thread(cluster_item)(controlled.cluster))
+        same_as_before[is_progress].append(trees[-1] == trees[-2])
+
+    monkeypatch.setattr(notify, "position_changed", note)
+    await controlled.steps(STEPS_OF_A_MOVE + 2)
+    assert set(same_as_before[True]) == {True}
+    assert False in same_as_before[False]
 
 
 async def test_the_history_names_the_operation_of_a_move(controlled: ControlledCluster) -> None:

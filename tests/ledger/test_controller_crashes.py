@@ -127,9 +127,9 @@ def crashing_commits(run: CrashRun, monkeypatch: pytest.MonkeyPatch) -> Iterator
         run.backend.maybe_crash()
         return number
 
-    async def crash_before_notification(cluster_id: int, seq: int) -> None:
+    async def crash_before_notification(cluster_id: int, seq: int, is_progress: bool = False) -> None:
         run.backend.maybe_crash()
-        await notify_browsers(cluster_id, seq)
+        await notify_browsers(cluster_id, seq, is_progress)
 
     with monkeypatch.context() as patch:
         patch.setattr(ledger, "_write", crash_after_write)

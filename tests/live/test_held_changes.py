@@ -25,8 +25,8 @@ class Watching:
     def wake(self) -> None:
         self.wakes += 1
 
-    async def commit(self, cluster: int, seq: int) -> None:
-        await self.hub.receive({"type": "advanced", "cluster": cluster, "seq": seq, "epoch": "first"})
+    async def commit(self, cluster: int, seq: int, **more: bool) -> None:
+        await self.hub.receive({"type": "advanced", "cluster": cluster, "seq": seq, "epoch": "first", **more})
 
     def next_numbers(self, at: tuple[Mark, ...] = LOADED) -> list[int]:
         return [mark.seq for mark in self.hub.next_position(at, {OTHER})]
@@ -65,6 +65,31 @@ async def test_held_changes_follow_without_a_further_notification(
     socket.notified.clear()
     await socket.wait()
     assert page.next_numbers() == [1042, 7]
+
+
+async def test_progress_of_another_cluster_waits_for_its_next_other_change(page: Watching) -> None:
+    for seq in (6, 7):
+        await page.commit(OTHER, seq, progress=True)
+    assert (page.wakes, page.next_numbers()) == (0, [1042, 5])
+    await page.commit(OTHER, 8)
+    assert (page.wakes, page.next_numbers()) == (1, [1042, 8])
+
+
+async def test_progress_of_the_own_cluster_is_shown_immediately(page: Watching) -> None:
+    await page.commit(OWN, 1043, progress=True)
+    assert (page.wakes, page.next_numbers()) == (1, [1043, 5])
+
+
+async def test_progress_after_a_lost_notification_does_not_wait(page: Watching) -> None:
+    await page.commit(OTHER, 7, progress=True)
+    assert (page.wakes, page.next_numbers()) == (1, [1042, 7])
+
+
+async def test_a_heartbeat_releases_progress(page: Watching) -> None:
+    await page.commit(OTHER, 6, progress=True)
+    page.stored.marks[OTHER] = Mark(OTHER, "first", 6)
+    await page.hub.heartbeat()
+    assert page.next_numbers() == [1042, 6]
 
 
 async def test_a_heartbeat_releases_all_changes(page: Watching) -> None:
