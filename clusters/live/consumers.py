@@ -104,6 +104,7 @@ class PageSocket:
     def __init__(self, scope: Scope, send: Send, query: Mapping[str, str], account: Account | None) -> None:
         self._scope, self._send, self._query, self._account = scope, send, query, account
         self.write: Write = scope.get("extensions", {}).get(WRITE_EXTENSION, lambda text: False)
+        self.knows_waiting = "waits" in query
         self._hub = local_hub()
         self._woken = asyncio.Event()
         self._heartbeats = self._hub.heartbeats

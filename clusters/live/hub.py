@@ -29,6 +29,7 @@ log = logging.getLogger(__name__)
 
 REJOIN_SECONDS = 3600  # channel layers remove members from a group after a day
 RETRY_SECONDS = 1
+LATE_SECONDS = 5  # a heartbeat that takes so long counts as missed
 JOIN_SECONDS = 1  # the longest that a page waits for the channel layer when it connects
 
 Wake = Callable[[], None]
@@ -48,12 +49,13 @@ _read_heads: ReadHeads = database_sync_to_async(_read_heads_now, thread_sensitiv
 class Hub:
     """The hub of one event loop. It runs while pages are open.
 
-    `heartbeats` and `permission_changes` are counters. Websockets compare them with the values they saw last.
+    `heartbeats`, `missed_heartbeats` and `permission_changes` are counters. Websockets compare them with the values
+    they saw last.
     `permission_changes` counts the changes of all users; `permissions_version` says whether those of one have changed.
     """
 
     def __init__(self, read: ReadHeads = _read_heads) -> None:
-        self.heartbeats = 0
+        self.heartbeats = self.missed_heartbeats = 0
         self.permission_changes = 0
         self._changes_for_all = 0
         self._changes_by_account = Counter[Account | None]()
@@ -246,14 +248,27 @@ class Hub:
         joined = monotonic()
         while True:
             await asyncio.sleep(settings.HEARTBEAT_SECONDS)
+            counting = asyncio.ensure_future(self._count_while_late())
             try:
                 await self.heartbeat()
             except Exception as error:
                 log.warning("no heartbeat: the database does not answer: %r", error)
+                self._miss_heartbeat()
+            finally:
+                counting.cancel()
             if not self._is_subscribed or monotonic() - joined > REJOIN_SECONDS:
                 joined = monotonic()
                 async with self._lock:  # otherwise a page that connects meanwhile is not subscribed
                     await self._join_groups(WEB_PROCESSES, *map(group, tuple(self._watchers)))
+
+    async def _count_while_late(self) -> None:
+        while True:
+            await asyncio.sleep(LATE_SECONDS)
+            self._miss_heartbeat()
+
+    def _miss_heartbeat(self) -> None:
+        self.missed_heartbeats += 1
+        self._wake_all()
 
     @staticmethod
     def _layer() -> Any:

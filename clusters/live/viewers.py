@@ -30,6 +30,9 @@ OVERVIEW_PAUSE_FACTOR, LONGEST_OVERVIEW_PAUSE_SECONDS = 4, 1.0
 BURST_SECONDS = 0.45
 """Updates of so much time may follow each other without a pause: one operation changes its cluster several times."""
 PENDING_LIST_SECONDS = 1.0
+WAITING = "waiting"
+"""The message instead of a heartbeat while the database does not answer. The page then says that it is old, but keeps
+its connection: otherwise all pages would connect again just when the database is back."""
 
 
 Write = Callable[[str], bool]
@@ -39,6 +42,7 @@ class Viewer(Protocol):
     """A websocket, and the page that its browser has."""
 
     page: Page
+    knows_waiting: bool  # pages of earlier versions would take `WAITING` for a heartbeat
 
     @property
     def write(self) -> Write:
@@ -59,6 +63,7 @@ class Viewers:
         self.view = view
         self._hub, self._frames, self._loop = local_hub(), local_frames(), asyncio.get_running_loop()
         self._heartbeats, self._permission_changes = self._hub.heartbeats, self._hub.permission_changes
+        self._missed_heartbeats = self._hub.missed_heartbeats
         # By their functions, because `_write` needs nothing else of them until all texts are written.
         self._viewers: defaultdict[Page, dict[Write, Viewer]] = defaultdict(dict)
         self._requested: set[Page] = set()
@@ -82,6 +87,7 @@ class Viewers:
     def update(self) -> None:
         """Request frames for outdated pages. After a heartbeat, send the position to all pages."""
         self._wake_unchecked()
+        self._report_missed_heartbeat()
         # All pages go to the same position together. Otherwise, while frames are slow, pages that have connected at
         # different moments would never share a frame again, which makes frames slower still.
         if self._pause is not None or self._requested:
@@ -96,6 +102,13 @@ class Viewers:
                 self._request_frame(page, upto, has_heartbeat)
             elif has_heartbeat:
                 self._write(page, self._heartbeat(page), page)
+
+    def _report_missed_heartbeat(self) -> None:
+        previous, self._missed_heartbeats = self._missed_heartbeats, self._hub.missed_heartbeats
+        if previous != self._missed_heartbeats:
+            for viewer in [viewer for viewers in self._viewers.values() for viewer in viewers.values()]:
+                if viewer.knows_waiting:
+                    viewer.write(WAITING)
 
     def _heartbeat(self, page: Page) -> str:
         """Return the position with the times when the clusters were last observed, which frames do not contain."""

@@ -15,6 +15,7 @@
     VERSION_DELAY = 200;
   const CLOSED_NORMALLY = 1000,
     OTHER_VERSION = 4409,
+    WAITING = 'waiting' /* the message of a server that waits for its database */,
     DO_NOT_RECONNECT = { 4403: 'refused', 4429: 'many' };
   const body = document.body,
     version = document.documentElement.dataset.version,
@@ -29,6 +30,7 @@
     attempts = 0,
     timer = 0,
     lastMessage = Date.now(),
+    lastWaiting = 0,
     closedSince = 0,
     refusal = '' /* why the page must not reconnect */,
     isReloading = false,
@@ -121,6 +123,7 @@
       at: position,
       list: token,
       version,
+      waits: 1,
       group: otherVersions ? Math.random() : location.pathname.split('/', 3).join('/'),
     });
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
@@ -129,6 +132,10 @@
     let wasAccepted = false;
     mine.onmessage = (event) => {
       if (mine !== socket) return;
+      if (event.data === WAITING) {
+        lastWaiting = Date.now();
+        return;
+      }
       wasAccepted = true;
       clearTimeout(timeout);
       attempts = otherVersions = 0;
@@ -269,10 +276,10 @@
     if (closedSince && Date.now() - closedSince > DISABLE_ACTIONS_AFTER) body.classList.add('actions-off');
     dateOldTexts();
     if (silence <= OLD_AFTER || refusal) return;
-    if (!body.classList.contains('stale')) {
-      showDisconnected();
-      probeNow();
-    } else if (socket?.readyState === WebSocket.OPEN) probeNow();
+    const wasCurrent = !body.classList.contains('stale');
+    if (wasCurrent) showDisconnected();
+    /* While the server waits, a new connection would not help. */
+    if (socket?.readyState === WebSocket.OPEN ? Date.now() - lastWaiting > OLD_AFTER : wasCurrent) probeNow();
   };
   window.clusterConsole.everySecond(checkConnection);
   /* Less often on a hidden page, so that it is current when it becomes visible */

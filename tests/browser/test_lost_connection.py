@@ -59,6 +59,32 @@ def test_a_forecast_disappears_when_the_connection_is_lost(sign_in: Callable[...
     expect(answer).to_contain_text(re.compile(r"Unknown since \d\d:\d\d:\d\d"))
 
 
+def test_a_page_is_old_but_keeps_its_connection_while_the_console_waits(sign_in):
+    page, sockets = sign_in(), []
+    page.clock.install()
+    page.route_web_socket("**/live/**", lambda socket: sockets.append(socket))
+    page.goto("/clusters/amsterdam/")
+    while not sockets:
+        page.wait_for_timeout(50)
+    heartbeat = page.evaluate("document.getElementById('at').outerHTML")
+
+    def send(text):
+        sockets[0].send(text)
+        page.evaluate("0")  # messages reach the page in order with this
+
+    send(heartbeat)
+    for _ in range(8):
+        page.clock.run_for(5_000)
+        send("waiting")
+    expect(page.locator("#band")).to_contain_text("Not connected since")
+    send(heartbeat)
+    expect(page.locator("body")).not_to_have_class(re.compile("stale"))
+    assert len(sockets) == 1
+    page.clock.run_for(25_000)
+    while len(sockets) == 1:  # without any message, it connects again
+        page.wait_for_timeout(50)
+
+
 def _colour(page: Page, selector: str) -> str:
     return str(page.locator(selector).first.evaluate("element => getComputedStyle(element).color"))
 

@@ -28,7 +28,7 @@ class Reader:
 
     def __init__(self, page: Page, slow: bool = False) -> None:
         self.page, self.slow = page, slow
-        self.needs_check = False
+        self.needs_check, self.knows_waiting = False, True
         self.received: list[str] = []
         self.written, self.notified = asyncio.Event(), asyncio.Event()
 
@@ -110,6 +110,33 @@ async def test_pages_that_connected_at_different_moments_share_their_frames(
     await wait_for(late.written)
     assert late.page is early.page
     assert late.received[-1] is early.received[-1]
+
+
+@pytest.mark.parametrize("hangs", [False, True])
+async def test_pages_learn_that_the_console_waits_for_its_database(view, page, settings, monkeypatch, hangs):
+    hub, is_back = local_hub(), asyncio.Event()
+    read, settings.HEARTBEAT_SECONDS = hub._read_heads, 0.01
+
+    async def read_when_back(clusters):
+        if not hangs and not is_back.is_set():
+            raise ConnectionError("no database")
+        await is_back.wait()
+        return await read(clusters)
+
+    monkeypatch.setattr("clusters.live.hub.LATE_SECONDS", 0.01 if hangs else PATIENCE_SECONDS)
+    async with join_viewers(view) as group:
+        monkeypatch.setattr(hub, "_read_heads", read_when_back)
+        reader, earlier_version = Reader(page), Reader(page)
+        earlier_version.knows_waiting = False
+        for one in (reader, earlier_version):
+            group.add(one, list_pending=False)
+        for _ in range(2):
+            await wait_for(reader.written)
+        assert (set(reader.received), earlier_version.received) == ({"waiting"}, [])
+        is_back.set()
+        await wait_for(earlier_version.written)
+        assert 'id="at"' in earlier_version.received[0]
+        assert earlier_version.received[0] in reader.received
 
 
 async def test_a_slow_page_is_updated_separately(group: Viewers, page: Page, commit: Commit) -> None:

@@ -30,7 +30,8 @@ POSITION = re.compile(r'id="at" data-position="([^"]*)" data-token="([^"]*)"')
 def live_path(address: str, html: str) -> str:
     """Return the address of the websocket for a page, or for its last update."""
     position, token = POSITION.findall(html)[-1]
-    query = {"page": address, "lang": "en", "at": position, "list": token, "group": "/".join(address.split("/")[:3])}
+    query = {"page": address, "lang": "en", "at": position, "list": token, "waits": 1}
+    query["group"] = "/".join(address.split("/")[:3])
     return f"/live/?{urlencode(query)}"
 
 
@@ -89,6 +90,9 @@ class OpenPage:
             ) as socket:  # fmt: skip
                 self.counts["connections"] += 1
                 while "data-resync" not in (text := await _next_text(socket)):
+                    if text == "waiting":
+                        self.is_connected, self.trouble = False, "the console waits for its database"
+                        continue
                     self.texts.append(sys.intern(text))
                     self.is_connected, self._attempts = True, 0
                     self.counts["updates"] += 1
