@@ -2,14 +2,40 @@
 
 When a process fails, all its pages connect to the others. If these served all together, each page would wait until its
 browser gives up, and no work would ever be used. Of the waiting pages, the newest has the most time left.
+
+A page that waits long is accepted and told so. Otherwise its handshake would time out: the page would connect again,
+and a proxy would take this process for a failed one.
 """
 
 import asyncio
 from collections.abc import Mapping
 from typing import Any
+from urllib.parse import parse_qs
+
+from clusters.live.viewers import WAITING, WAITING_PARAMETER
 
 LIVE_PATH = "/live/"
 MAX_CONNECTING = 16
+TELL_SECONDS = 5  # between messages to a page that waits
+
+
+class WaitingPage:
+    """Keeps the connection of a page open until it has a place."""
+
+    def __init__(self, scope: Any, send: Any) -> None:
+        self.is_accepted = False
+        self._scope, self._send = scope, send
+
+    async def keep_open(self) -> None:
+        """Run until cancelled. Pages of earlier versions get no message."""
+        await asyncio.sleep(TELL_SECONDS)
+        if WAITING_PARAMETER not in parse_qs(self._scope["query_string"].decode("ascii", "replace")):
+            return
+        self.is_accepted = True
+        await self._send({"type": "websocket.accept"})
+        while True:
+            await self._send({"type": "websocket.send", "text": WAITING})
+            await asyncio.sleep(TELL_SECONDS)
 
 
 class FewAtATime:
@@ -23,15 +49,18 @@ class FewAtATime:
     async def __call__(self, scope: Any, receive: Any, send: Any) -> Any:
         if scope["path"] != LIVE_PATH:
             return await self._inner(scope, receive, send)
-        await self._enter()
+        page = WaitingPage(scope, send)
+        await self._enter(page)
         has_place = True
 
         async def watch(message: Mapping[str, Any]) -> None:
             nonlocal has_place
-            if has_place and message["type"] != "websocket.accept":
+            is_acceptance = message["type"] == "websocket.accept"
+            if has_place and not is_acceptance:
                 has_place = False
                 self._leave()
-            await send(message)
+            if not (is_acceptance and page.is_accepted):
+                await send(message)
 
         try:
             return await self._inner(scope, receive, watch)
@@ -39,12 +68,13 @@ class FewAtATime:
             if has_place:
                 self._leave()
 
-    async def _enter(self) -> None:
+    async def _enter(self, page: WaitingPage) -> None:
         if self._connecting < MAX_CONNECTING:
             self._connecting += 1
             return
         turn = asyncio.get_running_loop().create_future()
         self._waiting.append(turn)
+        keeping_open = asyncio.ensure_future(page.keep_open())
         try:
             await turn
         except asyncio.CancelledError:
@@ -53,6 +83,8 @@ class FewAtATime:
             elif turn in self._waiting:
                 self._waiting.remove(turn)
             raise
+        finally:
+            keeping_open.cancel()
 
     def _leave(self) -> None:
         while self._waiting:

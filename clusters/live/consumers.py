@@ -23,7 +23,7 @@ from clusters.live.frames import local_frames
 from clusters.live.hub import local_hub
 from clusters.live.regions import View
 from clusters.live.updates import Frame, Page
-from clusters.live.viewers import PACE_SECONDS, Viewers, Write, join_viewers
+from clusters.live.viewers import PACE_SECONDS, WAITING_PARAMETER, Viewers, Write, join_viewers
 from clusters.live.visitors import Scope, find_account, find_view
 
 log = logging.getLogger(__name__)
@@ -104,7 +104,7 @@ class PageSocket:
     def __init__(self, scope: Scope, send: Send, query: Mapping[str, str], account: Account | None) -> None:
         self._scope, self._send, self._query, self._account = scope, send, query, account
         self.write: Write = scope.get("extensions", {}).get(WRITE_EXTENSION, lambda text: False)
-        self.knows_waiting = "waits" in query
+        self.knows_waiting = WAITING_PARAMETER in query
         self._hub = local_hub()
         self._woken = asyncio.Event()
         self._heartbeats = self._hub.heartbeats

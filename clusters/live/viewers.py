@@ -27,12 +27,16 @@ PACE_SECONDS = settings.FRAME_PACE_MILLISECONDS / 1000
 LONGEST_PAUSE_SECONDS = 0.15
 OVERVIEW_PAUSE_FACTOR, LONGEST_OVERVIEW_PAUSE_SECONDS = 4, 1.0
 """Walls and other pages that show several clusters together may have something new all the time."""
+LONGEST_OVERLOAD_PAUSE_SECONDS = 5.0
+"""If their frames take seconds, they leave as much time to the other pages, which wait for the same thread."""
 BURST_SECONDS = 0.45
 """Updates of so much time may follow each other without a pause: one operation changes its cluster several times."""
 PENDING_LIST_SECONDS = 1.0
 WAITING = "waiting"
 """The message instead of a heartbeat while the database does not answer. The page then says that it is old, but keeps
 its connection: otherwise all pages would connect again just when the database is back."""
+WAITING_PARAMETER = "waits"
+"""In the address of a page that knows this message. Pages of earlier versions would take it for a heartbeat."""
 
 
 Write = Callable[[str], bool]
@@ -42,7 +46,7 @@ class Viewer(Protocol):
     """A websocket, and the page that its browser has."""
 
     page: Page
-    knows_waiting: bool  # pages of earlier versions would take `WAITING` for a heartbeat
+    knows_waiting: bool
 
     @property
     def write(self) -> Write:
@@ -199,7 +203,8 @@ def pause_after(took: float, is_overview: bool = False) -> float:
     The pace counts from request to request. Slow frames are followed by a longer pause, to leave time for other work.
     """
     if is_overview:
-        return max(PACE_SECONDS - took, min(OVERVIEW_PAUSE_FACTOR * took, LONGEST_OVERVIEW_PAUSE_SECONDS))
+        usual = min(OVERVIEW_PAUSE_FACTOR * took, LONGEST_OVERVIEW_PAUSE_SECONDS)
+        return max(PACE_SECONDS - took, usual, min(took, LONGEST_OVERLOAD_PAUSE_SECONDS))
     return max(PACE_SECONDS - took, min(took, LONGEST_PAUSE_SECONDS))
 
 

@@ -15,7 +15,7 @@
     VERSION_DELAY = 200;
   const CLOSED_NORMALLY = 1000,
     OTHER_VERSION = 4409,
-    WAITING = 'waiting' /* the message of a server that waits for its database */,
+    WAITING = 'waiting' /* the message of a server that waits for its database, or serves other pages first */,
     DO_NOT_RECONNECT = { 4403: 'refused', 4429: 'many' };
   const body = document.body,
     version = document.documentElement.dataset.version,
@@ -30,7 +30,7 @@
     attempts = 0,
     timer = 0,
     lastMessage = Date.now(),
-    lastWaiting = 0,
+    lastContact = 0 /* when the connection opened, or the server last said that it waits */,
     closedSince = 0,
     refusal = '' /* why the page must not reconnect */,
     isReloading = false,
@@ -130,14 +130,15 @@
     const mine = (socket = new WebSocket(`${scheme}://${location.host}/live/?${query}`));
     const timeout = setTimeout(() => mine.close(), CONNECT_TIMEOUT);
     let wasAccepted = false;
+    mine.onopen = () => (lastContact = Date.now());
     mine.onmessage = (event) => {
       if (mine !== socket) return;
+      clearTimeout(timeout);
       if (event.data === WAITING) {
-        lastWaiting = Date.now();
+        lastContact = Date.now();
         return;
       }
       wasAccepted = true;
-      clearTimeout(timeout);
       attempts = otherVersions = 0;
       lastMessage = Date.now();
       closedSince = 0;
@@ -279,7 +280,7 @@
     const wasCurrent = !body.classList.contains('stale');
     if (wasCurrent) showDisconnected();
     /* While the server waits, a new connection would not help. */
-    if (socket?.readyState === WebSocket.OPEN ? Date.now() - lastWaiting > OLD_AFTER : wasCurrent) probeNow();
+    if (socket?.readyState === WebSocket.OPEN ? Date.now() - lastContact > OLD_AFTER : wasCurrent) probeNow();
   };
   window.clusterConsole.everySecond(checkConnection);
   /* Less often on a hidden page, so that it is current when it becomes visible */

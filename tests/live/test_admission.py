@@ -4,6 +4,8 @@ import asyncio
 from collections import defaultdict
 from unittest.mock import AsyncMock
 
+import pytest
+
 from clustermgr.middleware import admission
 
 
@@ -38,3 +40,28 @@ async def test_the_newest_page_gets_each_place_that_becomes_free(monkeypatch) ->
         page.cancel()
     await asyncio.gather(*pages, return_exceptions=True)
     assert (door._connecting, door._waiting) == (0, [])
+
+
+@pytest.mark.parametrize(("query", "is_told"), [(b"lang=en&waits=1", True), (b"lang=en", False)])
+async def test_a_page_that_waits_long_is_accepted_once_and_told_so(monkeypatch, query, is_told):
+    monkeypatch.setattr(admission, "MAX_CONNECTING", 1)
+    monkeypatch.setattr(admission, "TELL_SECONDS", 0)
+    may_answer, sent = asyncio.Event(), []
+
+    async def serve(scope, receive, send):
+        await send({"type": "websocket.accept"})
+        await may_answer.wait()
+        await send({"type": "websocket.send", "text": "position"})
+
+    async def note(message):
+        sent.append(message.get("text", "accepted"))
+
+    door, scope = admission.FewAtATime(serve), {"path": "/live/", "query_string": query}
+    pages = [asyncio.create_task(door(scope, None, send)) for send in (AsyncMock(), note)]
+    await settle()
+    await settle()
+    assert sent[:3] == (["accepted", "waiting", "waiting"] if is_told else [])
+    may_answer.set()
+    await asyncio.gather(*pages)
+    await settle()
+    assert (sent.count("accepted"), sent[-1]) == (1, "position")

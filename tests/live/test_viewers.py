@@ -228,7 +228,7 @@ def test_frames_are_requested_at_an_even_pace_unless_they_take_long(took: float,
     assert viewers.pause_after(took) == pytest.approx(pause)
 
 
-@pytest.mark.parametrize(("took", "pause"), [(0.01, 0.07), (0.05, 0.2), (0.5, 1.0)])
+@pytest.mark.parametrize(("took", "pause"), [(0.01, 0.07), (0.05, 0.2), (0.5, 1.0), (3, 3), (9, 5)])
 def test_pages_with_several_clusters_leave_most_of_the_time_to_other_work(took: float, pause: float) -> None:
     assert viewers.pause_after(took, is_overview=True) == pytest.approx(pause)
 

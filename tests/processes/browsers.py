@@ -91,7 +91,7 @@ class OpenPage:
                 self.counts["connections"] += 1
                 while "data-resync" not in (text := await _next_text(socket)):
                     if text == "waiting":
-                        self.is_connected, self.trouble = False, "the console waits for its database"
+                        self.is_connected, self.trouble = False, "the console says that it waits"
                         continue
                     self.texts.append(sys.intern(text))
                     self.is_connected, self._attempts = True, 0
