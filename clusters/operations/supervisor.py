@@ -89,6 +89,7 @@ class Supervisor:
         self._sharing = Sharing(processes.own_name())
         self._running: frozenset[str] = frozenset()
         self._running_read_at = -inf
+        self._has_polled = False
         self._notified = asyncio.Event()
         self._clean_up = asyncio.Lock()
         self._writes = DeferredWrites()
@@ -119,8 +120,10 @@ class Supervisor:
     async def _poll(self) -> None:
         """Start and stop tasks as clusters come and go, and wake the controllers and planners that have new work."""
         heads = await in_database_thread(_read_clusters)
-        if heads.keys() != self._tasks.keys():
+        # Not at the start: the pages of all other processes would check their permissions, and wait for that.
+        if self._has_polled and heads.keys() != self._tasks.keys():
             await notify.clusters_changed()
+        self._has_polled = True
         for cluster_id, head in heads.items():
             if cluster_id not in self._tasks:
                 self._turns[cluster_id] = asyncio.Event()

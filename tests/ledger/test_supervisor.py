@@ -6,6 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 from channels.db import database_sync_to_async as in_thread
@@ -102,6 +103,17 @@ async def wait_for_end(operation: Operation, channel: str) -> Operation:
         while (current := await Operation.objects.aget(pk=operation.pk)).status in OPEN:
             await layer.receive(channel)
     return current
+
+
+async def test_pages_check_their_clusters_when_one_is_added_but_not_when_a_process_starts(cluster, monkeypatch):
+    monkeypatch.setattr(notify, "clusters_changed", told := AsyncMock())
+    async with notifications_of(cluster) as channel, running_supervisor():
+        await wait_for_commit(cluster, channel)
+        told.assert_not_called()
+        added = await in_thread(services.add_cluster)("second", "Second", "pretend")
+        async with notifications_of(added) as channel:
+            await wait_for_commit(added, channel)
+        told.assert_called_once()
 
 
 async def test_a_new_cluster_is_controlled_automatically(cluster: Cluster, alice: User) -> None:
