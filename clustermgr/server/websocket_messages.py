@@ -38,7 +38,7 @@ def accept_compression(offers: Iterable[object]) -> PerMessageDeflateOfferAccept
     """Accept the first offer of a browser that `encode_compressed` fits, if there is one."""
     for offer in offers:
         if isinstance(offer, PerMessageDeflateOffer) and not offer.request_max_window_bits:
-            return PerMessageDeflateOfferAccept(offer, no_context_takeover=True)
+            return PerMessageDeflateOfferAccept(offer, no_context_takeover=True)  # type: ignore[no-untyped-call]
     return None
 
 
