@@ -11,11 +11,11 @@ from typing import Any
 from daphne.server import Server
 from daphne.ws_protocol import WebSocketProtocol
 
+from clustermgr.middleware.admission import LIVE_PATH
 from clustermgr.server.long_responses import BodyWriter, break_after_error, paced
 from clustermgr.server.websocket_messages import accept_compression, encode, encode_compressed
 from clusters.live.consumers import WRITE_BODY_EXTENSION, WRITE_EXTENSION
 
-PAGES_PATH = "/live/"
 CLOSE_SECONDS = 10  # so that a browser on a slow line still learns why the connection was closed
 
 
@@ -60,7 +60,7 @@ class LeanSocket(WebSocketProtocol):  # type: ignore[misc]
 
     def onConnect(self, request: Any) -> Any:
         """Allow compression for pages. The screens of virtual machines compress their pictures themselves."""
-        if request.path == PAGES_PATH:
+        if request.path == LIVE_PATH:
             self.perMessageCompressionAccept = accept_compression
         return super().onConnect(request)
 
