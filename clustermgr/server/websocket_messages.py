@@ -1,6 +1,6 @@
 """Encodes a text as a websocket message, once for all browsers.
 
-Twenty changed rows are 20 kB of HTML, and a twentieth of that when they are compressed. Each message is compressed by
+Twenty changed rows are 20 kB of HTML, and less than 2 kB when they are compressed. Each message is compressed by
 itself (RFC 7692), so that the same bytes fit every connection.
 """
 

@@ -1,12 +1,11 @@
 """Long updates are compressed for browsers that offer it. The library `websockets` reads them as a browser would."""
 
-from urllib.parse import urlencode
-
 import pytest
 from websockets.extensions.permessage_deflate import ClientPerMessageDeflateFactory
 from websockets.frames import Frame, Opcode
 from websockets.sync.client import connect
 
+from benchmarks.sockets import live_address
 from clustermgr.server.websocket_messages import MIN_COMPRESSED_CHARACTERS, encode, encode_compressed
 
 PATIENCE_SECONDS = 120
@@ -32,15 +31,15 @@ def test_a_short_message_is_not_compressed():
 @pytest.mark.simulation
 def test_browsers_with_and_without_compression_receive_the_same_updates(console, slug):
     loaded, cookie = console.ask("load", slug=slug, nodes=3, roles=100), console.ask("session")["cookie"]
-    query = urlencode({"page": f"/clusters/{slug}/roles/", "lang": "en", "at": f"{loaded['cluster']}:bench:1"})
+    path = live_address(console.port, f"/clusters/{slug}/roles/", cookie)
 
     def opened(**options):
         host = f"127.0.0.1:{console.port}"
-        address, headers = f"ws://{host}/live/?{query}", {"Cookie": cookie}
+        address, headers = f"ws://{host}{path}", {"Cookie": cookie}
         return connect(address, origin=f"http://{host}", additional_headers=headers, proxy=None, **options)
 
     def rows_at(browser, seq):
-        while f":bench:{seq}" not in (text := browser.recv(PATIENCE_SECONDS)):
+        while f"{loaded['cluster']}:bench:{seq}" not in (text := browser.recv(PATIENCE_SECONDS)):
             pass
         return text.count('role="row"')
 

@@ -2,12 +2,11 @@
 
 import re
 import socket
-from urllib.parse import urlencode
 
 import pytest
 
 from benchmarks.console import Console
-from benchmarks.sockets import Client
+from benchmarks.sockets import Client, live_address
 
 PATIENCE_SECONDS = 300  # only a fault takes so long, or a very busy computer
 MORE_THAN_SOCKET_BUFFERS = 6 << 20
@@ -16,10 +15,10 @@ MORE_THAN_SOCKET_BUFFERS = 6 << 20
 class Reader:
     """The websocket of a page, which reads only when the test asks for it."""
 
-    def __init__(self, console: Console, cluster: int, seq: int) -> None:
-        query = urlencode({"page": "/clusters/lab/roles/", "lang": "en", "at": f"{cluster}:bench:{seq}"})
-        cookie = console.ask("session")["cookie"]
-        client = Client(console.port, f"/live/?{query}", [f"Cookie: {cookie}"], lambda size: None)
+    def __init__(self, console: Console, cluster: int) -> None:
+        cookie, self._cluster = console.ask("session")["cookie"], cluster
+        address = live_address(console.port, "/clusters/lab/roles/", cookie)
+        client = Client(console.port, address, [f"Cookie: {cookie}"], lambda size: None)
         client.complete_handshake()
         client.socket.settimeout(PATIENCE_SECONDS)
         client.socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 16)
@@ -29,7 +28,7 @@ class Reader:
     def follow(self, seq: int) -> None:
         """Read until the page is current."""
         tail = b""
-        while f":bench:{seq}".encode() not in tail:
+        while f"{self._cluster}:bench:{seq}".encode() not in tail:
             received = self.socket.recv(1 << 16)
             assert received, "the server closed the socket"
             self.bytes += len(received)
@@ -40,7 +39,7 @@ class Reader:
 @pytest.mark.simulation
 def test_a_slow_browser_delays_no_other_and_gets_no_outdated_updates(console: Console) -> None:
     loaded = console.ask("load", slug="lab", nodes=3, roles=100)
-    quick, slow = (Reader(console, loaded["cluster"], loaded["seq"]) for _ in range(2))
+    quick, slow = (Reader(console, loaded["cluster"]) for _ in range(2))
     while quick.bytes < MORE_THAN_SOCKET_BUFFERS:
         seq = console.ask("commit", cluster=loaded["cluster"], changes=100)["seq"]
         quick.follow(seq)
