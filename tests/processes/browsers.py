@@ -1,6 +1,7 @@
 """Many open pages in one thread. Each keeps its connection through nginx as `static/js/live.js` does."""
 
 import asyncio
+import os
 import re
 import ssl
 import sys
@@ -8,7 +9,7 @@ import threading
 from asyncio.sslproto import SSLProtocol
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import lru_cache
 from random import Random
 from unittest.mock import patch
@@ -23,6 +24,7 @@ from tests.processes.installation import ADDRESS, Nginx
 OLD_AFTER, CONNECT_TIMEOUT, RELOAD_TIMEOUT, PROBE_TIMEOUT = 20, 15, 60, 5
 MAX_RETRY_DELAY, MAX_CONNECT_DELAY = 1.5, 1.0
 TLS_RECORD, MAX_HANDSHAKES = 16_384, 32
+PRIORITY = -10
 REFUSED, TOO_MANY = 4403, 4429
 POSITION = re.compile(r'id="at" data-position="([^"]*)" data-token="([^"]*)"')
 
@@ -150,6 +152,9 @@ def kept_open(pages: Sequence[OpenPage], nginx: Nginx) -> Iterator[None]:
     tls, has_ended = ssl.create_default_context(cafile=nginx.certificate), threading.Event()
 
     async def run() -> None:
+        # Real browsers have a processor each. This thread must not wait behind those of the consoles and PostgreSQL.
+        with suppress(PermissionError):
+            os.setpriority(os.PRIO_PROCESS, threading.get_native_id(), PRIORITY)
         handshakes = asyncio.Semaphore(MAX_HANDSHAKES)
         async with asyncio.TaskGroup() as group:
             tasks = [group.create_task(page.stay_open(nginx.port, tls, handshakes)) for page in pages]
