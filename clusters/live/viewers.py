@@ -28,7 +28,7 @@ LONGEST_PAUSE_SECONDS = 0.15
 OVERVIEW_PAUSE_FACTOR, LONGEST_OVERVIEW_PAUSE_SECONDS = 4, 1.0
 """Walls and other pages that show several clusters together may have something new all the time."""
 LONGEST_OVERLOAD_PAUSE_SECONDS = 5.0
-"""If their frames take seconds, they leave as much time to the other pages, which wait for the same thread."""
+"""After an overview's frame that took seconds, the pause is as long, because other pages wait for the same thread."""
 BURST_SECONDS = 0.45
 """Updates of so much time may follow each other without a pause: one operation changes its cluster several times."""
 PENDING_LIST_SECONDS = 1.0
