@@ -1,30 +1,23 @@
-"""Many open pages in one thread. Each keeps its connection through nginx as `static/js/live.js` does."""
+"""An open page. It keeps its connection through nginx as `static/js/live.js` does."""
 
 import asyncio
-import os
 import re
 import ssl
 import sys
-import threading
-from asyncio.sslproto import SSLProtocol
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Mapping
 from functools import lru_cache
 from random import Random
-from unittest.mock import patch
 from urllib.parse import urlencode
 
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, WebSocketException
 from websockets.typing import Origin
 
-from tests.processes.installation import ADDRESS, Nginx
+from tests.processes.installation import ADDRESS
 
 OLD_AFTER, CONNECT_TIMEOUT, RELOAD_TIMEOUT, PROBE_TIMEOUT = 20, 15, 60, 5
 MAX_RETRY_DELAY, MAX_CONNECT_DELAY = 1.5, 1.0
-TLS_RECORD, MAX_HANDSHAKES = 16_384, 32
-PRIORITY = -10
 REFUSED, TOO_MANY = 4403, 4429
 POSITION = re.compile(r'id="at" data-position="([^"]*)" data-token="([^"]*)"')
 
@@ -69,9 +62,8 @@ class OpenPage:
     def position(self) -> str:
         return _position_in(self.texts[-1])
 
-    async def stay_open(self, port: int, tls: ssl.SSLContext, handshakes: asyncio.Semaphore) -> None:
+    async def stay_open(self, port: int, tls: ssl.SSLContext) -> None:
         """Connect again and again, until the console refuses the page."""
-        self._handshakes = handshakes
         while not self.refusal:
             received = self.counts["updates"]
             code = await self._follow(port, tls)
@@ -130,12 +122,8 @@ class OpenPage:
         await asyncio.sleep(self._chance.random() * MAX_CONNECT_DELAY if self._attempts > 2 else 0)
 
     async def _request(self, method: str, path: str, port: int, tls: ssl.SSLContext, seconds: float) -> tuple[int, str]:
-        """Return the status and the text of the answer. `seconds` is the time that nginx and the console have for it.
-
-        Real browsers have a processor each. Here, hundreds of simultaneous handshakes would use up that time.
-        """
-        async with self._handshakes:
-            reader, writer = await asyncio.open_connection(ADDRESS, port, ssl=tls)
+        """Return the status and the text of the answer. `seconds` is the time that nginx and the console have for it."""
+        reader, writer = await asyncio.open_connection(ADDRESS, port, ssl=tls)
         try:
             lines = (f"{method} {path} HTTP/1.0", f"Host: {ADDRESS}:{port}", f"Cookie: {self.cookie}", "", "")
             writer.write("\r\n".join(lines).encode())
@@ -144,31 +132,3 @@ class OpenPage:
         finally:
             writer.transport.abort()
         return int(head.split()[1]) if head else 0, body
-
-
-@contextmanager
-def kept_open(pages: Sequence[OpenPage], nginx: Nginx) -> Iterator[None]:
-    """Keep the pages connected while the context lasts."""
-    tls, has_ended = ssl.create_default_context(cafile=nginx.certificate), threading.Event()
-
-    async def run() -> None:
-        # Real browsers have a processor each. This thread must not wait behind those of the consoles and PostgreSQL.
-        with suppress(PermissionError):
-            os.setpriority(os.PRIO_PROCESS, threading.get_native_id(), PRIORITY)
-        handshakes = asyncio.Semaphore(MAX_HANDSHAKES)
-        async with asyncio.TaskGroup() as group:
-            tasks = [group.create_task(page.stay_open(nginx.port, tls, handshakes)) for page in pages]
-            await asyncio.to_thread(has_ended.wait)
-            # Again and again, because a cancellation can get lost in a timeout.
-            while [task for task in tasks if task.cancel()]:
-                await asyncio.wait(tasks, timeout=2)
-
-    thread = threading.Thread(target=lambda: asyncio.run(run()))
-    # asyncio clears 256 kB for each connection, which takes longer than the console needs to accept it.
-    with patch.object(SSLProtocol, "max_size", TLS_RECORD):
-        thread.start()
-        try:
-            yield
-        finally:
-            has_ended.set()
-            thread.join()

@@ -74,9 +74,9 @@ def check_alerts(company: Company, workload: Workload, interrupted: Collection[i
     return len(repeated)
 
 
-def old_parts(page: OpenPage, caller: Caller) -> Iterator[str]:
+def old_parts(page: OpenPage, texts: list[str], caller: Caller) -> Iterator[str]:
     """Return the regions and rows that differ from those of a new page, after all updates were applied."""
-    loaded, *updates = page.texts
+    loaded, *updates = texts
     browser = Browser.__new__(Browser)  # without a client, because nothing is loaded
     browser.page = read(loaded)
     for update in updates:

@@ -10,9 +10,10 @@ import pytest
 import redis
 
 from tests.processes import results
-from tests.processes.browsers import OpenPage, behind, kept_open
+from tests.processes.browsers import OpenPage, behind
 from tests.processes.callers import Caller
 from tests.processes.conftest import BROWSERS, CLUSTERS, PAGES_PER_PERSON, PEOPLE, Company
+from tests.processes.crowd import Crowd, kept_open
 from tests.processes.installation import ADDRESS
 from tests.processes.waiting import wait_for_none, wait_until
 from tests.processes.workload import Workload
@@ -38,8 +39,8 @@ SELECT cluster_id FROM clusters_ledger AS ledger WHERE lease_until IS NULL OR le
 class Story:
     """The failures. Each returns when all clusters are controlled again and all pages are current."""
 
-    def __init__(self, company: Company, pages: list[OpenPage], tab, workload: Workload) -> None:
-        self.site, self.pages, self.tab, self.workload = company.site, pages, tab, workload
+    def __init__(self, company: Company, crowd: Crowd, tab, workload: Workload) -> None:
+        self.site, self.crowd, self.tab, self.workload = company.site, crowd, tab, workload
         self.interrupted: list[int] = []  # the messages that killed processes were sending
 
     def kill(self, place: int, name: str) -> None:
@@ -102,8 +103,7 @@ class Story:
             return checks.keys() - took.keys()
 
         wait_for_none(unfinished, name)
-        counts = {kind: sum(page.counts[kind] for page in self.pages) for kind in ("connections", "failed probes")}
-        figures = {**took, "clusters": sorted(self.shares().values()), **counts}
+        figures = {**took, "clusters": sorted(self.shares().values()), **self.crowd.counts()}
         print(json.dumps({"failure": name, **figures}), flush=True)
         self.workload.check()
         wait_until(lambda: len(self.workload.accepted) >= accepted + REQUESTS_BETWEEN, "requests are accepted")
@@ -125,11 +125,7 @@ class Story:
 
     def old_pages(self, heads: dict[int, int]) -> list[str]:
         """Return the pages that are not connected, or have not reached these sequence numbers."""
-        assert not [(page.address, page.refusal) for page in self.pages if page.refusal]
-        old = [f"{page.address}: {page.trouble}" for page in self.pages if not page.is_connected]
-        positions = {page: page.position for page in self.pages if page.is_connected}
-        late = {position for position in {*positions.values()} if behind(position, heads)}
-        old += [page.address for page, position in positions.items() if position in late]
+        old = self.crowd.old_pages(heads)
         position, classes = self.tab.evaluate(
             "[document.getElementById('at').dataset.position, document.body.className]"
         )
@@ -173,8 +169,8 @@ def tab(company: Company, chromium) -> Iterator:
 
 def test_nothing_is_lost_repeated_or_old_when_parts_fail(company: Company, pages: list[OpenPage], tab) -> None:
     workload = Workload(company.script, BUSY, FAILING, company.alerts)
-    story = Story(company, pages, tab, workload)
-    with kept_open(pages, company.site.nginx):
+    with kept_open(pages, company.site.nginx) as crowd:
+        story = Story(company, crowd, tab, workload)
         first = story.heads()
         wait_for_none(lambda: story.old_pages(first), "all pages are connected")
         story.wait_for_spread()
@@ -195,13 +191,14 @@ def test_nothing_is_lost_repeated_or_old_when_parts_fail(company: Company, pages
         repeated = results.check_alerts(company, workload, story.interrupted)
         last = story.heads()
         wait_for_none(lambda: story.old_pages(last), "all pages are current", CURRENT_SECONDS)
-        compared, caller = [*pages[:3], *pages[3::COMPARED_EVERY]], Caller(company.site)
+        compared, caller = [*range(3), *range(3, len(pages), COMPARED_EVERY)], Caller(company.site)
         wait_for_none(
-            lambda: [part for page in compared for part in results.old_parts(page, caller)],
+            lambda: [part for n in compared for part in results.old_parts(pages[n], crowd.texts(n), caller)],
             "open pages show the same as new ones",
             CURRENT_SECONDS,
         )
+        counts = crowd.counts()
     assert "The audit log is intact" in company.site.processes[KILLED].manage("checkaudit")
     figures = {"operations": len(workload.accepted), "failed nodes": len(workload.failed_nodes), "repeated": repeated}
     messages = {"alerts": len(company.alerts.received), "events": len(company.events.received)}
-    print(json.dumps({**figures, **messages, **sum((page.counts for page in pages), Counter())}))
+    print(json.dumps({**figures, **messages, **counts}))
