@@ -122,7 +122,7 @@ class OpenPage:
         await asyncio.sleep(self._chance.random() * MAX_CONNECT_DELAY if self._attempts > 2 else 0)
 
     async def _request(self, method: str, path: str, port: int, tls: ssl.SSLContext, seconds: float) -> tuple[int, str]:
-        """Return the status and the text of the answer. `seconds` is the time that nginx and the console have for it."""
+        """Return the status and the text of the answer, for which nginx and the console have so many seconds."""
         reader, writer = await asyncio.open_connection(ADDRESS, port, ssl=tls)
         try:
             lines = (f"{method} {path} HTTP/1.0", f"Host: {ADDRESS}:{port}", f"Cookie: {self.cookie}", "", "")
