@@ -207,6 +207,7 @@ AUTH_PASSWORD_VALIDATORS = [
         "CommonPasswordValidator": {},
     }.items()
 ]
+SESSION_ENGINE = "clusters.access.session_store"
 SESSION_COOKIE_AGE = number("CLUSTERMGR_IDLE_HOURS", 12) * 3600  # after this time without activity the session ends
 PROOF_DAYS = 7  # after this time every user has to enter the password again
 PROOF_MINUTES = 15  # destructive actions need the password again after this time

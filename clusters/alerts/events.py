@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils import translation
 from django.utils.module_loading import import_string
 
@@ -18,6 +18,7 @@ from clusters.alerts.composing import LOOK_BACK
 from clusters.domain.alerts.stages import Stage
 from clusters.domain.operations import ENDS
 from clusters.models import AlertAddress, AlertMessage, Cluster, Incident, Ledger, Operation
+from clusters.models.lookups import Prepared
 
 OPERATION_ENDED, INCIDENT_OPENED, INCIDENT_ENDED = "operation.ended", "incident.opened", "incident.ended"
 PART = 500  # events in one query
@@ -95,16 +96,26 @@ class EventComposer:
 
 def _events(cluster: Cluster, seq: int, since: datetime) -> Iterator[_Event]:
     """Return the events of the rows that changed after this sequence number."""
-    ended = Operation.objects.filter(cluster=cluster, seq__gt=seq, status__in=ENDS, ended_at__gte=since)
-    for operation in ended.order_by("id"):
+    for operation in _ended_operations(cluster.pk, seq, since):
         assert operation.ended_at
         yield _Event(OPERATION_ENDED, f"operation {operation.key}", operation.ended_at, operation)
-    recent = Q(ended_at=None) | Q(changed_at__gte=since)
-    for row in Incident.objects.filter(recent, cluster=cluster, seq__gt=seq).order_by("id"):
+    for row in _changed_incidents(cluster.pk, seq, since):
         yield _Event(INCIDENT_OPENED, f"incident {row.pk} opened {row.times}", row.recorded_at, row)
         if row.ended_at:
             at = max(row.changed_at, row.recorded_at)
             yield _Event(INCIDENT_ENDED, f"incident {row.pk} ended {row.times}", at, row)
+
+
+@Prepared
+def _ended_operations(cluster_id: int, seq: int, since: datetime) -> QuerySet[Operation]:
+    ended = Operation.objects.filter(status__in=ENDS, ended_at__gte=since)
+    return ended.filter(cluster_id=cluster_id, seq__gt=seq).order_by("id")
+
+
+@Prepared
+def _changed_incidents(cluster_id: int, seq: int, since: datetime) -> QuerySet[Incident]:
+    recent = Q(ended_at=None) | Q(changed_at__gte=since)
+    return Incident.objects.filter(recent, cluster_id=cluster_id, seq__gt=seq).order_by("id")
 
 
 def _is_meant_for(address: AlertAddress, cluster: Cluster, event: _Event) -> bool:

@@ -17,6 +17,7 @@ from clusters.forwarding import connections
 from clusters.forwarding.connections import Failure, NotDelivered, Target
 from clusters.ledger import lease
 from clusters.models import AuditEntry, AuditReceiver
+from clusters.models.lookups import Prepared
 
 BATCH = 1000
 SEAL_INTERVAL = timedelta(hours=1)
@@ -44,9 +45,12 @@ def secret_name(receiver: AuditReceiver, name: str) -> str:
     return f"audit-receiver-{receiver.pk}-{name}"
 
 
+_receivers = Prepared(lambda: AuditReceiver.objects.all())
+
+
 def due_receivers() -> list[AuditReceiver]:
     """Return the receivers for which something can be sent now. Without receivers, this is one query."""
-    if not (receivers := list(AuditReceiver.objects.all())):
+    if not (receivers := _receivers()):
         return []
     now, last = lease.clock(), sealing.chain().last_number
     return [

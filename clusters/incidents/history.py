@@ -17,6 +17,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Change, Transition
+from clusters.models.lookups import Prepared
 
 KINDS = tuple(item.kind for item in (ClusterInfo, Node, Witness, Network, Interface, Disk, VolumeAccess, Role))
 """The kinds of objects that matter for incidents."""
@@ -35,17 +36,23 @@ class Moment:
 
 def moments(cluster_id: int, state: State, seq: int, now: Snapshot) -> Iterator[Moment]:
     """Return each state after that number until now. `state` is the state at that number."""
-    changes = Change.objects.filter(cluster_id=cluster_id, seq__gt=seq, seq__lte=now.seq, kind__in=KINDS)
-    last = changes.order_by("-seq").values_list("seq", "at").first()
+    last = next(iter(_last_change(cluster_id, seq, now.seq)), None)
     if last is None:
         return
-    earlier = changes.filter(seq__lt=last[0]).order_by("seq", "id")
+    earlier = _changes(cluster_id, seq, last[0] - 1).order_by("seq", "id")
     rows = earlier.values_list("seq", "at", "kind", "key", "after").iterator(chunk_size=500)
     for (number, at), group in groupby(rows, key=lambda row: row[:2]):
         state = state.with_changes((Key(kind, key), _item(after)) for _, _, kind, key, after in group)
         yield Moment(number, at, state)
     # Thousands of objects may have changed at once. This state is in memory already.
     yield Moment(*last, now.state)
+
+
+def _changes(cluster_id: int, after: int, until: int) -> QuerySet[Change]:
+    return Change.objects.filter(cluster_id=cluster_id, seq__gt=after, seq__lte=until, kind__in=KINDS)
+
+
+_last_change = Prepared(lambda *values: _changes(*values).order_by("-seq").values_list("seq", "at")[:1])
 
 
 def state_at(cluster_id: int, seq: int, now: Snapshot) -> State:

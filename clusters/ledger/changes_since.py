@@ -5,6 +5,7 @@ This is one query for all tables, because every page runs it after each commit.
 
 from collections.abc import Mapping
 from functools import cache
+from weakref import WeakSet
 
 from django.db import connection
 from django.db.models import Model
@@ -28,25 +29,29 @@ _PERMANENT: dict[str, tuple[type[Model], str]] = {
 }
 """Other tables with sequence numbers and the columns of their keys. Their rows are never marked as deleted."""
 
+_prepared_in = WeakSet[object]()  # connections to PostgreSQL
+
 
 def changes_since(cluster: int, seq: int) -> Changed:
     """Return all objects of the cluster that changed after this sequence number."""
-    statement, tables = _statement()
     changed: dict[str, dict[str, bool]] = {}
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
-            # psycopg would write the numbers into the text, too, but examine so long a text again at each call.
-            cursor.execute(statement % ((int(cluster), int(seq)) * tables))
+            # PostgreSQL takes five times as long to plan this query as to run it. It keeps the plan of a prepared one.
+            if connection.connection not in _prepared_in:
+                cursor.execute(f"PREPARE changes_since (bigint, bigint) AS {_statement('$1', '$2')}")
+                _prepared_in.add(connection.connection)
+            cursor.execute("EXECUTE changes_since (%s, %s)", [cluster, seq])
         else:
-            cursor.execute(statement, [cluster, seq] * tables)
+            cursor.execute(_statement("%(cluster)s", "%(seq)s"), {"cluster": cluster, "seq": seq})
         for kind, key, gone in cursor.fetchall():
             changed.setdefault(kind, {})[key] = bool(gone)
     return changed
 
 
 @cache
-def _statement() -> tuple[str, int]:
-    """Return the query and the number of its tables."""
+def _statement(cluster: str, seq: str) -> str:
+    """Return the query, with these placeholders for its two values."""
     quote = connection.ops.quote_name
     observed = [(table.item.kind, table.model, quote("key"), quote("gone")) for table in mapping.mappings()]
     permanent = [
@@ -54,9 +59,9 @@ def _statement() -> tuple[str, int]:
         (kind, model, f"CAST({quote(column)} AS varchar(255))", "FALSE")
         for kind, (model, column) in _PERMANENT.items()
     ]
-    selects = [
+    changed = f"cluster_id = {cluster} AND seq > {seq}"
+    return " UNION ALL ".join(
         # Kinds, tables and columns are constants of the program; values are parameters.
-        f"SELECT '{kind}', {key}, {gone} FROM {quote(model._meta.db_table)} WHERE cluster_id = %s AND seq > %s"  # noqa: S608
+        f"SELECT '{kind}', {key}, {gone} FROM {quote(model._meta.db_table)} WHERE {changed}"  # noqa: S608
         for kind, model, key, gone in (*observed, *permanent)
-    ]
-    return " UNION ALL ".join(selects), len(selects)
+    )

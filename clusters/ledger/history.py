@@ -16,8 +16,12 @@ from clusters.domain.keys import Key
 from clusters.ledger import mapping
 from clusters.ledger.upsert import insert
 from clusters.models import Change, LogEntry, Operation, Transition
+from clusters.models.lookups import Prepared
 
 _FACTS = ("at", "kind", "key", "what", "after")
+_facts_since = Prepared(
+    lambda cluster, at: Transition.objects.filter(cluster_id=cluster, at__gte=at).values_list(*_FACTS)
+)
 
 
 def missing_events(cluster_id: int, entries: Sequence[domain.LogEntry]) -> list[domain.LogEntry]:
@@ -37,8 +41,7 @@ def missing_transitions(cluster_id: int, transitions: Sequence[domain.Transition
         return []
     # Compare their content, because backends number their events, but not their transitions.
     earliest = min(transition.at for transition in transitions)
-    stored = Transition.objects.filter(cluster_id=cluster_id, at__gte=earliest)
-    stored_facts = set(stored.values_list(*_FACTS))
+    stored_facts = set(_facts_since(cluster_id, earliest))
     return [transition for fact, transition in by_fact.items() if fact not in stored_facts]
 
 

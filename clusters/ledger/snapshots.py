@@ -6,7 +6,7 @@ repeated after reading, so that a snapshot is exactly the state at its number.
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from threading import Lock
 
@@ -14,7 +14,8 @@ from clusters.domain.changes import Change, apply
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.ledger import changes_since, mapping
+from clusters.ledger import mapping
+from clusters.ledger.changes_since import Changed, changes_since
 from clusters.models import Ledger
 from clusters.models.lookups import Prepared
 
@@ -24,7 +25,8 @@ class Snapshot:
     """A cluster at one position.
 
     `at` is the cluster time of the last commit, and `read_at` the wall time at which the cluster's clock showed it.
-    Both are None before the first observation.
+    Both are None before the first observation. `last_step` is the number of the snapshot from which this one was
+    brought up to date, and the objects that changed after it.
     """
 
     epoch: str
@@ -32,6 +34,7 @@ class Snapshot:
     at: datetime | None
     state: State
     read_at: datetime | None = None
+    last_step: tuple[int, Changed] | None = field(default=None, compare=False, repr=False)
 
 
 def cluster_time(snapshot: Snapshot, wall: datetime | None) -> datetime:
@@ -53,22 +56,25 @@ _removal_callbacks: list[Callable[[int], None]] = []
 def current(cluster_id: int) -> Snapshot:
     """Return the cluster as it is now, with one query if nothing changed. Raises Ledger.DoesNotExist."""
     with _locks.setdefault(cluster_id, Lock()):
-        cached = _snapshots.get(cluster_id)
-        while (head := _head(cluster_id)) and (cached is None or (cached.epoch, cached.seq) != (head.epoch, head.seq)):
-            # After a backup was restored, the number is lower or the epoch differs: load everything again.
-            same_history = cached is not None and cached.epoch == head.epoch and cached.seq <= head.seq
-            cached = _just_committed(head) or (_advance(cached, head) if cached and same_history else _load(head))
-            _snapshots[cluster_id] = cached
-        assert cached is not None
-        return cached
+        return _follow(_head(cluster_id))
 
 
 def at_head(head: Ledger) -> Snapshot:
     """Return the cluster as it is now. `head` was just read, so this needs no query if the snapshot is current."""
     cached = _snapshots.get(head.cluster_id)
-    if cached is not None and (cached.epoch, cached.seq) == (head.epoch, head.seq):
+    if cached is not None and _is_at(cached, head):
         return cached
-    return current(head.cluster_id)
+    with _locks.setdefault(head.cluster_id, Lock()):
+        cached = _snapshots.get(head.cluster_id)
+        # Otherwise another thread may have read a newer head meanwhile.
+        return _follow(head if cached and _leads_to(cached, head) else _head(head.cluster_id))
+
+
+def changed_after(cluster_id: int, snapshot: Snapshot, seq: int) -> Changed:
+    """Return the objects that changed after this number, at least until the snapshot. Do not change them."""
+    if snapshot.last_step is not None and snapshot.last_step[0] == seq:
+        return snapshot.last_step[1]
+    return changes_since(cluster_id, seq)
 
 
 def last_read(cluster_id: int) -> Snapshot | None:
@@ -130,6 +136,27 @@ def _head(cluster_id: int) -> Ledger:
     raise Ledger.DoesNotExist(f"cluster {cluster_id}")
 
 
+def _follow(head: Ledger) -> Snapshot:
+    """Bring the snapshot up to date. The caller has the lock of the cluster."""
+    cached = _snapshots.get(head.cluster_id)
+    while cached is None or not _is_at(cached, head):
+        cached = _just_committed(head) or (
+            _advance(cached, head) if cached and _leads_to(cached, head) else _load(head)
+        )
+        _snapshots[head.cluster_id] = cached
+        head = _head(head.cluster_id)
+    return cached
+
+
+def _is_at(snapshot: Snapshot, head: Ledger) -> bool:
+    return (snapshot.epoch, snapshot.seq) == (head.epoch, head.seq)
+
+
+def _leads_to(snapshot: Snapshot, head: Ledger) -> bool:
+    """False after a backup was restored: the number is lower or the epoch differs, and everything is loaded again."""
+    return snapshot.epoch == head.epoch and snapshot.seq <= head.seq
+
+
 def _just_committed(head: Ledger) -> Snapshot | None:
     """The times are compared too, because another writer gets the number of a transaction that fails."""
     ours, stored = _committing.get(head.cluster_id), (head.epoch, head.seq, head.at, head.read_at)
@@ -146,14 +173,15 @@ def _load(head: Ledger) -> Snapshot:
 
 
 def _advance(snapshot: Snapshot, head: Ledger) -> Snapshot:
-    changes = tuple(_changes(head.cluster_id, snapshot.seq))
+    changed = changes_since(head.cluster_id, snapshot.seq)
+    changes = tuple(_changes(head.cluster_id, snapshot.seq, changed))
     # Requests raise the number without a change. Keep the same object then, because comparisons are faster.
     state = apply(snapshot.state, changes) if changes else snapshot.state
-    return Snapshot(head.epoch, head.seq, head.at, state, head.read_at)
+    return Snapshot(head.epoch, head.seq, head.at, state, head.read_at, (snapshot.seq, changed))
 
 
-def _changes(cluster_id: int, since: int) -> Iterator[Change]:
-    for kind, keys in changes_since.changes_since(cluster_id, since).items():
+def _changes(cluster_id: int, since: int, changed: Changed) -> Iterator[Change]:
+    for kind, keys in changed.items():
         if mapping.is_observed(kind):
             yield from (Change(key_of(item), None, item) for item in mapping.of(kind).changed_items(cluster_id, since))
             yield from (Change(Key(kind, key), None, None) for key, gone in keys.items() if gone)

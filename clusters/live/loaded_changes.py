@@ -8,11 +8,11 @@ from functools import lru_cache
 from clusters.access import permissions, selectors
 from clusters.access.permissions import Audience
 from clusters.ledger import snapshots
-from clusters.ledger.changes_since import Changed, changes_since
+from clusters.ledger.changes_since import Changed
 from clusters.ledger.positions import Mark
 from clusters.models import Cluster
 from clusters.models.lookups import Prepared
-from clusters.presenters.current_state import VERSION_FIELDS, load_changed, load_state_once
+from clusters.presenters.current_state import VERSION_FIELDS, load_changed, load_state_once, snapshot_of
 
 MAX_CHANGES = 32  # each keeps a state of its cluster in memory
 
@@ -47,6 +47,11 @@ def between(audience: Audience, old: Mark, new: Mark) -> Loaded:
     return (_load(old.cluster), {}) if old == new else _load_change(old, new)
 
 
+def changes_of(cluster: Cluster, old: Mark, new: Mark) -> Changed:
+    """Return what has changed after `old`, for a cluster that was loaded at `new` or later."""
+    return snapshots.changed_after(cluster.pk, snapshot_of(cluster), old.seq) if old.seq != new.seq else {}
+
+
 def clear_cache() -> None:
     """Forget all changes (for tests)."""
     _load_change.cache_clear()
@@ -56,7 +61,8 @@ def clear_cache() -> None:
 @lru_cache(maxsize=MAX_CHANGES)
 def _load_change(old: Mark, new: Mark) -> Loaded:
     # Kept together: the ledger of this cluster says whether these changes are complete.
-    return _load(old.cluster), changes_since(old.cluster, old.seq) if old.seq != new.seq else {}
+    cluster = _load(old.cluster)
+    return cluster, changes_of(cluster, old, new) if cluster else {}
 
 
 def _load(cluster_id: int) -> Cluster | None:

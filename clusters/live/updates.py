@@ -19,7 +19,7 @@ from django.utils.safestring import SafeString
 from clusters.access.permissions import Audience
 from clusters.domain.keys import Key, dom_id
 from clusters.ledger import positions
-from clusters.ledger.changes_since import Changed, changes_since
+from clusters.ledger.changes_since import Changed
 from clusters.ledger.positions import Mark, Position
 from clusters.live import changed_regions, loaded_changes
 from clusters.live.fragment_cache import render_cached
@@ -147,7 +147,7 @@ def _load_change(view: View, clusters: dict[int, Cluster], old: Mark, new: Mark)
     if old.seq < new.seq and not view.needs_changes(old.cluster):
         return clusters.get(old.cluster) or loaded_changes.at(view.audience, new), ALL_CHANGED
     if old.cluster in clusters:
-        return clusters[old.cluster], changes_since(old.cluster, old.seq) if old.seq != new.seq else {}
+        return clusters[old.cluster], loaded_changes.changes_of(clusters[old.cluster], old, new)
     return loaded_changes.between(view.audience, old, new)
 
 

@@ -13,18 +13,19 @@ from django.db.models import Model, QuerySet
 
 Row = TypeVar("Row", bound=Model)
 Result = TypeVar("Result")
-Value = int | datetime
+Value = int | str | datetime
 
 # The query is built with these values, to find out where its arguments belong.
 _SAMPLE_NUMBER = 2_000_000_000
+_SAMPLE_TEXT = "sample of argument "
 _SAMPLE_TIME = datetime(1971, 2, 3, 4, 5, 6, tzinfo=UTC)
 
 
 class Prepared(Generic[Result]):
     """A function that returns a query set, as one that returns its rows.
 
-    The function may only compare columns with its arguments, which are numbers or times. Its rows are those of one
-    model, without related ones, or tuples of `values_list`.
+    The function may only compare columns with its arguments, which are numbers, texts or times. Its rows are those of
+    one model, without related ones, or tuples of `values_list`.
     """
 
     def __init__(self, build: Callable[..., QuerySet[Any, Result]]) -> None:
@@ -34,10 +35,7 @@ class Prepared(Generic[Result]):
     def __call__(self, *values: Value) -> list[Result]:
         """Return the rows for these arguments."""
         if self._query is None:
-            samples = [
-                _SAMPLE_TIME + timedelta(days=place) if isinstance(value, datetime) else _SAMPLE_NUMBER + place
-                for place, value in enumerate(values)
-            ]
+            samples = [_sample(value, place) for place, value in enumerate(values)]
             self._query = _CompiledQuery(self._build(*samples), samples)
         return self._query.run(values)
 
@@ -72,6 +70,12 @@ class _CompiledQuery:
             for convert in converters:
                 row[place] = convert(row[place], column, connection)
         return tuple(row)
+
+
+def _sample(value: Value, place: int) -> Value:
+    if isinstance(value, datetime):
+        return _SAMPLE_TIME + timedelta(days=place)
+    return f"{_SAMPLE_TEXT}{place}" if isinstance(value, str) else _SAMPLE_NUMBER + place
 
 
 def _stored(connection: Any, value: Value) -> object:

@@ -85,6 +85,7 @@ class Supervisor:
         self._tasks: dict[int, asyncio.Task[None]] = {}  # by cluster
         self._controls: dict[int, Control] = {}
         self._leased: set[int] = set()  # the clusters of which this supervisor has the lease
+        self._held_by_others: set[int] = set()  # at the last poll; their requests need no poll of this process
         self._turns: dict[int, asyncio.Event] = {}  # set while this process may take the lease of the cluster
         self._sharing = Sharing(processes.own_name())
         self._running: frozenset[str] = frozenset()
@@ -138,6 +139,7 @@ class Supervisor:
 
     async def _share(self, holders: dict[int, Holder]) -> None:
         """Take the free clusters that are meant for this process. If it has too many, give one away."""
+        self._held_by_others = {number for number, one in holders.items() if one.name not in ("", processes.own_name())}
         are_all_held = all(holder.name and not holder.is_late for holder in holders.values())
         if not are_all_held or monotonic() - self._running_read_at >= READ_PROCESSES_SECONDS:
             self._running, self._running_read_at = await in_database_thread(sharing.running_controllers), monotonic()
@@ -259,7 +261,7 @@ class Supervisor:
                         await _read_details(message["cluster"], message["role"])
                     elif message.get("type") == "updating":
                         await connections.check_updating(message["cluster"])
-                    else:
+                    elif message.get("cluster") not in self._held_by_others:
                         self._notified.set()
         with kept_cancellation():
             await layer.group_discard(notify.CONTROLLERS, channel)

@@ -23,6 +23,7 @@ from clusters.domain.state import State
 from clusters.ledger import clocks
 from clusters.ledger.database_threads import in_database_thread
 from clusters.models import Change, Cluster, Recording
+from clusters.models.lookups import Prepared
 from clusters.rehearsals.low_priority import call_with_low_priority
 from clusters.rehearsals.recordings import known_snapshot
 
@@ -84,7 +85,12 @@ class RecordingWorker:
         return {"repetition": codec.encode(repetition), "repeated_at": now}
 
 
+_any_job = Prepared(lambda: Recording.objects.filter(has_job_failed=False).exclude(job="").values_list("pk")[:1])
+
+
 def _claim(now: datetime) -> Recording | None:
+    if not _any_job():
+        return None  # as usual, and the next query takes much longer to build
     is_free = Q(job_seen_at=None) | ~Q(job_seen_at__range=(now - ABANDONED, now + ABANDONED))
     waiting = Recording.objects.filter(is_free, has_job_failed=False).exclude(job="")
     number = waiting.order_by("pk").values_list("pk", flat=True).first()

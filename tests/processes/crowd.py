@@ -4,12 +4,13 @@ In the process of the test, they would wait for the interpreter's lock after eac
 """
 
 import asyncio
+import os
 import ssl
 import threading
 from asyncio.sslproto import SSLProtocol
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from multiprocessing import get_context
 from multiprocessing.managers import BaseManager
 from pathlib import Path
@@ -18,6 +19,7 @@ from tests.processes.browsers import OpenPage, behind
 from tests.processes.installation import Nginx
 
 TLS_RECORD = 16_384
+PRIORITY = -10
 
 
 class Crowd:
@@ -25,6 +27,9 @@ class Crowd:
 
     def __init__(self, pages: Sequence[OpenPage], port: int, certificate: Path) -> None:
         self._pages = pages
+        # Real browsers have a processor each. These must not wait behind the consoles and PostgreSQL.
+        with suppress(PermissionError):
+            os.setpriority(os.PRIO_PROCESS, 0, PRIORITY)
         # asyncio clears 256 kB for each connection, which takes longer than the console needs to accept it.
         SSLProtocol.max_size = TLS_RECORD
         tls = ssl.create_default_context(cafile=certificate)

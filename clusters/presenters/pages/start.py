@@ -10,9 +10,8 @@ from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node, Role
-from clusters.domain.states import INTERNAL_ROLES
 from clusters.domain.windows_versions import windows_version
-from clusters.models import Cluster, Transition
+from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_any_change, cached_until_change, state_of
 from clusters.presenters.lists.facts import StateLink
@@ -20,6 +19,7 @@ from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.summary import Contact, Summary, summarize
 from clusters.presenters.operations.pane import Op, in_progress
 from clusters.presenters.pages.issue_times import issue_times
+from clusters.presenters.pages.last_moves import last_moves
 from clusters.presenters.pages.open_patching import open_patching
 from clusters.presenters.pages.recent_events import RecentEvents, recent_events
 from clusters.presenters.words import counts, states, values
@@ -244,9 +244,7 @@ def _recent_moves(cluster: Cluster) -> tuple[RecentMove, ...]:
 def _find_moves(cluster: Cluster, summary: Summary) -> Iterator[RecentMove]:
     state = state_of(cluster)
     names = names_of(state)
-    transitions = Transition.objects.filter(cluster=cluster, kind="role", what="owner").order_by("-seq", "-id")
-    internal = [role.id for role in state.all(Role) if role.type in INTERNAL_ROLES]
-    for move in transitions.exclude(key__in=internal)[:MAX_MOVES]:
+    for move in last_moves(cluster, MAX_MOVES):
         if (role := state.find(Role, move.key)) is None:
             continue
         icon, css, cause = values.CAUSES.get(move.cause, values.CAUSES["unknown"])

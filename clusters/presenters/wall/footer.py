@@ -7,10 +7,10 @@ from datetime import datetime
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Disk, Role
-from clusters.domain.states import INTERNAL_ROLES
-from clusters.models import Cluster, Transition
+from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.pages.last_moves import last_moves
 from clusters.presenters.pages.spare_capacity import memory_after_loss, unplaced
 from clusters.presenters.wall.clocks import clock_of
 from clusters.presenters.wall.names import Names
@@ -86,9 +86,7 @@ def _moves(cluster: Cluster, masked: bool) -> tuple[WallMove, ...]:
 def _find_moves(cluster: Cluster, masked: bool) -> Iterator[WallMove]:
     state, names, is_old = state_of(cluster), Names(cluster, masked), summarize(cluster).contact.old
     nodes = {node.id: node.name for node in state.nodes()}
-    internal = [role.id for role in state.all(Role) if role.type in INTERNAL_ROLES]
-    transitions = Transition.objects.filter(cluster=cluster, kind="role", what="owner").exclude(key__in=internal)
-    for transition in transitions.order_by("-seq", "-id")[:MAX_MOVES]:
+    for transition in last_moves(cluster, MAX_MOVES):
         role = state.find(Role, transition.key)
         if role is None or transition.after not in nodes:
             continue

@@ -1,0 +1,19 @@
+"""Django's sessions in the database, read with SQL that is built once: each page that connects reads its session."""
+
+from django.contrib.sessions.backends import db
+from django.contrib.sessions.models import Session
+from django.utils import timezone
+
+from clusters.models.lookups import Prepared
+
+_unexpired = Prepared(lambda key, now: Session.objects.filter(session_key=key, expire_date__gt=now))
+
+
+class SessionStore(db.SessionStore):
+    """Keep this name: Django signs stored sessions with it."""
+
+    def _get_session_from_db(self) -> Session | None:
+        for session in _unexpired(self.session_key or "", timezone.now()):
+            return session
+        self._session_key = None  # as Django does, so that an unknown key is never taken over
+        return None
