@@ -18,7 +18,7 @@ from urllib.parse import parse_qs
 from clusters.ledger import positions
 from clusters.ledger.notify import Account
 from clusters.ledger.positions import Position
-from clusters.live import page_limit, updates
+from clusters.live import page_limit, page_views, updates
 from clusters.live.frames import local_frames
 from clusters.live.hub import local_hub
 from clusters.live.regions import View
@@ -38,6 +38,9 @@ LOAD_AGAIN = 1000
 FAILED = 4012
 FORBIDDEN = 4403
 TOO_MANY_PAGES = 4429
+
+CLOSED_PARAMETER = "closed"
+"""Is 1 in the address of a page that has loaded no lines below the other clusters of its tree."""
 
 RESYNC = "<i data-resync hidden></i>"
 
@@ -143,7 +146,7 @@ class PageSocket:
 
     async def _restore_page(self) -> Page:
         """Return the page that the browser says it has. Raises CloseSocket if the visitor may not see it."""
-        view = await find_view(self._scope, self._query.get("page", ""), self._query.get("lang", ""))
+        view = await self._permitted_view()
         if view is None:
             raise CloseSocket(FORBIDDEN)
         try:
@@ -197,7 +200,8 @@ class PageSocket:
                 self.wake()
 
     async def _permitted_view(self) -> View | None:
-        return await find_view(self._scope, self._query.get("page", ""), self.page.view.language)
+        view = await find_view(self._scope, self._query.get("page", ""), self._query.get("lang", ""))
+        return page_views.with_closed_clusters(view) if view and self._query.get(CLOSED_PARAMETER) == "1" else view
 
     async def _check_permissions(self) -> None:
         """Check the permissions if they may have changed. Raises CloseSocket."""

@@ -42,7 +42,7 @@ from clusters.presenters.pages.sites import present_sites
 from clusters.presenters.pages.start import present_line, present_start
 from clusters.presenters.pages.start_order import present_start_order
 from clusters.presenters.pages.status_strip import present_strip
-from clusters.presenters.pages.tree import TreeItem, cluster_item, flatten
+from clusters.presenters.pages.tree import TreeItem, cluster_item, cluster_line, flatten
 from clusters.presenters.pages.updating import present_updating
 from clusters.presenters.pages.validation_report import present_report
 
@@ -98,6 +98,12 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     frame = (PageRegion("strip", cluster_id), PageRegion("tray", cluster_id))
     tree = tuple(PageRegion("tree", cluster) for cluster in clusters)
     return View(clusters, (*own, *frame, *tree, *notices_of_all), page_list, language, audience, others)
+
+
+def with_closed_clusters(whole: View) -> View:
+    """Return the view of a page whose tree has no lines below the other clusters."""
+    trees = {PageRegion("tree", cluster): PageRegion("closed-tree", cluster) for cluster in whole.other_clusters}
+    return replace(whole, regions=tuple(trees.get(region, region) for region in whole.regions))
 
 
 def _list_page(kind: str) -> ContentFunction:
@@ -254,9 +260,13 @@ def _split_operations(context: Mapping[str, Any]) -> Split:
     return Split(("clusters/_tray.html", "tray", pane), tuple(op.dom_id for op in pane.ops), (heading, *pieces))
 
 
-def _notices_as_one(context: Mapping[str, Any]) -> Split:
-    """Have the notifications rendered only if they differ, which they do after few changes."""
-    return Split(("clusters/_notices.html", "notices", context["notices"]), context["notices"], ())
+def _as_one(name: str, template: str, variable: str, present: Callable[[Any], object]) -> Region:
+    """Return a region that is rendered only if its value differs, which it does after few changes."""
+
+    def split(context: Mapping[str, Any]) -> Split:
+        return Split((template, variable, context[variable]), context[variable], ())
+
+    return Region(name, template, EVERY_KIND, _presented(variable, present), split=split)
 
 
 regions.register(
@@ -268,7 +278,8 @@ regions.register(
         _presented("tray", tray),
         split=_split_operations,
     ),
-    Region("notices", "clusters/_notices.html", EVERY_KIND, _presented("notices", notices), split=_notices_as_one),
+    _as_one("notices", "clusters/_notices.html", "notices", notices),
+    _as_one("closed-tree", "clusters/_treeitem.html", "item", cluster_line),
     Region("tree", "clusters/_treeitem.html", EVERY_KIND, _presented("item", cluster_item), split=_split_tree),
     Region("line", "clusters/_line.html", EVERY_KIND, _presented("line", present_line)),
     Region("start-strip", "clusters/_startstrip.html", EVERY_KIND, _start, personal=True),

@@ -21,12 +21,14 @@
     version = document.documentElement.dataset.version,
     findBand = () => document.getElementById('band'),
     readPosition = () => document.getElementById('at').dataset,
-    address = () => location.pathname + location.search;
+    address = () => location.pathname + location.search,
+    areOthersClosed = () => document.querySelectorAll('[data-branch] > [role="group"]').length < 2;
   if (!document.getElementById('at')) return;
 
   let { position, token } = readPosition();
   let socket = null,
     connectedAddress = '',
+    wereOthersClosed = false /* when connecting: the server then sends no lines below the other clusters of the tree */,
     attempts = 0,
     timer = 0,
     lastMessage = Date.now(),
@@ -50,8 +52,9 @@
   /* Have the server send again what has changed since the position of a part that has just arrived. Also if the part is newer
      than the page: it may show something that ends before the next frame, and the server would then see no difference. */
   const catchUp = (arrived) => {
-    const marks = new Set(position.split(' '));
-    if (arrived.split(' ').every((mark) => marks.has(mark)) && address() === connectedAddress) return;
+    const marks = new Set(position.split(' ')),
+      isSameView = address() === connectedAddress && areOthersClosed() === wereOthersClosed;
+    if (isSameView && arrived.split(' ').every((mark) => marks.has(mark))) return;
     position = olderPosition(position, arrived);
     reconnect();
   };
@@ -117,6 +120,7 @@
     clearTimeout(timer);
     if (refusal || isReloading) return;
     connectedAddress = address();
+    wereOthersClosed = areOthersClosed();
     const query = new URLSearchParams({
       page: connectedAddress,
       lang: document.documentElement.lang,
@@ -124,6 +128,7 @@
       list: token,
       version,
       waits: 1,
+      closed: Number(wereOthersClosed),
       group: otherVersions ? Math.random() : location.pathname.split('/', 3).join('/'),
     });
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';

@@ -50,3 +50,15 @@ def test_updates_change_only_lines_that_were_loaded(sign_in: Callable[..., Page]
     expect(nodes).to_have_text("Nodes")
     assert opened.evaluate(APPLY_FRAME) == "Servers"
     expect(opened).to_have_attribute("aria-expanded", "true")
+
+
+def test_a_page_asks_for_the_lines_below_other_clusters_after_one_was_opened(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    with page.expect_websocket(lambda socket: "roles" in socket.url) as first:
+        page.goto("/clusters/amsterdam/roles/")
+    assert "&closed=1&" in first.value.url
+    with page.expect_websocket(lambda socket: "&closed=0&" in socket.url):
+        page.locator('.tree-box [aria-level="1"][aria-expanded="false"] [data-twist]').first.click()
+    with page.expect_websocket() as after_loading:
+        page.reload()
+    assert "&closed=0&" in after_loading.value.url

@@ -236,6 +236,30 @@ def test_the_state_includes_changes_of_other_processes(books: LedgerWriter, clus
     assert snapshots.current(cluster.pk).state == State.of([replace(N1, paused=True), N2])
 
 
+def test_a_change_of_another_process_is_read_once(books: LedgerWriter, cluster: Cluster, django_assert_num_queries):
+    books.see(N1, N2)
+    earlier = snapshots.current(cluster.pk)
+    books.see(replace(N1, paused=True))
+    changes_since.changes_since(cluster.pk, 0)  # PostgreSQL prepares the query
+    snapshots._snapshots[cluster.pk], head = earlier, Ledger.objects.get()
+    with django_assert_num_queries(3):  # which objects have changed, the nodes, and whether the head is still the same
+        now = snapshots.at_head(head)
+        assert snapshots.changed_after(cluster.pk, now, earlier.seq) == {"node": {"n1": False, "n2": True}}
+    assert now.state == State.of([replace(N1, paused=True)])
+    assert snapshots.changed_after(cluster.pk, now, now.seq) == {}
+
+
+@pytest.mark.parametrize("known", [0, 2])
+def test_an_outdated_head_gives_the_present_state(books: LedgerWriter, cluster: Cluster, known: int) -> None:
+    seen, heads = [], []
+    for items in ((N1,), (N1, N2), (N2, WEB)):
+        books.see(*items)
+        seen.append(snapshots.current(cluster.pk))
+        heads.append(Ledger.objects.get())
+    snapshots._snapshots[cluster.pk] = seen[known]
+    assert snapshots.at_head(heads[1]) == seen[2]
+
+
 def test_positions_from_before_a_restore_are_invalid(books: LedgerWriter) -> None:
     books.see(N1, N2)
     before = snapshots.current(books.cluster.pk)

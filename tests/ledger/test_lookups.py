@@ -46,6 +46,12 @@ def test_each_call_uses_its_own_arguments(clusters: list[Cluster]) -> None:
     assert names(NOON + 3 * HOUR, clusters[1].pk, NOON + 2 * HOUR) == [("two-2",)]
 
 
+def test_texts_are_arguments_too(clusters: list[Cluster]) -> None:
+    numbers = Prepared(lambda *names: Source.objects.filter(name__in=names).order_by("name").values_list("seq"))
+    assert numbers("one-2", "two-1") == [(2,), (1,)]
+    assert numbers("' OR '%s'='", "one-0") == [(0,)]
+
+
 def test_counts_include_later_changes(clusters: list[Cluster]) -> None:
     counts = Prepared(lambda cluster: Source.objects.filter(cluster=cluster).values_list("seq").annotate(Count("pk")))
     assert dict(counts(clusters[0].pk)) == {0: 1, 1: 1, 2: 1}

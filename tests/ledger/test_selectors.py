@@ -1,9 +1,11 @@
 """Reading data for a user, and the changes that a page has missed."""
 
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
 from django.contrib.auth.models import User
+from django.db import connection, transaction
 
 from clusters.access import selectors
 from clusters.access.permissions import audience
@@ -32,6 +34,21 @@ def test_missed_changes_are_listed_by_key(books: LedgerWriter, alice: User) -> N
         "operation": {operation.key: False},
     }
     assert not changes_since.changes_since(books.cluster.pk, 3)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_changes_are_found_after_a_rollback_and_with_other_connections(books: LedgerWriter) -> None:
+    def find_twice(_: int) -> list[set[str]]:
+        try:
+            with transaction.atomic():
+                first = changes_since.changes_since(books.cluster.pk, 0)
+                transaction.set_rollback(True)
+            return [set(found["node"]) for found in (first, changes_since.changes_since(books.cluster.pk, 0))]
+        finally:
+            connection.close()
+
+    with ThreadPoolExecutor(3) as threads:
+        assert list(threads.map(find_twice, range(6))) == [[{"n1", "n2"}] * 2] * 6
 
 
 def test_the_history_of_an_object_contains_causes(books: LedgerWriter) -> None:

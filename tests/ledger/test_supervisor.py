@@ -19,7 +19,7 @@ from pytest_django.fixtures import Settings
 from clusters.backends.base import Answer, Backend, Observation, Question
 from clusters.domain.commands import Command, MoveRole
 from clusters.domain.operations import OPEN, Status
-from clusters.ledger import lease, ledger, notify
+from clusters.ledger import lease, ledger, notify, processes
 from clusters.models import Cluster, Inquiry, Ledger, Node, Operation
 from clusters.operations import connections, inquiries, retention, services, sharing, supervisor
 from clusters.operations.supervisor import Supervisor
@@ -114,6 +114,18 @@ async def test_pages_check_their_clusters_when_one_is_added_but_not_when_a_proce
         async with notifications_of(added) as channel:
             await wait_for_commit(added, channel)
         told.assert_called_once()
+
+
+@pytest.mark.parametrize(
+    ("holder", "polls"), [("another", False), (processes.own_name(), True), ("", True)], ids=["other", "own", "free"]
+)
+async def test_a_request_for_a_cluster_of_another_process_causes_no_poll(monkeypatch, holder: str, polls: bool) -> None:
+    layer, watched = AsyncMock(), Supervisor()
+    layer.receive.side_effect = [{"type": "work", "cluster": 7}, TimeoutError]  # which ends its hour
+    monkeypatch.setattr(supervisor, "get_channel_layer", lambda: layer)
+    await watched._share({7: sharing.Holder(holder)})
+    await watched._receive()
+    assert watched._notified.is_set() == polls
 
 
 async def test_a_new_cluster_is_controlled_automatically(cluster: Cluster, alice: User) -> None:

@@ -10,7 +10,7 @@ from pytest_django import DjangoAssertNumQueries
 from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.states import NodeState
 from clusters.ledger import positions
-from clusters.live import list_window, updates
+from clusters.live import list_window, page_views, updates
 from clusters.live.updates import Resync
 from clusters.live.wall_view import view_of_wall
 from clusters.models import Wall
@@ -112,6 +112,22 @@ def test_a_change_of_another_cluster_updates_only_its_part_of_the_tree(
     assert 'id="tree-other"' in html
     assert 'id="rows"' not in html
     assert "data-name" not in html
+
+
+def test_a_closed_cluster_looks_as_on_a_new_page(ledger: LedgerWriter, client: Client, administrator: User) -> None:
+    other = LedgerWriter("other", ClusterInfo("self", "OTHER", votes=1, survives=0), role("alpha"))
+    browser = Browser(client, ROLES)
+    page = page_of(browser, administrator)
+    page = replace(page, view=page_views.with_closed_clusters(page.view))
+    sent = []
+    for changed in (role("beta"), role("gamma"), role("alpha", status="failed", severity=4)):
+        other.write(changed)
+        frame = updates.render_frame(page, positions.now(page.view.clusters))
+        browser.apply(frame.html)
+        page = frame.page
+        sent.append('id="tree-other"' in frame.html)
+        assert browser.page.find("treebox") == Browser(client, ROLES).page.find("treebox")
+    assert sent == [True, False, True]
 
 
 def test_many_missed_changes_are_one_update(ledger: LedgerWriter, client: Client, administrator: User) -> None:

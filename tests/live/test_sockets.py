@@ -86,6 +86,18 @@ async def test_a_change_is_sent(ledger: LedgerWriter, browser: Browser, connect:
     assert browser.position.endswith(f":{seq}")
 
 
+@pytest.mark.parametrize(("query", "has_lines"), [({"closed": "1"}, False), ({"closed": "0"}, True), ({}, True)])
+async def test_lines_below_closed_clusters_are_not_sent(reader: User, browser: Browser, connect, query, has_lines):
+    other = await sync_to_async(LedgerWriter)("other", role("alpha"))
+    await Grant.objects.acreate(user=reader, cluster=other.cluster, tier=Grant.Tier.READER)
+    await sync_to_async(browser.load)()
+    await sync_to_async(other.write)(role("alpha", status="failed", severity=4))
+    socket = await connect(browser, **query)
+    await socket.connect(PATIENCE_SECONDS)
+    html = await next_message(socket, 'id="tree-other"')
+    assert ("tone-crit" in html, 'id="tree-other-roles"' in html) == (True, has_lines)
+
+
 async def test_a_page_is_updated_when_it_connects(ledger: LedgerWriter, browser: Browser, connect: Connect) -> None:
     await sync_to_async(ledger.write)(role("beta"))
     socket = await connect(browser)

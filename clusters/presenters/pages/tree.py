@@ -49,11 +49,22 @@ class TreeItem:
 def present_tree(clusters: list[Cluster], current: Cluster, opened: Container[str]) -> tuple[TreeItem, ...]:
     """Return the tree of a page. Only the current cluster and those with an id in `opened` have their children, because
     those of many clusters would be most of the page."""
-    items = ((cluster, cluster_item(cluster)) for cluster in clusters)
+    lines = ((cluster, cluster_line(cluster)) for cluster in clusters)
     return tuple(
-        item if cluster.pk == current.pk or item.dom_id in opened else replace(item, children=())
-        for cluster, item in items
+        cluster_item(cluster) if cluster.pk == current.pk or line.dom_id in opened else line for cluster, line in lines
     )
+
+
+@cached_until_change
+def cluster_line(cluster: Cluster) -> TreeItem:
+    """Return the cluster without the lines below it."""
+    summary = summarize(cluster)
+    tag = _("copy") if cluster.is_copy else _("sim") if summary.simulated else _("real")
+    line = TreeItem(
+        f"tree-{cluster.slug}", 1, "topology-ring-3", cluster.name, page_address("cluster", cluster.slug),
+        badge=_badge(summary.severity), tag=tag, old=summary.contact.old, branch=page_address("branch", cluster.slug),
+    )  # fmt: skip
+    return line if summary.page_mark == summary.mark else _without_colour(line)
 
 
 @cached_until_change
@@ -79,12 +90,7 @@ def cluster_item(cluster: Cluster) -> TreeItem:
     ]
     if summary.simulated:
         children.append(_item(slug, "break", _("Break panel"), "bug", None))
-    tag = _("copy") if cluster.is_copy else _("sim") if summary.simulated else _("real")
-    item = TreeItem(
-        f"tree-{slug}", 1, "topology-ring-3", cluster.name, page_address("cluster", slug),
-        badge=_badge(summary.severity), tag=tag, old=summary.contact.old,
-        children=tuple(children), branch=page_address("branch", slug),
-    )  # fmt: skip
+    item = replace(cluster_line(cluster), children=tuple(children))
     return item if summary.page_mark == summary.mark else _without_colour(item)
 
 
