@@ -43,6 +43,7 @@ class Peer:
         self.send = send
         self.crowd = Crowd(least=500)
         self.whole: list[float] = []
+        self.sending: list[float] = []  # from the first arrival to the last
         self.each: list[float] = []
 
     async def round(self, counts: bool) -> None:
@@ -53,6 +54,7 @@ class Peer:
         took = [arrival - began for arrival in self.crowd.arrivals[already : already + SOCKETS]]
         if counts:
             self.whole.append(max(took))
+            self.sending.append(max(took) - min(took))
             self.each += took
         await asyncio.sleep(REST_SECONDS)
 
@@ -115,6 +117,8 @@ async def compare(console: Console, stock: Console, websockets: Broadcast, nchan
         "deliveries a second": live.per_second,
         **{f"the same, {name}": peer.per_second for name, peer in peers.items()},
         **{f"compared with {name}": live.per_second / peer.per_second for name, peer in peers.items()},
+        "first to last browser, ms": 1000 * median(live.sending),
+        **{f"first to last, {name}, ms": 1000 * median(peer.sending) for name, peer in peers.items()},
         "commit to browser, median ms": 1000 * median(live.each),
         "commit to browser, p99 ms": 1000 * quantiles(live.each, n=100)[98],
         "rendering in group_send, ms": 1000 * median(rendering),
