@@ -1,6 +1,7 @@
 """Statements about the cluster become unknown when the connection of the page is lost."""
 
 import re
+import time
 from collections.abc import Callable, Iterator
 
 import pytest
@@ -12,6 +13,7 @@ from tests.interrupted_connection import Connection
 pytestmark = pytest.mark.browser
 
 NODE = "AMS-HV03"
+PATIENCE_SECONDS = 120  # only a failing test waits so long
 
 
 @pytest.fixture
@@ -64,8 +66,7 @@ def test_a_page_is_old_but_keeps_its_connection_while_the_console_waits(sign_in)
     page.clock.install()
     page.route_web_socket("**/live/**", lambda socket: sockets.append(socket))
     page.goto("/clusters/amsterdam/")
-    while not sockets:
-        page.wait_for_timeout(50)
+    _wait_for_sockets(page, sockets, 1)
     heartbeat = page.evaluate("document.getElementById('at').outerHTML")
 
     def send(text):
@@ -81,7 +82,13 @@ def test_a_page_is_old_but_keeps_its_connection_while_the_console_waits(sign_in)
     expect(page.locator("body")).not_to_have_class(re.compile("stale"))
     assert len(sockets) == 1
     page.clock.run_for(25_000)
-    while len(sockets) == 1:  # without any message, it connects again
+    _wait_for_sockets(page, sockets, 2)  # without any message, it connects again
+
+
+def _wait_for_sockets(page: Page, sockets: list, count: int) -> None:
+    end = time.monotonic() + PATIENCE_SECONDS
+    while len(sockets) < count:
+        assert time.monotonic() < end, f"the page has opened {len(sockets)} of {count} websockets"
         page.wait_for_timeout(50)
 
 
