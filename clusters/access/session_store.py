@@ -10,7 +10,7 @@ _unexpired = Prepared(lambda key, now: Session.objects.filter(session_key=key, e
 
 
 class SessionStore(db.SessionStore):
-    """Keep this name: Django signs stored sessions with it."""
+    """A stored session. The class must keep its name, because that is part of the signature of each session."""
 
     def _get_session_from_db(self) -> Session | None:
         for session in _unexpired(self.session_key or "", timezone.now()):

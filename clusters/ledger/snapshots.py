@@ -66,7 +66,7 @@ def at_head(head: Ledger) -> Snapshot:
         return cached
     with _locks.setdefault(head.cluster_id, Lock()):
         cached = _snapshots.get(head.cluster_id)
-        # Otherwise another thread may have read a newer head meanwhile.
+        # A snapshot that is ahead of `head` may come from another thread, which has read a newer head.
         return _follow(head if cached and _leads_to(cached, head) else _head(head.cluster_id))
 
 
@@ -153,7 +153,7 @@ def _is_at(snapshot: Snapshot, head: Ledger) -> bool:
 
 
 def _leads_to(snapshot: Snapshot, head: Ledger) -> bool:
-    """False after a backup was restored: the number is lower or the epoch differs, and everything is loaded again."""
+    """Return whether later changes bring the snapshot to this head. After a backup was restored, they do not."""
     return snapshot.epoch == head.epoch and snapshot.seq <= head.seq
 
 

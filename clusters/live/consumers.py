@@ -39,8 +39,8 @@ FAILED = 4012
 FORBIDDEN = 4403
 TOO_MANY_PAGES = 4429
 
-CLOSED_PARAMETER = "closed"
-"""Is 1 in the address of a page that has loaded no lines below the other clusters of its tree."""
+CLOSED_TREE_PARAMETER = "closed"
+"""A page connects with `closed=1` while its tree has no lines below the other clusters."""
 
 RESYNC = "<i data-resync hidden></i>"
 
@@ -201,7 +201,8 @@ class PageSocket:
 
     async def _permitted_view(self) -> View | None:
         view = await find_view(self._scope, self._query.get("page", ""), self._query.get("lang", ""))
-        return page_views.with_closed_clusters(view) if view and self._query.get(CLOSED_PARAMETER) == "1" else view
+        is_tree_closed = self._query.get(CLOSED_TREE_PARAMETER) == "1"
+        return page_views.with_closed_clusters(view) if view and is_tree_closed else view
 
     async def _check_permissions(self) -> None:
         """Check the permissions if they may have changed. Raises CloseSocket."""

@@ -260,7 +260,7 @@ def _split_operations(context: Mapping[str, Any]) -> Split:
     return Split(("clusters/_tray.html", "tray", pane), tuple(op.dom_id for op in pane.ops), (heading, *pieces))
 
 
-def _as_one(name: str, template: str, variable: str, present: Callable[[Any], object]) -> Region:
+def _rendered_on_change(name: str, template: str, variable: str, present: Callable[[Any], object]) -> Region:
     """Return a region that is rendered only if its value differs, which it does after few changes."""
 
     def split(context: Mapping[str, Any]) -> Split:
@@ -278,8 +278,8 @@ regions.register(
         _presented("tray", tray),
         split=_split_operations,
     ),
-    _as_one("notices", "clusters/_notices.html", "notices", notices),
-    _as_one("closed-tree", "clusters/_treeitem.html", "item", cluster_line),
+    _rendered_on_change("notices", "clusters/_notices.html", "notices", notices),
+    _rendered_on_change("closed-tree", "clusters/_treeitem.html", "item", cluster_line),
     Region("tree", "clusters/_treeitem.html", EVERY_KIND, _presented("item", cluster_item), split=_split_tree),
     Region("line", "clusters/_line.html", EVERY_KIND, _presented("line", present_line)),
     Region("start-strip", "clusters/_startstrip.html", EVERY_KIND, _start, personal=True),

@@ -51,6 +51,16 @@ def test_changes_are_found_after_a_rollback_and_with_other_connections(books: Le
         assert list(threads.map(find_twice, range(6))) == [[{"n1", "n2"}] * 2] * 6
 
 
+@pytest.mark.skipif(connection.vendor != "postgresql", reason="only PostgreSQL prepares this query")
+def test_postgresql_reuses_the_prepared_statement_for_changes(books: LedgerWriter) -> None:
+    for _ in range(20):
+        changes_since.changes_since(books.cluster.pk, 0)
+    with connection.cursor() as cursor:
+        # Both kinds, because the choice of a plan depends on the statistics that other tests have left.
+        cursor.execute("SELECT generic_plans + custom_plans FROM pg_prepared_statements WHERE name = 'changes_since'")
+        assert cursor.fetchone()[0] >= 20
+
+
 def test_the_history_of_an_object_contains_causes(books: LedgerWriter) -> None:
     moved = Transition(NOON, Key("role", "web01"), "owner", "n1", "n2", Cause.DRAIN)
     event = LogEntry(NOON, Level.WARNING, 1135, Key("node", "n2"), native_id="1")
