@@ -32,6 +32,7 @@ from clusters.ledger import (
     history,
     mapping,
     masked_numbers,
+    open_transactions,
     outages,
     protections,
     snapshots,
@@ -87,7 +88,7 @@ def next_seq(cluster_id: int) -> int:
     # The database does the addition, because a number that was read before may be outdated.
     if not Ledger.objects.filter(cluster_id=cluster_id).update(seq=F("seq") + 1):
         raise Ledger.DoesNotExist(f"cluster {cluster_id}")
-    return _seq(cluster_id)[0][0]
+    return _taken_number(cluster_id)
 
 
 def commit(
@@ -299,6 +300,11 @@ def _next_seq_under_lease(cluster_id: int, term: int, observation: Observation |
     columns = {} if observation is None else {"at": observation.at, "read_at": read_at, "cursor": observation.cursor}
     if not Ledger.objects.filter(cluster_id=cluster_id, term=term).update(seq=F("seq") + 1, **columns):
         raise LeaseLost(f"cluster {cluster_id}, term {term}")
+    return _taken_number(cluster_id)
+
+
+def _taken_number(cluster_id: int) -> int:
+    open_transactions.note_taken_number(cluster_id)
     return _seq(cluster_id)[0][0]
 
 

@@ -1,7 +1,8 @@
 """Keeps the current state of each cluster in memory, and brings it up to date with the rows that changed since.
 
 Each use compares the snapshot with the epoch and number of the ledger, so it is never outdated. The comparison is
-repeated after reading, so that a snapshot is exactly the state at its number.
+repeated after reading, so that a snapshot is exactly the state at its number. What a transaction reads after it has
+taken a number is not kept: it may write more rows with that number, or fail and leave the number to another writer.
 """
 
 from collections.abc import Callable, Iterator
@@ -14,7 +15,7 @@ from clusters.domain.changes import Change, apply
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.ledger import mapping
+from clusters.ledger import mapping, open_transactions
 from clusters.ledger.changes_since import Changed, changes_since
 from clusters.models import Ledger
 from clusters.models.lookups import Prepared
@@ -143,7 +144,8 @@ def _follow(head: Ledger) -> Snapshot:
         cached = _just_committed(head) or (
             _advance(cached, head) if cached and _leads_to(cached, head) else _load(head)
         )
-        _snapshots[head.cluster_id] = cached
+        if not open_transactions.has_taken_number(head.cluster_id):
+            _snapshots[head.cluster_id] = cached
         head = _head(head.cluster_id)
     return cached
 

@@ -1,10 +1,12 @@
 """What a commit of an observation writes. An unchanged cluster writes nothing."""
 
+from contextlib import nullcontext
 from dataclasses import replace
 from io import StringIO
 
 import pytest
 from django.core.management import call_command
+from django.db import transaction
 
 from clusters.backends.base import Observation, Source
 from clusters.domain.commands import MoveRole
@@ -20,6 +22,7 @@ from clusters.models import Change, Cluster, Ledger, Node, Operation
 from clusters.models import LogEntry as StoredEntry
 from clusters.models import Source as StoredSource
 from clusters.models import Transition as StoredTransition
+from clusters.operations import services
 from tests.ledger.conftest import N1, N2, NOON, WEB, LedgerWriter, after
 from vms.domain.items import VirtualMachine
 
@@ -247,6 +250,28 @@ def test_a_change_of_another_process_is_read_once(books: LedgerWriter, cluster: 
         assert snapshots.changed_after(cluster.pk, now, earlier.seq) == {"node": {"n1": False, "n2": True}}
     assert now.state == State.of([replace(N1, paused=True)])
     assert snapshots.changed_after(cluster.pk, now, now.seq) == {}
+
+
+def test_a_request_that_reads_the_cluster_before_it_writes_is_found_as_a_change(books: LedgerWriter, alice) -> None:
+    books.see(N1)
+    earlier = snapshots.current(books.cluster.pk)
+    services.record(books.cluster, N1_KEY, "start-recording", alice)
+    now = snapshots.current(books.cluster.pk)
+    assert set(snapshots.changed_after(books.cluster.pk, now, earlier.seq)) == {"operation"}
+
+
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_what_a_failed_transaction_has_read_is_not_kept(books: LedgerWriter, is_nested: bool) -> None:
+    books.see(N1)
+    with transaction.atomic():
+        with transaction.atomic() if is_nested else nullcontext():
+            number = ledger.next_seq(books.cluster.pk)
+        assert snapshots.current(books.cluster.pk).seq == snapshots.at_head(Ledger.objects.get()).seq == number
+        transaction.set_rollback(True)
+    # Another process gets the same number.
+    Node.objects.update(paused=True, seq=number)
+    Ledger.objects.update(seq=number)
+    assert snapshots.current(books.cluster.pk).state == State.of([replace(N1, paused=True)])
 
 
 @pytest.mark.parametrize("known", [0, 2])
