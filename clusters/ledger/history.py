@@ -3,6 +3,7 @@
 A backend may report the same event or transition again: it is stored once.
 """
 
+import json
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
@@ -18,6 +19,7 @@ from clusters.ledger.upsert import insert
 from clusters.models import Change, LogEntry, Operation, Transition
 from clusters.models.lookups import Prepared
 
+_TRANSITION_COLUMNS = "cluster_id seq recorded_at at kind key what before after cause evidence operation_id".split()
 _FACTS = ("at", "kind", "key", "what", "after")
 _facts_since = Prepared(
     lambda cluster, at: Transition.objects.filter(cluster_id=cluster, at__gte=at).values_list(*_FACTS)
@@ -73,27 +75,16 @@ def save_transitions(cluster_id: int, seq: int, now: datetime, transitions: Sequ
     """Store transitions, each with the operation that caused it, if there is one."""
     keys = {transition.operation for transition in transitions if transition.operation}
     ids = dict(Operation.objects.filter(cluster_id=cluster_id, key__in=keys).values_list("key", "id")) if keys else {}
-    Transition.objects.bulk_create(
-        [
-            Transition(
-                cluster_id=cluster_id,
-                seq=seq,
-                at=transition.at,
-                recorded_at=now,
-                kind=transition.key.kind,
-                key=transition.key.id,
-                what=transition.what,
-                before=transition.before[:255],
-                after=transition.after[:255],
-                cause=transition.cause.value,
-                evidence=codec.encode(transition.evidence),
-                operation_id=ids.get(transition.operation),
-            )
-            for transition in transitions
-        ],
-        # Another process may have stored the same transition meanwhile.
-        ignore_conflicts=True,
-    )
+    stored_time = connection.ops.adapt_datetimefield_value
+    commit = cluster_id, seq, stored_time(now)
+    rows = [
+        (
+            *commit, stored_time(one.at), one.key.kind, one.key.id, one.what, one.before[:255], one.after[:255],
+            one.cause.value, json.dumps(codec.encode(one.evidence)), ids.get(one.operation),
+        )
+        for one in transitions
+    ]  # fmt: skip
+    insert(Transition, _TRANSITION_COLUMNS, rows)  # leaves out those that another process has stored meanwhile
 
 
 def save_causes(cluster_id: int, transitions: Iterable[domain.Transition]) -> None:

@@ -64,7 +64,7 @@ def test_the_name_column_cannot_be_hidden(bob: Client, kind: str) -> None:
 def test_the_style_sheet_can_hide_every_column() -> None:
     rules = (ROOT / "static/css/widths.css").read_text()
     most = max(len(kind.columns) for kind in KINDS.values())
-    assert all(f"[data-hidden~='{number}'] .row > :nth-child({number})" in rules for number in range(1, most + 1))
+    assert all(f"[data-hidden~='{number}'] .row > .cell:nth-child({number})" in rules for number in range(1, most + 1))
 
 
 def test_every_cell_has_the_class_of_its_column() -> None:
