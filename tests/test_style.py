@@ -215,3 +215,13 @@ def _place(path: Path) -> str:
 
 def _text(path: Path) -> str:
     return path.read_text(encoding="utf-8")
+
+
+def test_nothing_moves_for_people_who_prefer_reduced_motion() -> None:
+    sheets = [path.read_text(encoding="utf-8") for path in (ROOT / "static/css").glob("*.css")]
+    transitions = [value for sheet in sheets for value in re.findall(r"\stransition[\w-]*:([^;]+)", sheet)]
+    assert transitions
+    assert all("var(--fast)" in value for value in transitions)
+    for sheet in sheets:
+        for selector in re.findall(r"([^\n{}]+) \{[^{}]*\sanimation[\w-]*: (?!none)", sheet):
+            assert re.search(rf"motion: reduce\) \{{\s*{re.escape(selector.strip())} \{{\s*animation: none", sheet)
