@@ -42,8 +42,13 @@ def measure(checkout: Path) -> Figures:
             for name, page in pages.items():
                 late = page_delays(page, cluster, commits)
                 figures[f"change to {name}, median ms"] = median(late)
-                figures[f"change to {name}, p99 ms"] = quantiles(late, n=100, method="inclusive")[98]
+                figures[f"change to {name}, p99 ms"] = _p99(late)
+                figures[f"{name} after the first second, p99 ms"] = _p99(late[GROUPS_PER_SECOND:])
     return figures
+
+
+def _p99(values: list[float]) -> float:
+    return quantiles(values, n=100, method="inclusive")[98]
 
 
 def _commits(server: Console, cluster: int) -> list[tuple[float, int]]:
