@@ -37,6 +37,7 @@ bench: .venv/.development ## measure: every benchmark prints its figures as JSON
 
 full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, real servers, PowerShell, the lab (root)
 	$(BIN)/pytest -q -n auto -m "simulation or storm"
+	$(BIN)/pytest -q -m "thorough and not (simulation or storm)" tests/backends/pacemaker
 	KILLS=50 $(BIN)/pytest -q -m kill
 	$(BIN)/pytest -q -rs -m servers tests/powershell
 	EXAMPLES=30 .ci/powershell $(BIN)/pytest -q -rs -m clients tests/clients

@@ -14,6 +14,7 @@ from typing import Self
 from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Origin
 
+from tests.collected_files import add_static_files
 from tests.migrated_database import with_database
 from tests.source_code import ROOT
 
@@ -61,7 +62,10 @@ class Console:
             self.manage("migrate", "--verbosity", "0")
         else:
             with_database(self.folder)
-        self.manage("collectstatic", "--no-input", "--verbosity", "0")
+        if self.tree == ROOT:
+            add_static_files(self.folder)
+        else:
+            self.manage("collectstatic", "--no-input", "--verbosity", "0")
         self.manage("firststart")
         return self
 

@@ -8,6 +8,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from tests.chromium import CLICK_AT_ONCE, PATIENCE_MILLISECONDS
+from tests.collected_files import add_static_files
 from tests.console_process import Console, Visitor
 from tests.migrated_database import with_database
 from tests.winlab.lab import Lab
@@ -34,7 +35,7 @@ def lab():
 @pytest.fixture
 def console(tmp_path, lab):
     with Console(with_database(tmp_path)) as installed:
-        installed.manage("collectstatic", "--no-input", "--verbosity", "0")
+        add_static_files(installed.folder)
         installed.manage("shell", "--command", ADD_CLUSTER.format(password=lab.password, options=lab.options()))
         yield installed.serve()
 

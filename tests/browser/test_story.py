@@ -12,6 +12,7 @@ from tests.alerts.conftest import webhook
 from tests.browser.administrator import Administrator
 from tests.browser.conftest import NARROW, WIDE
 from tests.browser.story_history import MACHINE, NODE, REASON
+from tests.collected_files import add_static_files
 from tests.console_process import Console, Visitor
 from tests.migrated_database import with_database
 
@@ -29,7 +30,7 @@ def console(tmp_path, webhook):
     """A console of its own, because the story needs a longer history than the demo has."""
     own = Console(with_database(tmp_path / "console"), DJANGO_SETTINGS_MODULE="tests.browser.settings")
     own.manage("shell", "-c", f"from tests.browser.story_history import add; add({webhook.url!r})")
-    own.manage("collectstatic", "--no-input", "--verbosity", "0")
+    add_static_files(own.folder)
     own.manage("firststart")  # adds no demo, because there is a cluster
     with own.serve() as serving:
         yield serving
