@@ -98,7 +98,7 @@ def load_changed(found: Iterable[tuple[Any, ...]], load: Callable[[list[int]], I
 def _load_together(clusters: QuerySet[Cluster], cluster_ids: list[int]) -> Iterator[Cluster]:
     for cluster in clusters.filter(pk__in=cluster_ids).select_related("ledger"):
         if hasattr(cluster, "ledger"):
-            vars(cluster)["_snapshot"] = snapshots.at_head(cluster.ledger)
+            _attach_state(cluster)
         yield cluster
 
 
@@ -106,8 +106,15 @@ def load_state_once(cluster: Cluster) -> Cluster:
     """Return the cluster with its current state, for a page that shows only this one."""
     for ledger in rows(Ledger, "cluster", cluster.pk):
         cluster.ledger = ledger
-        vars(cluster)["_snapshot"] = snapshots.at_head(ledger)
+        _attach_state(cluster)
     return cluster
+
+
+def _attach_state(cluster: Cluster) -> None:
+    vars(cluster)["_snapshot"] = snapshots.at_head(cluster.ledger)
+    # Django lets the ledger refer back to the cluster. With that cycle, each old state would stay in memory until a
+    # garbage collection, which stops the process for longer the more states it has to examine.
+    Ledger._meta.get_field("cluster").delete_cached_value(cluster.ledger)
 
 
 def version_of(cluster: Cluster) -> Version | None:

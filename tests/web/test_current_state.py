@@ -1,5 +1,8 @@
 """Results that are kept until a cluster changes."""
 
+import gc
+from weakref import ref
+
 import pytest
 from django.utils import translation
 
@@ -33,6 +36,18 @@ def cluster(db: None) -> Cluster:
     cluster = Cluster.objects.create(slug="lab", name="Lab", backend="simulator")
     ledger.create(cluster)
     return cluster
+
+
+@pytest.mark.parametrize("load", [loaded, lambda: load_state_once(Cluster.objects.get())], ids=["all", "one"])
+def test_an_outdated_cluster_is_freed_without_a_garbage_collection(cluster, load):
+    gc.disable()
+    try:
+        outdated = ref(load())
+        ledger.next_seq(cluster.pk)
+        assert load().ledger.cluster == cluster
+        assert outdated() is None
+    finally:
+        gc.enable()
 
 
 def test_only_changed_clusters_are_loaded_again(cluster: Cluster) -> None:
