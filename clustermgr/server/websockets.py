@@ -5,10 +5,11 @@ a slow browser gets its missed changes in one message and does not fill the memo
 """
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
+from math import ceil
 from typing import Any
 
-from daphne.server import Server
+from daphne.server import Server, reactor
 from daphne.ws_protocol import WebSocketProtocol
 
 from clustermgr.middleware.admission import LIVE_PATH
@@ -17,6 +18,8 @@ from clustermgr.server.websocket_messages import accept_compression, encode, enc
 from clusters.live.consumers import WRITE_BODY_EXTENSION, WRITE_EXTENSION
 
 CLOSE_SECONDS = 10  # so that a browser on a slow line still learns why the connection was closed
+TIMEOUT_CHECK_SECONDS = 2  # as in Daphne
+CHECKED_TOGETHER = 100
 
 
 class DirectWriter:
@@ -125,6 +128,22 @@ class LeanServer(Server):  # type: ignore[misc]
         """Call this in `ready_callable`, when the server has its factory."""
         self.ws_factory.protocol = LeanSocket
         self.ws_factory.setProtocolOptions(closeHandshakeTimeout=CLOSE_SECONDS)
+
+    def timeout_checker(self) -> None:
+        """Check the timeouts and send the pings that are due, for a part of the connections at a time.
+
+        Daphne checks all at once. Pages that connected together would get their pings together, and delay updates.
+        """
+        connections = list(self.connections)
+        turns = ceil(len(connections) / CHECKED_TOGETHER)
+        for turn in range(turns):
+            reactor.callLater(TIMEOUT_CHECK_SECONDS * turn / turns, self._check_timeouts, connections[turn::turns])
+        reactor.callLater(TIMEOUT_CHECK_SECONDS, self.timeout_checker)
+
+    def _check_timeouts(self, connections: Iterable[Any]) -> None:
+        for protocol in connections:
+            if protocol in self.connections:
+                protocol.check_timeouts()
 
     def create_application(self, protocol: Any, scope: dict[str, Any]) -> Any:
         """Give the application a function that sends without waiting."""
