@@ -32,6 +32,8 @@ LONGEST_OVERLOAD_PAUSE_SECONDS = 5.0
 BURST_SECONDS = 0.45
 """Updates of so much time may follow each other without a pause: one operation changes its cluster several times."""
 PENDING_LIST_SECONDS = 1.0
+BUSY_SECONDS = 0.5
+"""So long after a frame, a heartbeat waits for the next one. Writing it separately would delay that frame."""
 WAITING = "waiting"
 """The message instead of a heartbeat while the database does not answer. The page then says that it is old, but keeps
 its connection: otherwise all pages would connect again just when the database is back."""
@@ -74,6 +76,7 @@ class Viewers:
         self._lists_due: set[Page] = set()
         self._pause: TimerHandle | None = None  # no frame is requested before it ends
         self._paced_until = 0.0  # when the last pause would end if all updates had kept the pace
+        self._busy: TimerHandle | None = None  # until `BUSY_SECONDS` after the last frame
 
     def add(self, viewer: Viewer, list_pending: bool) -> None:
         """Update this viewer from now on, until `remove` is called or its task is woken."""
@@ -98,11 +101,14 @@ class Viewers:
             return  # `_end_pause` or `_deliver` calls this again
         self._unite_equal_pages()
         lists_due, self._lists_due = self._lists_due, set()
+        targets = {page: self._hub.next_position(page.position, self.view.other_clusters) for page in self._viewers}
+        outdated = {page for page, upto in targets.items() if page.position != upto or page in lists_due}
+        if self._busy is not None and not outdated:
+            return  # `_end_busy` calls this again
         previous, self._heartbeats = self._heartbeats, self._hub.heartbeats
         has_heartbeat = previous != self._heartbeats
-        for page in tuple(self._viewers):
-            upto = self._hub.next_position(page.position, self.view.other_clusters)
-            if page.position != upto or page in lists_due:
+        for page, upto in targets.items():
+            if page in outdated:
                 self._request_frame(page, upto, has_heartbeat)
             elif has_heartbeat:
                 self._write(page, self._heartbeat(page), page)
@@ -169,6 +175,14 @@ class Viewers:
         if outcome.list_pending:
             self._loop.call_later(PENDING_LIST_SECONDS, self._complete_list, outcome.page)
         self._start_pause(requested_at)
+        if self._busy is not None:
+            self._busy.cancel()
+        self._busy = self._loop.call_later(BUSY_SECONDS, self._end_busy)
+
+    def _end_busy(self) -> None:
+        self._busy = None
+        if self._heartbeats != self._hub.heartbeats:
+            self.update()
 
     def _write(self, page: Page, html: str, after: Page) -> None:
         """Write the text that turns `page` into `after`. Viewers to which that is impossible now get it from their own

@@ -248,6 +248,27 @@ async def test_a_heartbeat_also_reaches_a_page_that_gets_a_frame(
     assert 'data-now="20' in last
 
 
+@pytest.mark.parametrize("changes_again", [True, False])
+async def test_just_after_a_frame_a_heartbeat_waits_for_the_next_one(group, page, commit, monkeypatch, changes_again):
+    monkeypatch.setattr(viewers, "BUSY_SECONDS", 600.0)  # until the test ends that time
+    monkeypatch.setattr(viewers, "PENDING_LIST_SECONDS", 600.0)
+    monkeypatch.setattr(viewers, "pause_after", lambda *_: 0.0)
+    reader = Reader(page)
+    group.add(reader, list_pending=False)
+    await commit(memory_mb=1)
+    await wait_for(reader.written)
+    await local_hub().heartbeat()
+    assert len(reader.received) == 1
+    if changes_again:
+        await commit(memory_mb=2)
+    else:
+        group._busy.cancel()
+        group._end_busy()
+    await wait_for(reader.written)
+    assert len(reader.received) == 2
+    assert 'data-now="20' in reader.received[1]
+
+
 async def test_a_page_that_is_behind_is_updated_without_a_notification(
     group: Viewers, page: Page, ledger: LedgerWriter
 ) -> None:
