@@ -29,7 +29,8 @@ def chromium() -> Iterator["Browser"]:
     """The shared browser. Each test uses its own contexts."""
     from playwright.sync_api import expect, sync_playwright
 
-    program = shutil.which("chromium")
+    # The shell is Chromium without its windows, whose creation takes a second for each test.
+    program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
     assert program, "Chromium is missing; .ci/packages installs it"
     expect.set_options(timeout=PATIENCE_MILLISECONDS)
     with sync_playwright() as playwright:
