@@ -132,7 +132,7 @@ class LeanServer(Server):  # type: ignore[misc]
     def timeout_checker(self) -> None:
         """Check the timeouts and send the pings that are due, for a part of the connections at a time.
 
-        Daphne checks all at once. Pages that connected together would get their pings together, and delay updates.
+        Daphne checks them in one loop. After a restart, that would ping all pages together and delay their updates.
         """
         connections = list(self.connections)
         turns = ceil(len(connections) / CHECKED_TOGETHER)
