@@ -29,7 +29,7 @@ def chromium() -> Iterator["Browser"]:
     """The shared browser. Each test uses its own contexts."""
     from playwright.sync_api import expect, sync_playwright
 
-    # The shell is Chromium without its windows, whose creation takes a second for each test.
+    # The shell is Chromium without windows. That saves about a second of processor time in each test.
     program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
     assert program, "Chromium is missing; .ci/packages installs it"
     expect.set_options(timeout=PATIENCE_MILLISECONDS)

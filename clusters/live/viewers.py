@@ -33,7 +33,7 @@ BURST_SECONDS = 0.45
 """Updates of so much time may follow each other without a pause: one operation changes its cluster several times."""
 PENDING_LIST_SECONDS = 1.0
 BUSY_SECONDS = 0.5
-"""So long after a frame, a heartbeat waits for the next one. Writing it separately would delay that frame."""
+"""For this long after a frame, a heartbeat waits for the next frame. A separate message would delay that frame."""
 WAITING = "waiting"
 """The message instead of a heartbeat while the database does not answer. The page then says that it is old, but keeps
 its connection: otherwise all pages would connect again just when the database is back."""
@@ -92,7 +92,7 @@ class Viewers:
             del self._viewers[viewer.page]
 
     def update(self) -> None:
-        """Request frames for outdated pages. After a heartbeat, send the position to all pages."""
+        """Request frames for outdated pages. Send a heartbeat with them, or alone if the pages are not busy."""
         self._wake_unchecked()
         self._report_missed_heartbeat()
         # All pages go to the same position together. Otherwise, while frames are slow, pages that have connected at
