@@ -13,7 +13,8 @@ FIELDS = topics(
     hardware="memory_mb memory_min_mb memory_max_mb cpus disk disks adapters dvd firmware boot_order secure_boot "
     "has_tpm processor_compatibility",
 )
-PARTS = ("disks", "adapters", "checkpoints")
+PARTS = ("disk", "disks", "adapters", "checkpoints", "firmware", "notes", "tags", "pending")
+"""The fields that are unknown until the hardware was read."""
 
 
 def _corrections(machine: VirtualMachine) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from clusters.domain.traits import Trait
 from vms.domain.items import MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
 from vms.domain.offline import refusal
 from vms.domain.sizing import shared_volumes
-from vms.domain.volumes import machines_on, volumes_of
+from vms.domain.volumes import machines_on, unread_machines, volumes_of
 
 MIGRATING = frozenset({MigrationState.SETUP, MigrationState.TRANSFER, MigrationState.MOVE})
 
@@ -102,7 +102,10 @@ def another_volume(context: ActionContext, key: Key) -> Message:
 
 
 def volume_has_machines(context: ActionContext, key: Key) -> Message:
-    return NOTHING if machines_on(context.state, key.id) else say("no-machines-on-volume")
+    if machines_on(context.state, key.id):
+        return NOTHING
+    unread = unread_machines(context.state)
+    return say("disks-unknown", role=unread[0].id) if unread else say("no-machines-on-volume")
 
 
 def any_outside_cluster(context: ActionContext, key: Key) -> Message:

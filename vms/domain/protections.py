@@ -9,22 +9,22 @@ from clusters.domain.protections import role_with_disks
 from clusters.domain.state import State
 from vms.domain.commands import DeleteMachine, DiscardMachine, RemoveMachine, SetMachine
 from vms.domain.items import VirtualMachine
+from vms.domain.volumes import may_own_files_on
 
 
 def machines_on(state: State, disk: str) -> Iterator[Key]:
     """Yield the roles of the machines that have files on the disk, or may have."""
-    return (Key("role", machine.id) for machine in state.all(VirtualMachine) if _may_use(machine, disk))
-
-
-def _may_use(machine: VirtualMachine, disk: str) -> bool:
-    return not machine.is_hardware_known or disk in (machine.disk, *(part.volume for part in machine.disks))
+    machines = (machine for machine in state.all(VirtualMachine) if may_own_files_on(state, machine, disk))
+    return (Key("role", machine.id) for machine in machines)
 
 
 def _deleted(state: State, command: DeleteMachine) -> Iterator[Key]:
     """Yield the role, and every disk from which files of the machine would be deleted."""
     yield from role_with_disks(state, command.role)
     machine = state.find(VirtualMachine, command.role)
-    yield from (key_of(disk) for disk in state.all(Disk) if machine is None or _may_use(machine, disk.id))
+    yield from (
+        key_of(disk) for disk in state.all(Disk) if machine is None or may_own_files_on(state, machine, disk.id)
+    )
 
 
 def _discarded(state: State, command: DiscardMachine) -> Iterator[Key]:

@@ -35,15 +35,27 @@ def machines_on(state: State, volume: str) -> tuple[VirtualMachine, ...]:
 
 
 def users_of(state: State, volume: str) -> tuple[Item, ...]:
-    """Return the roles, and the machines outside the cluster, with any file on a volume."""
+    """Return the roles, and the machines outside the cluster, that may have any file on a volume."""
     machines = sorted(state.all(VirtualMachine), key=lambda machine: machine.name)
-    roles = (state.find(Role, machine.role) for machine in machines if _has_files_on(state, machine, volume))
-    outside = (machine for machine in state.all(UnclusteredMachine) if _has_files_on(state, machine.machine, volume))
+    roles = (state.find(Role, machine.role) for machine in machines if may_have_files_on(state, machine, volume))
+    outside = (other for other in state.all(UnclusteredMachine) if may_have_files_on(state, other.machine, volume))
     return (*(role for role in roles if role), *outside)
 
 
-def _has_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
-    return volume in volumes_of(machine) or volume in _places(state, (machine.dvd, *machine.files))
+def unread_machines(state: State) -> list[VirtualMachine]:
+    """Return the machines whose disks are unknown, by name. Each of them may have files on every volume."""
+    unread = (machine for machine in state.all(VirtualMachine) if not machine.is_hardware_known)
+    return sorted(unread, key=lambda machine: machine.name)
+
+
+def may_have_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
+    """Return whether the machine has a file on the volume, or its files are unknown. A DVD counts."""
+    return may_own_files_on(state, machine, volume) or volume in _places(state, (machine.dvd,))
+
+
+def may_own_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
+    """Return the same without the DVD, which is not deleted with the machine."""
+    return not machine.is_hardware_known or volume in volumes_of(machine) or volume in _places(state, machine.files)
 
 
 def _places(state: State, paths: Collection[str | None]) -> Iterator[str]:

@@ -82,6 +82,9 @@ REFUSALS = {
         "The console does not know yet which disks %(role)s uses. If this does not change, check the definition file "
         "of that virtual machine."
     ),
+    "machines-may-be-on-volume": lazy(
+        "The disks of these virtual machines are unknown, and may be on this volume too: %(machines)s."
+    ),
     "checkpoint-of-saved-memory": lazy(
         "The virtual machine has a saved state. Start the virtual machine, or delete the saved state, and then create "
         "the checkpoint."

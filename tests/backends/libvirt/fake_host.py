@@ -27,6 +27,10 @@ class FakeHost(RecordedNode):
         self.answer = answer
         self.ran: list[tuple[str, ...]] = []
 
+    def show_mounted_on(self, nodes: Sequence[str]) -> None:
+        """Let Pacemaker report the volume only on these nodes."""
+        self.answers = _with_volume("healthy", nodes)
+
     async def run(self, argv: Sequence[str], deadline_s: float, stdin: str = "") -> Finished:
         self.ran.append(tuple(argv))
         found = self.answer(tuple(argv), stdin)
@@ -37,12 +41,15 @@ def fake_hosts(answer: Answer, name: str = "healthy") -> list[FakeHost]:
     return [FakeHost(node, answer, name) for node in NODES]
 
 
-def _with_volume(name: str) -> dict[tuple[str, ...], Finished]:
+def _with_volume(name: str, mounted: Sequence[str] = NODES) -> dict[tuple[str, ...], Finished]:
     """Return the recording with one shared volume in addition."""
     shown = "".join(
         f'<resource id="storage" resource_agent="ocf:heartbeat:Filesystem" role="Started" active="true" '
         f'orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" '
         f'nodes_running_on="1"><node name="{node}" id="{number}" cached="true"/></resource>'
+        if node in mounted
+        else '<resource id="storage" resource_agent="ocf:heartbeat:Filesystem" role="Stopped" active="false" '
+        'orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="0"/>'
         for number, node in enumerate(NODES, 1)
     )
     clone = (

@@ -32,6 +32,7 @@ FILE = "/srv/ClusterStorage/Volume1/new/new.xml"
 UUID = "0b3c1e9a-5d3f-4a53-9b57-6f8f9b1b7a11"
 NEW = f"<domain><name>new</name><uuid>{UUID}</uuid><memory>65536</memory></domain>"
 SUCCESS, MISSING = Finished(0, "", ""), Finished(1, "", "")
+UNKNOWN = Finished(1, "", "error: failed to get domain 'new'\n")
 STATE = (*VIRSH_READ, "domstats", "--nowait", "--state", "new")
 SET_BY_CLUSTER = (
     '<cluster_property_set id="cib-bootstrap-options"><nvpair id="o" name="stop-removed-resources" value="true"/>'
@@ -48,7 +49,7 @@ def cluster(
     """Return the recorded healthy cluster; `node_answers` has additional answers of single nodes."""
     nodes = [RecordedNode(name, script("healthy")) for name in NODES]
     for node in nodes:
-        answers = {("cat", "--", FILE): Finished(0, file, ""), STATE: MISSING, HOST_DEFINITION: Finished(0, NEW, "")}
+        answers = {("cat", "--", FILE): Finished(0, file, ""), STATE: UNKNOWN, HOST_DEFINITION: Finished(0, NEW, "")}
         answers[("test", "-x", definitions.AGENT_FILE)] = MISSING
         node.answers = {**node.answers, **answers, **(node_answers or {}).get(node.node, {})}
     return Libvirt(Pacemaker(nodes)), nodes

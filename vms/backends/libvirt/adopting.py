@@ -9,6 +9,7 @@ from vms.backends.libvirt.definition_files import parsed
 from vms.backends.libvirt.hardware import read_hardware
 from vms.backends.libvirt.managed_cluster import ManagedCluster
 from vms.backends.libvirt.offered_items import volume_of
+from vms.backends.libvirt.shared_files import text_of
 
 
 async def shared_definition(config: str, cluster: ManagedCluster) -> str:
@@ -28,8 +29,8 @@ async def shared_definition(config: str, cluster: ManagedCluster) -> str:
     if local := next((path for path in disks if not volume_of(path, cluster.volumes)), "" if disks else "-"):
         raise Refused(say("disk-not-shared", file=local, node=node))
     path, host = f"{PurePosixPath(disks[0]).parent}/{name}.xml", cluster.host(disks[0])
-    existing = await hosts.run(host, ("cat", "--", path))
-    if existing.code == 0 and top.findtext("uuid", "-") not in existing.out:
+    existing = await text_of(path, cluster)
+    if existing is not None and top.findtext("uuid", "-") not in existing:
         raise Refused(say("file-exists", file=path))
     await hosts.write_file(host, path, definition_edits.write_definition(top))
     return path

@@ -29,7 +29,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Task
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
-from vms.backends.libvirt import actions, job_table, membership, migration_addresses, power, screens
+from vms.backends.libvirt import actions, job_table, membership, migration_addresses, offered_items, power, screens
 from vms.backends.libvirt.actions import as_cluster_command
 from vms.backends.libvirt.adopting import shared_definition
 from vms.backends.libvirt.definitions import used_transport
@@ -56,7 +56,6 @@ from vms.backends.libvirt.machines import (
 )
 from vms.backends.libvirt.managed_cluster import ManagedCluster
 from vms.backends.libvirt.misplaced_machines import MisplacedMachine, events, find_misplaced
-from vms.backends.libvirt.offered_items import StoredFiles, shared_volumes, with_hardware, with_offers
 from vms.backends.libvirt.offers import Offers
 from vms.backends.libvirt.offline import against_saving, definition_of, state_file
 from vms.backends.libvirt.outside_machines import against_command
@@ -89,7 +88,7 @@ class Libvirt:
         self._storage = Storage(cluster.transports, now)
         self._offers = Offers(cluster.transports, now)
         self._aborts = SingleTask()
-        self._files = StoredFiles()
+        self._files = offered_items.StoredFiles()
         self._jobs = Jobs()
         self._own_changes = OwnChanges(self._jobs.is_running)
         self._state = State()
@@ -121,7 +120,7 @@ class Libvirt:
         new_events = events(misplaced, self._misplaced, names, observation.at)
         log, self._misplaced = (*observation.log, *new_events), misplaced
         self._answered_at |= {node: host.at for node, host in hosts.items()}
-        volumes = shared_volumes(observation.state)
+        volumes = offered_items.shared_volumes(observation.state)
         domains = [subject.domain for subject in subjects]
         formats = configured_formats(domains) if all(domains) else None
         self._offers.begin(volumes, self._readers(unreachable), self._definition_files(subjects), formats)
@@ -139,7 +138,7 @@ class Libvirt:
         state = self._shutdowns.with_deadlines(observation.state, self._cluster.view)
         correct = partial(self._corrected, self._contradictions(subjects, by_id))
         state = with_machines(state, self._machines, sizes, correct)
-        state = with_offers(state, self._offers, self._files, subjects, by_id)
+        state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id)
         cluster_errors = {source.name: source.error for source in observation.sources if source.error}
         state = with_errors(state, cluster_errors, {node: error.message for node, error in errors.items()})
         self._state = state
@@ -187,9 +186,10 @@ class Libvirt:
         before = self._machines.get(subject.role.id)
         vm = machine(subject, hosts, before)
         running = hosts[vm.owner].running.get(subject.domain_name) if vm.owner in hosts else None
-        vm = with_hardware(vm, subject.domain, self._offers, volumes, running)
+        vm = offered_items.with_hardware(vm, subject.domain, self._offers, volumes, running)
         vm = self._own_changes.with_former_drift(vm, before)
         parameters = subject.definition.params if subject.definition else {}
+        vm = offered_items.with_definition_file(vm, parameters.get("config", ""), volumes)
         return replace(vm, repairs=needed(Situation(subject.domain, parameters)) if subject.domain else ())
 
     def _readers(self, unreachable: Container[str]) -> list[str]:
@@ -276,7 +276,7 @@ class Libvirt:
         def files() -> list[str]:
             return [file for subject in subjects() if (file := _memory_file(subject))]
 
-        await self._storage.read(paths, files, (view.node, *other_nodes))
+        await self._storage.read(paths, files, (view.node, *other_nodes), offered_items.mounts_of(state))
         return subjects()
 
     def _subject(self, role: Role, definition: Definition | None, view: View) -> Subject:

@@ -26,7 +26,7 @@ from vms.backends.libvirt.jobs import Job
 from vms.backends.libvirt.managed_cluster import Machine, ManagedCluster
 from vms.backends.libvirt.monitoring_pause import MonitoringPause
 from vms.backends.libvirt.offer_parsing import read_image
-from vms.backends.libvirt.shared_files import delete_files, exists
+from vms.backends.libvirt.shared_files import delete_files, exists, text_of
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
 from vms.domain.hardware import Checkpoint, Firmware
 from vms.domain.items import Power
@@ -178,7 +178,7 @@ async def _redefine(
 ) -> None:
     """Describe a snapshot to libvirt, with the present places of the disks."""
     file = description_file(machine, identity)
-    text = (await hosts.run(cluster.host(machine.config), ("cat", "--", file))).out
+    text = await text_of(file, cluster)
     if not text:  # created while the machine was off
         text = f"<domainsnapshot><name>{identity}</name><state>shutoff</state><creationTime>0</creationTime>"
         present = (*hosts.VIRSH, "dumpxml", "--security-info", "--domain", machine.name)

@@ -28,6 +28,7 @@ from vms.backends.libvirt.new_definition import adapter_element, disk_element
 from vms.backends.libvirt.offer_parsing import read_image
 from vms.backends.libvirt.pci_places import keep_ports_free, put_in_free_place
 from vms.backends.libvirt.running_devices import take_macs, take_places
+from vms.backends.libvirt.shared_files import exists
 from vms.backends.libvirt.uefi_files import choose_files
 from vms.backends.libvirt.volume_ties import update_ties
 from vms.domain.commands import SetMachine, SetOfflineAction
@@ -156,9 +157,8 @@ class _Change:
         host, size_mb = self._cluster.host(path), disk.size_mb
         if any(source_path(device) == path for device in self._top.iterfind("devices/disk")):
             return path
-        info = await hosts.run(host, info_command(path, "qcow2"))
-        if info.code == 0:
-            image = read_image(info.out)
+        if await exists(path, self._cluster):
+            image = read_image((await hosts.run(host, info_command(path, "qcow2"))).out)
             if image is None or image.used_mb or image.size_mb != size_mb:
                 raise Refused(say("file-exists", file=path))
             return path
@@ -173,7 +173,9 @@ class _Change:
             raise Refused(say("no-such-disk", disk=identity))
         path, kind = source_path(disk), configured_format(disk)
         image = read_image(await hosts.output_of(self._cluster.host(path), info_command(path, kind)))
-        if image and image.size_mb >= size_mb:
+        if image is None:  # libvirt would also make the disk smaller
+            raise Refused(say("image-incomplete", file=path))
+        if image.size_mb >= size_mb:
             return
         if self._machine.host:
             argv = (*hosts.VIRSH, "blockresize", self._machine.name, path, f"{size_mb}M")

@@ -21,7 +21,7 @@ from vms.backends.libvirt.managed_cluster import ManagedCluster, require
 from vms.backends.libvirt.new_definition import new_definition
 from vms.backends.libvirt.offer_parsing import read_image
 from vms.backends.libvirt.platform import choose_platform
-from vms.backends.libvirt.shared_files import exists
+from vms.backends.libvirt.shared_files import exists, text_of
 from vms.backends.libvirt.volume_ties import tie_to_volumes
 from vms.domain import commands
 from vms.domain.items import OfflineAction, StoredFile
@@ -78,7 +78,7 @@ async def _create(command: commands.CreateMachine, cluster: ManagedCluster, job:
     folder = MachineFolder(cluster.folder(volume, name), name)
     host = cluster.host(folder.path, command.image, command.dvd)
     identity = str(uuid5(NAMESPACE_OID, job.key))
-    if (await hosts.run(host, ("test", "-e", folder.mark))).code != 0:
+    if not await exists(folder.mark, cluster):
         if await _is_complete(host, folder, identity, cluster):
             return
         require(definitions.against_joining(name, folder.definition, cluster.view()))
@@ -97,7 +97,7 @@ async def _create(command: commands.CreateMachine, cluster: ManagedCluster, job:
     seed = folder.seed if command.user or command.ssh_key or command.password_hash else ""
     if seed:
         await _create_seed(command, folder, identity, host, job)
-    written = (await hosts.run(host, ("cat", "--", folder.definition))).out
+    written = await text_of(folder.definition, cluster) or ""
     if identity not in written and not await cluster.nodes_running(name):
         # Also over that of an earlier attempt, which may have failed because of its settings.
         job.report(say("writing-definition"))

@@ -82,5 +82,5 @@ def own_files(machine: Machine, hardware: Hardware, cluster: ManagedCluster, *fo
 
 def require_disks(machines: Iterable[VirtualMachine]) -> None:
     """Raise Unreachable if the definition of a machine was not read yet, so that the job tries again later."""
-    if unknown := next((vm for vm in machines if not vm.uuid), None):
+    if unknown := next((vm for vm in machines if not (vm.is_hardware_known and vm.uuid)), None):
         raise Unreachable(say("disks-unknown", role=unknown.id))

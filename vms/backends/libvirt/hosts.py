@@ -1,6 +1,7 @@
 """Runs programs on the hosts of a cluster: queries to libvirt, and reading and writing shared files."""
 
 import asyncio
+import re
 from collections.abc import Container, Iterable, Mapping, Sequence
 
 from clusters.backends.base import Refused, Unreachable
@@ -16,6 +17,8 @@ VIRSH = ("virsh", "--connect", "qemu:///system")
 DEADLINE_S = 10.0
 NEW = ".console-new"  # the ending of a file until it is complete
 BUSY = "cannot acquire state change lock"
+NO_SUCH_MACHINE = re.compile("failed to get domain|Domain not found")
+NO_SUCH_FILE = re.compile("No such file or directory|Not a directory")
 NOT_RUNNING = frozenset({Power.OFF, Power.SAVED})
 
 
@@ -77,18 +80,29 @@ async def nodes_running(transports: Mapping[str, Transport], name: str, off: Con
     queries = (run(transport, argv) for transport in transports.values())
     machines = {}
     for node, answer in zip(transports, await asyncio.gather(*queries, return_exceptions=True), strict=True):
-        if isinstance(answer, Finished):
+        if not isinstance(answer, Finished):
+            if node not in off or not isinstance(answer, Unreachable):
+                raise answer
+        elif answer.code == 0 or NO_SUCH_MACHINE.search(answer.err):
             machines[node] = read_domstats(answer.out).get(name)
-        elif node not in off or not isinstance(answer, Unreachable):
-            raise answer
+        elif node not in off:
+            raise Unreachable(program_error(node, argv, answer).message)
     return [node for node, stats in machines.items() if stats is not None and stats.power not in NOT_RUNNING]
 
 
 async def nodes_defining(transports: Mapping[str, Transport], name: str) -> list[str]:
     """Return the names of the nodes where libvirt has its own definition of the machine, and might start it."""
     argv = (*VIRSH_READ, "list", "--all", "--persistent", "--name")
-    answers = await asyncio.gather(*(run(transport, argv) for transport in transports.values()))
-    return [node for node, answer in zip(transports, answers, strict=True) if name in answer.out.splitlines()]
+    answers = await asyncio.gather(*(output_of(transport, argv) for transport in transports.values()))
+    return [node for node, answer in zip(transports, answers, strict=True) if name in answer.splitlines()]
+
+
+def is_found(transport: Transport, argv: Sequence[str], finished: Finished) -> bool:
+    """Return whether a program found its file. Raises Refused if it has failed for another reason."""
+    if finished.code != 0 and NO_SUCH_FILE.search(finished.err):
+        return False
+    require_success(transport, argv, finished)
+    return True
 
 
 async def write_file(transport: Transport, path: str, text: str) -> None:

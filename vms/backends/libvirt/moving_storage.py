@@ -23,7 +23,7 @@ from vms.backends.libvirt.hardware import DiskFile, read_hardware
 from vms.backends.libvirt.jobs import Cancelled, Job
 from vms.backends.libvirt.managed_cluster import Machine, ManagedCluster, require
 from vms.backends.libvirt.offer_parsing import read_image
-from vms.backends.libvirt.shared_files import delete_files, exists
+from vms.backends.libvirt.shared_files import delete_files, exists, text_of
 from vms.backends.libvirt.volume_ties import update_ties
 from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.items import VirtualMachine
@@ -126,12 +126,12 @@ async def _prepare(planned: _Move, cluster: ManagedCluster) -> str:
     last changed. A copy from before that time is deleted."""
     host, source = cluster.host(planned.new, planned.disk.path), planned.disk.path
     changed = await _last_change(source, host)
-    former = (await hosts.run(host, ("cat", "--", planned.mark))).out.splitlines()
+    former = (await text_of(planned.mark, cluster) or "").splitlines()
     if former[:1] == [source] and (former[1:] == [changed] or planned.machine.host):
         return changed  # a running machine changes its disk, and may use the copy already
     if former[:1] == [source]:
         await hosts.output_of(host, ("sh", "-c", DISCARD_COPY, "discard", planned.new))
-    elif (await hosts.run(host, ("test", "-e", planned.new))).code == 0:
+    elif await exists(planned.new, cluster):
         raise Refused(say("file-exists", file=planned.new))
     folder = str(PurePosixPath(planned.new).parent)
     await hosts.output_of(host, ("mkdir", "-p", "--", folder))

@@ -4,10 +4,10 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from pathlib import PurePosixPath
 
-from clusters.domain.items import Disk, Node
+from clusters.domain.items import Disk, Node, VolumeAccess
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.domain.states import DiskUse
+from clusters.domain.states import AccessState, DiskUse
 from vms.backends.libvirt.domain_xml import Domain
 from vms.backends.libvirt.hardware import disk_name
 from vms.backends.libvirt.machines import Host, Subject
@@ -22,6 +22,16 @@ Item = HostOffer | StoredFile | UnclusteredMachine
 def shared_volumes(state: State) -> dict[str, str]:
     """Return the folders of the shared volumes, by the id of the disk."""
     return {disk.id: disk.path for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME and disk.path}
+
+
+def mounts_of(state: State) -> dict[str, set[str]]:
+    """Return the names of the nodes that have each shared volume mounted, by its folder."""
+    folders, names = shared_volumes(state), {node.id: node.name for node in state.all(Node)}
+    mounts = {folder.rstrip("/"): set[str]() for folder in folders.values()}
+    for access in state.all(VolumeAccess):
+        if access.state is AccessState.DIRECT and access.disk in folders and access.node in names:
+            mounts[folders[access.disk].rstrip("/")].add(names[access.node])
+    return mounts
 
 
 def volume_of(path: str, volumes: Mapping[str, str]) -> str:
@@ -48,7 +58,10 @@ def with_hardware(
 ) -> VirtualMachine:
     """Return the machine with the hardware from its definition. `running` is the definition of its present run."""
     if domain is None:
-        return vm
+        return replace(
+            vm, is_hardware_known=False, memory_mb=vm.memory_mb or None, cpus=vm.cpus or None, boot_order=None,
+            dvd=None, secure_boot=None,
+        )  # fmt: skip
     hardware = domain.hardware
     disks = tuple(
         VirtualDisk(
@@ -63,6 +76,7 @@ def with_hardware(
     )
     return replace(
         vm,
+        is_hardware_known=True,
         disk=disks[0].volume if disks else "",
         disks=disks,
         adapters=hardware.adapters,
@@ -81,6 +95,12 @@ def with_hardware(
         drift=tuple(message for message in vm.drift if message[0] not in _awaited(hardware.pending)),
         pending=tuple(_pending(domain, running)) if running and vm.power not in (Power.OFF, Power.SAVED) else (),
     )
+
+
+def with_definition_file(vm: VirtualMachine, path: str, volumes: Mapping[str, str]) -> VirtualMachine:
+    """Return the machine with its definition among its files, if none of its disks is on that shared volume."""
+    is_apart = volume_of(path, volumes) not in ("", *(disk.volume for disk in vm.disks))
+    return replace(vm, files=(*vm.files, path)) if is_apart else vm
 
 
 def _awaited(pending: Collection[str]) -> set[str]:
@@ -193,6 +213,7 @@ def _unclustered(
         listed.add(identity)
         running_on, power = _place(domain.name, hosts)
         owner = running_on or nodes.get(node or owners.get(identity, ""), "")
+        power = Power.UNKNOWN if owner and owner not in hosts else power
         vm = VirtualMachine(
             id=identity, name=domain.name, role="", uuid=domain.uuid, power=power, owner=owner,
             memory_mb=domain.hardware.startup_mb, cpus=domain.cpus or 1, guest_os=domain.guest_os,

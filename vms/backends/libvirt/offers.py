@@ -29,7 +29,7 @@ from vms.backends.libvirt.offer_parsing import (
     read_image,
     read_space,
 )
-from vms.backends.libvirt.storage import LONG_AGO, read_machine
+from vms.backends.libvirt.storage import LONG_AGO, domain_in, read_machine
 from vms.backends.libvirt.uefi_files import DESCRIPTIONS
 from vms.domain.items import FileType
 
@@ -93,8 +93,8 @@ class Offers:
     ) -> None:
         """Read the offers in the background if they are old. `volumes` are the folders of shared volumes by disk.
 
-        The first of the `readers` reads the volumes, as long as it responds. `known` are the definition files of roles,
-        which are not read again.
+        The first of the `readers` that has a volume mounted reads it. `known` are the definition files of roles, which
+        are not read again.
         """
         if self._task and self._task.done():
             self._task.result()  # raises unexpected errors
@@ -138,11 +138,7 @@ class Offers:
             bridges = ""
             with contextlib.suppress(ProgramMissing):
                 bridges = await _output(host, ("ip", "-json", "link", "show", "type", "bridge"))
-            names = (await _output(host, (*VIRSH_READ, "list", "--all", "--persistent", "--name"))).split("\n")
-            machines = {}
-            for name in [name for name in names if name][:MAX_MACHINES]:
-                if found := await read_machine(host, (*VIRSH_READ, "dumpxml", "--inactive", "--domain", name)):
-                    machines[name] = found
+            machines = await self._read_machines(host)
             self.nodes[host.node] = NodeOffer(
                 read_capabilities(supported, domain, firmware, not SHARED_FILE_SYSTEMS.isdisjoint(tpm_folder.split())),
                 tuple(name for name in networks.split("\n") if name),
@@ -150,22 +146,37 @@ class Offers:
                 machines,
             )
 
+    async def _read_machines(self, host: Transport) -> Mapping[str, Domain]:
+        """Return the machines that libvirt defines on the host. One that cannot be read keeps its last definition."""
+        before = self.nodes.get(host.node, NodeOffer()).machines
+        listed = await host.run((*VIRSH_READ, "list", "--all", "--persistent", "--name"), DEADLINE_S)
+        if listed.code != 0:
+            return before
+        machines = {}
+        for name in [name for name in listed.out.split("\n") if name][:MAX_MACHINES]:
+            argv = (*VIRSH_READ, "dumpxml", "--inactive", "--domain", name)
+            if found := await read_machine(host, argv) or before.get(name):
+                machines[name] = found
+        return machines
+
     async def _read_volumes(self, volumes: Mapping[str, str], readers: Sequence[str], known: Collection[str]) -> None:
         for disk in self.volumes.keys() - volumes.keys():
             del self.volumes[disk]
         for disk, path in volumes.items():
             for node in readers:
-                try:
-                    await self._read_volume(self._transports[node], disk, path, known)
-                    break
-                except TransportError:
-                    continue
+                with contextlib.suppress(TransportError):
+                    if await self._read_volume(self._transports[node], disk, path, known):
+                        break
 
-    async def _read_volume(self, host: Transport, disk: str, path: str, known: Collection[str]) -> None:
+    async def _read_volume(self, host: Transport, disk: str, path: str, known: Collection[str]) -> bool:
+        """Read a volume, and return whether the host could. Where it is not mounted, its folder is just empty."""
+        if not await _is_mounted(host, path):
+            return False
         size_mb, used_mb = read_space(await _output(host, ("df", "--block-size=1M", "--output=size,used", "--", path)))
-        if not size_mb:
-            return  # the volume is not mounted there
-        files = tuple(read_files(await _output(host, ("find", path, *FILES))))
+        found = await host.run(("find", path, *FILES), DEADLINE_S)  # also fails for one folder, such as lost+found
+        if not size_mb or (found.code != 0 and not found.out) or not await _is_mounted(host, path):
+            return False
+        files = tuple(read_files(found.out))
         before = self.volumes[disk].definitions if disk in self.volumes else {}
         definitions = await self._read_definitions(host, [file for file in files if file.path not in known], before)
         incomplete = frozenset(filter(None, (file.incomplete_machine for file in files)))
@@ -173,17 +184,18 @@ class Offers:
         self.used_mb |= {file.path: file.used_mb for file in files}
         await self._read_images(host, files)
         self.version += 1
+        return True
 
     async def _read_definitions(
         self, host: Transport, files: Iterable[FoundFile], before: Mapping[str, Domain]
     ) -> dict[str, Domain]:
         machines = {}
         for file in [file for file in files if file.is_definition][:MAX_MACHINES]:
-            if self._changed.get(file.path) == file.changed:
-                domain = before.get(file.path)
-            else:
-                domain = await read_machine(host, ("cat", "--", file.path))
-                self._changed[file.path] = file.changed
+            domain = before.get(file.path)
+            if self._changed.get(file.path) != file.changed:
+                finished = await host.run(("cat", "--", file.path), DEADLINE_S)
+                if finished.code == 0:
+                    domain, self._changed[file.path] = domain_in(finished.out), file.changed
             if domain and domain.name:
                 machines[file.path] = domain
         return machines
@@ -205,6 +217,10 @@ class Offers:
             finished = await host.run(argv, DEADLINE_S)
             if finished.code == 0 and (image := read_image(finished.out)):
                 self.images[argv[-1]] = image
+
+
+async def _is_mounted(host: Transport, folder: str) -> bool:
+    return (await host.run(("mountpoint", "--quiet", "--", folder), DEADLINE_S)).code == 0
 
 
 async def _output(host: Transport, argv: Sequence[str]) -> str:

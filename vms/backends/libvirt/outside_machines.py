@@ -42,4 +42,4 @@ def _outside(node: str, state: State, misplaced: Mapping[str, MisplacedMachine])
 
 
 def _uses_volumes(machine: VirtualMachine) -> bool:
-    return any(disk.volume for disk in machine.disks)
+    return not machine.is_hardware_known or any(disk.volume for disk in machine.disks)

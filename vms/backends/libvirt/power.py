@@ -14,6 +14,7 @@ from clusters.domain.operations import Phase, Task
 from vms.backends.libvirt import hosts
 from vms.backends.libvirt.domain_stats import read_domstats
 from vms.backends.libvirt.managed_cluster import ManagedCluster
+from vms.backends.libvirt.shared_files import delete_files
 from vms.domain.commands import DeleteSavedState, PauseMachine, ResetMachine, ResumeMachine
 from vms.domain.items import Power, VirtualMachine
 
@@ -38,7 +39,7 @@ async def submit(key: str, command: Command, cluster: ManagedCluster) -> None:
     if isinstance(command, DeleteSavedState):
         if machine.host is not None or not machine.saved:
             raise Refused(say("no-saved-state"))
-        await hosts.output_of(cluster.host(machine.saved), ("rm", "-f", "--", machine.saved))
+        await delete_files([machine.saved], cluster)
     else:
         host = machine.running_host()
         word, reached = PROGRAMS[type(command)]

@@ -22,8 +22,17 @@ exec "$@"
 
 
 async def exists(path: str, cluster: ManagedCluster) -> bool:
-    """Return whether the file exists. Raises Unreachable while its volume is not mounted."""
-    return (await _run(("test", "-e", path), volume_of(path, cluster.volumes), cluster)).code == 0
+    """Return whether the file exists. Raises Unreachable while its volume is not mounted, and Refused if its folder
+    cannot be read."""
+    argv = ("stat", "--format=%n", "--", path)
+    return hosts.is_found(cluster.host(path), argv, await _run(argv, volume_of(path, cluster.volumes), cluster))
+
+
+async def text_of(path: str, cluster: ManagedCluster) -> str | None:
+    """Return the content of a file, or None if there is no such file. Raises like `exists`."""
+    argv = ("cat", "--", path)
+    finished = await _run(argv, volume_of(path, cluster.volumes), cluster)
+    return finished.out if hosts.is_found(cluster.host(path), argv, finished) else None
 
 
 async def delete_files(paths: Iterable[str], cluster: ManagedCluster) -> None:

@@ -12,7 +12,7 @@ from vms.domain import sizing
 from vms.domain.commands import EvacuateVolume
 from vms.domain.items import VirtualMachine
 from vms.domain.storage_plans import evacuation_plan
-from vms.domain.volumes import machines_on
+from vms.domain.volumes import machines_on, unread_machines
 
 WORK = "evacuating"
 
@@ -29,7 +29,9 @@ def evacuate(engine: Engine, key: str, command: EvacuateVolume) -> None:
         engine.finish(key, reason)
         return
     roles = [machine.role for machine in machines_on(engine.facts, command.disk)]
-    engine.jobs[f"disk/{command.disk}"] = Job(key, WORK, volume=command.target, parts=roles, total=len(roles))
+    unread = [machine.role for machine in unread_machines(engine.facts) if machine.role not in roles]  # in a copy
+    job = Job(key, WORK, volume=command.target, parts=roles, failed=unread, total=len(roles) + len(unread))
+    engine.jobs[f"disk/{command.disk}"] = job
     advance(engine, command.disk)
 
 

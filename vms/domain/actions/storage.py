@@ -6,12 +6,14 @@ from clusters.domain.actions.storage import is_shared
 from clusters.domain.actions.submenus import MOVES
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
+from clusters.domain.name_lists import listed
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
 from vms.domain import conditions as vm
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.storage_plans import evacuation_plan, refusal
+from vms.domain.volumes import unread_machines
 
 
 def move_effects(state: State, key: Key) -> tuple[Message, ...]:
@@ -20,12 +22,13 @@ def move_effects(state: State, key: Key) -> tuple[Message, ...]:
 
 
 def evacuation_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return how many machines get another volume, and which fit on none."""
+    """Return how many machines get another volume, which fit on none, and whose disks are unknown."""
     plan = evacuation_plan(state, key.id)
     staying = ", ".join(move.machine.name for move in plan if not move.target)
     moving = say("machines-change-volume", count=sum(bool(move.target) for move in plan))
     left = (say("machines-stay-on-volume", machines=staying),) if staying else ()
-    return moving, say("storage-moves-in-use"), *left
+    unread = (say("machines-may-be-on-volume", machines=listed(found)),) if (found := unread_machines(state)) else ()
+    return moving, say("storage-moves-in-use"), *left, *unread
 
 
 ACTIONS = (
