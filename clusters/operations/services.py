@@ -359,12 +359,13 @@ def _require_no_conflict(cluster: Cluster, claimed: frozenset[Key], command: Com
     """Raise Busy if an open operation uses one of the objects. The lock on the ledger row prevents new claims.
 
     Changes of settings in the same request do not conflict. Each has its own claims, so that the object stays reserved
-    until the last of them has ended, in whatever order they end.
+    until the last of them has ended, in whatever order they end. The same command twice for one object does conflict.
     """
     for claim in Claim.objects.filter(cluster=cluster).select_related("operation"):
         key, other = Key(claim.kind, claim.key), claim.operation
         is_part = batch and other.batch == batch and {command.name, other.action} <= SETTINGS
-        if key in claimed and not is_part:
+        is_twice = other.action == command.name and Key(other.subject_kind, other.subject) == command.subject
+        if key in claimed and (is_twice or not is_part):
             raise Busy(other, key)
 
 
