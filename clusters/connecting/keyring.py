@@ -22,6 +22,7 @@ from django.conf import settings
 from django.views.decorators.debug import sensitive_variables
 
 from clusters.domain.messages import Message, say
+from clusters.domain.text_files import NotText, text_of
 
 KEY_BYTES = 32  # for AES-256-GCM
 NONCE_BYTES = 12  # the standard size for GCM; random, because far too few texts are encrypted for two equal ones
@@ -93,10 +94,10 @@ def read_keys() -> list[Key]:
             return keys
         raise Unreadable(say("credential-keys-unreadable", place="CLUSTERMGR_CREDENTIAL_KEYS"))
     try:
-        return _parse_keys(_file().read_text(encoding="ascii"), str(_file()))
+        return _parse_keys(text_of(_file().read_bytes()), str(_file()))
     except FileNotFoundError:
         return []
-    except (OSError, UnicodeDecodeError) as error:
+    except (OSError, NotText) as error:
         raise Unreadable(say("credential-keys-unreadable", place=_file())) from error
 
 

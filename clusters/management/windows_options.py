@@ -15,7 +15,7 @@ from clusters.backends.member_checks import ENDPOINT, HTTP, HTTPS, KERBEROS, NTL
 from clusters.connecting.credentials import Password
 from clusters.connecting.windows import authorities, entries
 from clusters.connecting.windows.forms import PasswordField
-from clusters.management.text_files import text_of
+from clusters.domain.text_files import NotText, text_of
 
 DEFAULTS: Mapping[str, Any] = {
     "password_file": "", "thumbprint": [], "authority": "", "http": False, "endpoint": "", "authentication": NTLM,
@@ -82,9 +82,9 @@ def password(file: str, account: str) -> Password:
         elif sys.stdin.isatty():
             text = getpass.getpass(_("Password of %(user)s: ") % {"user": account})
         else:
-            text = sys.stdin.read().removeprefix("\ufeff")
+            text = text_of(sys.stdin.buffer.read())
         text.encode()
-    except (UnicodeError, EOFError):
+    except (NotText, UnicodeError, EOFError):
         raise CommandError(_("The password cannot be read. Save it as text in UTF-8.")) from None
     line = text.rstrip("\r\n")
     if "\n" in line or not (entered := PasswordField().to_python(line)):

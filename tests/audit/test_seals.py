@@ -20,6 +20,7 @@ from clusters.domain.audit.findings import Finding, Kind
 from clusters.domain.audit_events import AuditEvent
 from clusters.models import AuditChain, AuditEntry
 from tests.audit.stored import write
+from tests.saved_forms import SAVED
 
 pytestmark = pytest.mark.django_db
 LONG_AGO = timezone.now() - timedelta(days=401)
@@ -155,6 +156,14 @@ def test_an_older_state_of_the_database_is_found_with_a_copy(tmp_path, form):
     assert "Entry 5: Removed" in checkaudit("--seal", seal)[1]
     write(2)
     assert "Entries 4 to 5: The copy has another seal." in checkaudit("--copy", copy)[1]
+
+
+@pytest.mark.parametrize("form", SAVED)
+def test_a_copy_is_read_as_windows_saves_it(tmp_path, form):
+    write(3)
+    lines = (f"{formats.json_line(row)}\n" for row in entries.read(AuditEntry.objects.all()))
+    (tmp_path / "copy").write_bytes(SAVED[form]("".join(lines)))
+    assert "Seals compared with the copy: 3." in checkaudit("--copy", tmp_path / "copy")[1]
 
 
 def test_a_copy_that_proves_nothing_is_an_error(tmp_path):

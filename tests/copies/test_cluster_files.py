@@ -46,7 +46,7 @@ def test_only_the_first_block_is_used():
     [
         (b"\r\n\r\ncluster\r\nvm one memory=lots\r\n", "line 4"),
         (b"cluster\ninclude other.txt\n", "line 2"),
-        (b"cluster\nvm caf\xe9\n", "line 2: a letter is not in UTF-8"),
+        (b"cluster\nvm caf\x81\n", "line 2: a letter is not in UTF-8"),
         (b"PK\x03\x04\0\0", "this is not text"),
         (b"# nothing\n", "cluster"),
         (b"cluster nodes=65\n", "64"),

@@ -136,3 +136,30 @@ def test_processors_are_read_as_spreadsheets_write_them(text: str) -> None:
 def test_other_numbers_of_processors_are_refused(text: str) -> None:
     with pytest.raises(ValueError, match=r"^"):
         READERS["cpus"](text)
+
+
+TWICE = "Name,Cluster,Notes\nDC-01,hv-ams,one\nDC-02,hv-ams,two\ndc-02,,three\nMON-01,hv-ams,four\nDC-02,ams,two"
+
+
+def test_the_preview_refuses_further_lines_of_a_machine_and_names_the_first(root: Client) -> None:
+    page = upload(root, TWICE.encode())
+    assert "3 virtual machines will change" in page
+    assert page.count("This virtual machine is already in line 3.") == 2
+
+
+def test_a_machine_that_is_twice_in_the_file_does_not_stop_the_import(root: Client) -> None:
+    result = root.post(IMPORT, {"text": TWICE, "agreed": "1", "token": "sheet"}).content.decode()
+    assert "3 requested, 2 refused." in result
+    notes = {row.subject_name: dict(row.command["values"])["notes"] for row in Operation.objects.all()}
+    assert notes == {"DC-01": "one", "DC-02": "two", "MON-01": "four"}
+
+
+@pytest.mark.parametrize("first", ["DC-02,", "DC-02,lots"])
+def test_a_second_line_is_also_refused_if_the_first_changes_nothing(root: Client, first: str) -> None:
+    page = upload(root, f"Name,Memory\n{first}\nDC-02,24".encode())
+    assert "0 virtual machines will change" in page
+    assert "already in line 2." in page
+
+
+def test_a_column_that_is_twice_in_the_file_is_named(root: Client) -> None:
+    assert "The column “Geheugen” is in the file twice." in upload(root, b"Name,Memory,Geheugen\nDC-02,24,32")

@@ -4,7 +4,6 @@ Files are read as people save them: in UTF-8, UTF-16 or Windows-1252, with comma
 any language of the console, in any order, and with blank lines.
 """
 
-import codecs
 import csv
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -23,6 +22,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.amounts import is_between
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message
+from clusters.domain.text_files import DamagedText, NotText, text_of
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.sheets.sheets import FORMULAS
@@ -38,7 +38,6 @@ from vms.forms.settings import SETTINGS, plain_lines, without_spaces
 from vms.presenters.words import OFFLINE_ACTIONS
 
 MAX_BYTES, MAX_LINES = 2 * 1024**2, 10_000
-UNREADABLE = "\N{REPLACEMENT CHARACTER}"
 NO_TABLE = lazy("This is not a CSV file. Save the table as CSV.")
 CLUSTER, NAME = lazy("Cluster"), lazy("Name")
 _SETTINGS = {setting.field: setting for setting in SETTINGS}
@@ -91,34 +90,21 @@ def read_lines(text: str, clusters: Sequence[Cluster]) -> list[SheetLine]:
         raise ValidationError(_("The file is empty."))
     (_number, head), *body = numbered
     columns = _columns(head)
-    machines = _machines(clusters)
-    return [_line(number, dict(zip(columns, row, strict=False)), machines) for number, row in body]
+    machines, first_lines = _machines(clusters), dict[tuple[int, str], int]()
+    return [_line(number, dict(zip(columns, row, strict=False)), machines, first_lines) for number, row in body]
 
 
 def decoded(raw: bytes) -> str:
     """Return the text of a file. Raises ValidationError if it is too large or no text."""
     if len(raw) > MAX_BYTES:
         raise ValidationError(_("The file is larger than %(size)s MB.") % {"size": MAX_BYTES // 1024**2})
-    if raw.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return raw.decode("utf-16", errors="replace")
     try:
-        text = raw.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        _refuse_damaged(raw.decode("utf-8", errors="replace"))
-        text = raw.decode("cp1252", errors="replace")
-    if "\0" in text:
-        raise ValidationError(NO_TABLE)
-    return text
-
-
-def _refuse_damaged(text: str) -> None:
-    """Raise ValidationError if as many letters outside ASCII could be read as not: then the file is in UTF-8 and
-    damaged, and not in Windows-1252."""
-    damaged, outside_ascii = text.count(UNREADABLE), sum(not letter.isascii() for letter in text)
-    if outside_ascii >= 2 * damaged:
-        number = text.count("\n", 0, text.index(UNREADABLE)) + 1
+        return text_of(raw)
+    except DamagedText as damaged:
         error = _("Line %(number)s contains a damaged character. Correct it, and save the file as UTF-8.")
-        raise ValidationError(error % {"number": number})
+        raise ValidationError(error % {"number": damaged.line}) from None
+    except NotText:
+        raise ValidationError(NO_TABLE) from None
 
 
 def _rows(text: str) -> list[list[str]]:
@@ -142,6 +128,10 @@ def _columns(head: Sequence[str]) -> list[str]:
     if not {column.field for column in COLUMNS} & set(columns):
         names = ", ".join(str(column.label) for column in COLUMNS)
         raise ValidationError(_("No column has settings. Use these headings: %(names)s.") % {"names": names})
+    for place, field in enumerate(columns):
+        if field and field in columns[:place]:
+            error = _("The column “%(name)s” is in the file twice. Remove one of them.")
+            raise ValidationError(error % {"name": _plain(head[place])})
     return columns
 
 
@@ -178,7 +168,10 @@ def _machines(clusters: Sequence[Cluster]) -> Machines:
     return machines
 
 
-def _line(number: int, cells: Mapping[str, str], machines: Machines) -> SheetLine:
+def _line(
+    number: int, cells: Mapping[str, str], machines: Machines, first_lines: dict[tuple[int, str], int]
+) -> SheetLine:
+    """`first_lines` collects the number of the first line of each machine."""
     texts = {field: _plain(cell) for field, cell in cells.items() if field}
     name, wanted = texts.get("name", ""), texts.get("cluster", "").casefold()
     namesakes = machines.get(name.casefold(), ())
@@ -187,6 +180,9 @@ def _line(number: int, cells: Mapping[str, str], machines: Machines) -> SheetLin
         several = _("Several clusters have this virtual machine. Add a column with the cluster.")
         return SheetLine(number, name, None, error=several if found else _("There is no such virtual machine."))
     cluster, vm, role = found[0]
+    if (first := first_lines.setdefault((cluster.pk, vm.id), number)) != number:
+        error = _("This virtual machine is already in line %(number)s. Keep one line for each virtual machine.")
+        return SheetLine(number, vm.name, cluster, error=error % {"number": first})
     changed = []
     for column in COLUMNS:
         text = texts.get(column.field)

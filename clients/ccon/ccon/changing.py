@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -11,6 +12,7 @@ from ccon.errors import DONE, FAILED, Problem, WrongUse
 from ccon.results import print_answer, tell_refusals
 from ccon.tables import details
 from ccon.terminal import printable, sentence, show, show_json, tell
+from ccon.text_files import input_line, input_text
 from ccon.waiting import finish
 
 
@@ -50,7 +52,7 @@ def _with_objects(call: Call, body: dict[str, Any]) -> dict[str, Any]:
 
 
 def _piped() -> list[str]:
-    return [line.strip("\ufeff\r\n") for line in sys.stdin if line.strip()]
+    return [line for line in re.split(r"[\r\n]", input_text()) if line.strip()]
 
 
 def _confirmation(action: str) -> str:
@@ -58,7 +60,7 @@ def _confirmation(action: str) -> str:
         raise WrongUse(f"{action} cannot be undone.", "Add --confirm with the name of the object.")
     sys.stderr.write(printable(f"{action} cannot be undone. Type the name of the object to confirm: "))
     sys.stderr.flush()
-    return sys.stdin.readline().strip()
+    return input_line().strip()
 
 
 def _forecast(answer: Mapping[str, Any]) -> Iterator[str]:

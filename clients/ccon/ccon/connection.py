@@ -15,6 +15,7 @@ from typing import Any
 from urllib.parse import quote, urlencode, urlsplit
 
 from ccon import VERSION
+from ccon.authorities import trusting
 from ccon.errors import Failure, Problem, Unreachable, WrongUse
 from ccon.settings import Settings, is_loopback
 
@@ -122,11 +123,7 @@ class Connection:
         if parts.scheme == "http":
             opener.add_handler(urllib.request.HTTPHandler())
             return opener
-        try:
-            context = ssl.create_default_context(cafile=self.settings.ca_file or None)
-        except OSError as error:
-            raise WrongUse(f"{self.settings.ca_file} is not a readable file with certificates (PEM).") from error
-        opener.add_handler(urllib.request.HTTPSHandler(context=context))
+        opener.add_handler(urllib.request.HTTPSHandler(context=trusting(self.settings.ca_file)))
         return opener
 
     def _unreachable(self, reason: object, *, may_have_arrived: bool) -> Unreachable:

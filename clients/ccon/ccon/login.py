@@ -12,12 +12,13 @@ from ccon.connection import Connection, segment
 from ccon.errors import DONE, WrongUse
 from ccon.files import settings_file
 from ccon.terminal import tell
+from ccon.text_files import input_line
 
 
 def login(call: Call) -> int:
     """Store the settings after the console has accepted them. The token is never an argument: others can see those."""
     url = settings.address(call.arguments[0] if call.arguments else settings.variable("CCON_URL") or _typed_address())
-    token = settings.token(getpass.getpass("Token: ") if sys.stdin.isatty() else sys.stdin.readline())
+    token = settings.token(getpass.getpass("Token: ") if sys.stdin.isatty() else input_line())
     if not token:
         raise WrongUse("No token was entered.", "Create one on the console's page Tokens.")
     ca_file = call.values.get("ca-file") or settings.variable("CCON_CA_FILE")

@@ -35,7 +35,7 @@ COMMON = (
     Option("cluster", "The cluster, as in the addresses of its pages; also -c or CCON_CLUSTER."),
     Option("json", "Print JSON, for programs.", SWITCH),
     Option("ids", "Print only ids, one on each line.", SWITCH),
-    Option("ca-file", "Trust the certificates in this PEM file; also CCON_CA_FILE."),
+    Option("ca-file", "Trust the certificates in this .pem or .cer file; also CCON_CA_FILE."),
     Option("help", "Explain the command.", SWITCH),
     Option("version", "Print the version of ccon.", SWITCH),
 )

@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 
 from ccon.errors import Failure, WrongUse
 from ccon.files import settings_file, write_private
+from ccon.text_files import file_text
 
 
 @dataclass(frozen=True)
@@ -97,12 +98,12 @@ def _trimmed(text: str) -> str:
 def _saved() -> Settings:
     path = settings_file()
     try:
-        stored = json.loads(path.read_text(encoding="utf-8-sig"))
+        stored = json.loads(file_text(path))
         is_public = os.name != "nt" and path.stat().st_mode & 0o077
         url, secret, cluster, ca_file = (stored.get(name, "").strip() for name in asdict(Settings()))
     except FileNotFoundError:
         return Settings()
-    except (OSError, ValueError, AttributeError) as error:
+    except (OSError, ValueError, AttributeError, WrongUse) as error:
         raise WrongUse(f"{path} cannot be read.", "Run: ccon login") from error
     if is_public:
         raise WrongUse(f"Other users have access to {path}, which contains your token.", f"Run: chmod 600 {path}")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import sys
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from pathlib import Path
@@ -12,6 +11,7 @@ from typing import Any
 from ccon.amounts import amount
 from ccon.errors import WrongUse
 from ccon.options import Option
+from ccon.text_files import file_text, input_text
 from ccon.times import moment
 
 YES_OR_NO = {**dict.fromkeys(("yes", "on", "true", "1"), True), **dict.fromkeys(("no", "off", "false", "0"), False)}
@@ -37,8 +37,8 @@ def json_of(source: str) -> Any:
     """Return the value of `--data`."""
     try:
         if source == "-":
-            return json.loads(sys.stdin.buffer.read())
-        return json.loads(Path(source[1:]).read_bytes() if source.startswith("@") else source)
+            return json.loads(input_text())
+        return json.loads(file_text(Path(source[1:])) if source.startswith("@") else source)
     except OSError as error:
         raise WrongUse(f"{source[1:]} cannot be read: {error.strerror}.") from error
     except ValueError as error:

@@ -1,6 +1,5 @@
 """Reads the certificates of an authority from the files that Windows exports."""
 
-import codecs
 import warnings
 from collections.abc import Callable
 from contextlib import suppress
@@ -10,6 +9,8 @@ from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives.serialization import Encoding, pkcs7
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
+
+from clusters.domain.text_files import NotText, text_of
 
 MAX_BYTES = 200_000
 READERS: tuple[Callable[[bytes], list[x509.Certificate]], ...] = (
@@ -22,9 +23,10 @@ READERS: tuple[Callable[[bytes], list[x509.Certificate]], ...] = (
 
 def read_authority(raw: bytes) -> str:
     """Return the certificates in the file as PEM, without anything else that it contains. Raises ValidationError."""
-    if raw.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        raw = raw.decode("utf-16", "replace").encode()
-    if certificates := _certificates(raw.removeprefix(codecs.BOM_UTF8)[:MAX_BYTES]):
+    raw = pem = raw[:MAX_BYTES]
+    with suppress(NotText):
+        pem = text_of(raw).encode()
+    if certificates := _certificates(raw) or _certificates(pem):
         return "".join(certificate.public_bytes(Encoding.PEM).decode() for certificate in certificates)
     raise ValidationError(
         _("This file contains no certificate. Export the certificate of the authority as a .cer, .pem or .p7b file.")

@@ -37,9 +37,9 @@ from clusters.domain.messages import say
 from clusters.domain.migration_transport import MigrationTransport
 from clusters.domain.patching.command import InvalidCommand, arguments
 from clusters.domain.states import RoleType
+from clusters.domain.text_files import NotText, text_of
 from clusters.management import windows_options
 from clusters.management.cluster_files import add_file
-from clusters.management.text_files import text_of
 from clusters.management.windows_steps import WindowsSteps
 from clusters.models import Cluster
 from clusters.operations import connections
@@ -360,12 +360,12 @@ def _require_transport(options: Mapping[str, Any]) -> None:
 def _key(file: str) -> PrivateKey:
     """Read a private key from a file or from standard input. Raises CommandError, which never contains the key."""
     try:
-        return sshkeys.read(sys.stdin.read() if file == "-" else text_of(Path(file).expanduser().read_bytes()))
+        return sshkeys.read(text_of(sys.stdin.buffer.read() if file == "-" else Path(file).expanduser().read_bytes()))
     except NoKey as error:
         raise CommandError(sentence(error.message)) from error
     except OSError as error:
         raise CommandError(_("%(file)s cannot be read.") % {"file": file}) from error
-    except UnicodeDecodeError as error:
+    except NotText as error:
         raise CommandError(_("%(file)s is not a text file, so it contains no SSH key.") % {"file": file}) from error
 
 

@@ -4,6 +4,7 @@ import gzip
 import re
 from argparse import ArgumentParser
 from collections.abc import Iterator
+from io import TextIOWrapper
 from itertools import chain
 from pathlib import Path
 from typing import Any
@@ -16,6 +17,7 @@ from clusters.domain.audit.formats import SEAL, link_in
 from clusters.domain.audit.seals import Link
 from clusters.domain.audit_events import AuditEvent
 from clusters.domain.legible import legible
+from clusters.domain.text_files import BEGINNING_BYTES, encoding_of
 from clusters.models import AuditEntry
 from clusters.presenters.words.audit import finding_text
 
@@ -77,8 +79,9 @@ def _links(path: Path) -> Iterator[Link]:
     """Yield the seals in the file. Raises CommandError if it has none."""
     is_empty = True
     try:
-        with (gzip.open if path.suffix == ".gz" else open)(path, "rt", encoding="utf-8", errors="replace") as file:
-            for link in filter(None, map(link_in, file)):
+        with gzip.GzipFile(path) if path.suffix == ".gz" else path.open("rb") as file:
+            lines = TextIOWrapper(file, encoding_of(file.peek(BEGINNING_BYTES)), errors="replace")
+            for link in filter(None, map(link_in, lines)):
                 is_empty = False
                 yield link
     except (OSError, EOFError) as error:

@@ -20,6 +20,7 @@ from django.utils.crypto import salted_hmac
 from clustermgr.environment import number, text
 from clustermgr.start import notes
 from clustermgr.web_address import web_address
+from clusters.domain.text_files import NotText, text_of
 from clusters.models import Cluster
 
 NAME = "admin"
@@ -40,7 +41,7 @@ class Command(BaseCommand):
         if not get_user_model().objects.exists():
             # Store the password first: if this fails, no administrator with an unknown password exists.
             write_password(password_file, secrets.token_urlsafe(_PASSWORD_BYTES))
-            User.objects.create_superuser(NAME, password=password_file.read_text(encoding="ascii").strip())
+            User.objects.create_superuser(NAME, password=_password_in(password_file))
             if not Cluster.objects.exists():
                 call_command("loaddemo")
         self.stdout.write(f"\nOpen      {web_address(options['host'], options['port'])}")
@@ -58,10 +59,17 @@ def write_password(path: Path, password: str) -> None:
 def login(password_file: Path) -> str:
     """Return how to sign in: with the generated password as long as it is in use."""
     user = User.objects.filter(username=NAME).first()
-    password = password_file.read_text(encoding="ascii").strip() if user and password_file.exists() else ""
+    password = _password_in(password_file) if user and password_file.exists() else ""
     if user and password and _has_password(user, password):
         return f"{NAME}, password {password} (kept in {password_file})"
     return "with your user name and password"
+
+
+def _password_in(path: Path) -> str:
+    try:
+        return text_of(path.read_bytes()).strip()
+    except NotText:
+        return ""
 
 
 def _has_password(user: User, password: str) -> bool:

@@ -3,7 +3,7 @@
 import asyncio
 import re
 from collections.abc import AsyncIterator
-from io import StringIO
+from io import BytesIO, StringIO, TextIOWrapper
 from pathlib import Path
 from typing import Any
 
@@ -158,7 +158,7 @@ async def test_unconfirmed_host_keys_are_printed_and_no_cluster_is_added(node: N
 
 
 async def test_a_private_key_can_be_read_from_standard_input(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("sys.stdin", StringIO((node.folder / "id").read_text()))
+    monkeypatch.setattr("sys.stdin", TextIOWrapper(BytesIO((node.folder / "id").read_text().encode("utf-16"))))
     await add(node, key_file="", store_key="-")
     assert await Credential.objects.acount() == 1
 

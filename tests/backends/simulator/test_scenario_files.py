@@ -59,13 +59,15 @@ def run(*files: Path, rewrite: bool = False) -> str:
         STORY.encode(),
         STORY.encode("utf-8-sig"),
         STORY.encode("utf-16"),
+        STORY.encode("utf-16-le"),
+        STORY.encode("cp1252"),
         STORY.replace("\n", "\r\n").encode("utf-16"),
         STORY.replace("\n", "\r\n").encode(),
         STORY.replace("memory=4g", "Memory=4GB").replace("csv vol1 on=N1", "Csv vol1 ON=n1").encode(),
         STORY.replace("----", "——").replace("  ", "\t").encode(),
         STORY.replace("live-migrate ", "live-migrate\xa0").encode(),
     ],
-    ids=["utf-8", "mark", "utf-16", "utf-16-crlf", "crlf", "case", "typography", "unbreakable"],
+    ids=["utf-8", "mark", "utf-16", "no-mark", "ansi", "utf-16-crlf", "crlf", "case", "typography", "unbreakable"],
 )
 def test_a_file_saved_by_windows_is_read(saved, tmp_path):
     file = tmp_path / "story.txt"
@@ -75,7 +77,7 @@ def test_a_file_saved_by_windows_is_read(saved, tmp_path):
 
 @pytest.mark.parametrize(
     ("raw", "line"),
-    [(STORY.encode("cp1252"), 1), ("cluster\n# ë\n".encode("cp1252"), 2), (STORY.encode("utf-16-le"), 1)],
+    [(b"PK\3\4\0\0", 1), ("cluster\n# ü\n".encode("cp850"), 2), ("# ë\n\n".encode() + "# ë".encode("cp1252"), 3)],
 )
 def test_a_file_in_another_encoding_is_refused_with_the_line(raw, line):
     with pytest.raises(ScenarioError, match=f"line {line}: .* UTF-8"):
@@ -84,7 +86,7 @@ def test_a_file_in_another_encoding_is_refused_with_the_line(raw, line):
 
 def test_the_next_file_runs_after_a_refused_one(tmp_path, capsys):
     bad, good = tmp_path / "bad.txt", tmp_path / "good.txt"
-    bad.write_bytes(STORY.encode("cp1252"))
+    bad.write_bytes(b"PK\3\4\0\0")
     good.write_text(STORY, encoding="utf-8")
     out = StringIO()
     with pytest.raises(CommandError, match=": 1\\."):

@@ -53,7 +53,8 @@ def scripted(monkeypatch, tmp_path):
 @pytest.fixture
 def run(scripted, clock, capsys, monkeypatch):
     def run_line(line, stdin=""):
-        monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(stdin.encode()), encoding="utf-8"))
+        raw = stdin if isinstance(stdin, bytes) else stdin.encode()
+        monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(raw), encoding="utf-8"))
         return Result(main(shlex.split(line)), *capsys.readouterr())
 
     return run_line

@@ -1,10 +1,12 @@
 """The token reaches only its own console, and only its owner can read it."""
 
+import re
 import ssl
 from datetime import UTC, datetime, timedelta
 from ipaddress import ip_address
 
 import pytest
+from ccon.authorities import trusting
 from ccon.errors import WrongUse
 from ccon.files import settings_file
 from ccon.settings import address
@@ -14,6 +16,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from tests.clients.command_line.scripted_api import Answer, ScriptedApi
+from tests.saved_forms import SAVED
 
 
 @pytest.fixture
@@ -79,6 +82,36 @@ def test_a_certificate_is_trusted_only_with_its_ca_file(run, monkeypatch, tmp_pa
         assert "--ca-file" in run("api GET me").err
         assert (run(f"api GET me --ca-file {pem}.missing").code, api.received) == (2, [])
         assert run(f"api GET me --ca-file {pem}").code == 0
+
+
+@pytest.mark.parametrize("form", [*SAVED, "binary"])
+def test_the_ca_file_is_read_as_windows_saves_it(tmp_path, form):
+    pem = re.search("(?s)-+BEGIN CERT.*END CERTIFICATE-+", _own_certificate(tmp_path / "own.pem").read_text())[0]
+    binary = ssl.PEM_cert_to_DER_cert(pem)
+    (tmp_path / "ca").write_bytes(binary if form == "binary" else SAVED[form](f"Zürich\n{pem}\n"))
+    assert trusting(str(tmp_path / "ca")).cert_store_stats()["x509"] == 1
+
+
+@pytest.mark.parametrize("raw", [b"", b"text", "text".encode("utf-16"), b"PK\3\4\0"])
+def test_a_ca_file_without_certificates_trusts_nothing(tmp_path, raw):
+    (tmp_path / "ca").write_bytes(raw)
+    with pytest.raises(WrongUse, match="contains no certificate"):
+        trusting(str(tmp_path / "ca"))
+
+
+@pytest.mark.parametrize("form", SAVED)
+def test_token_and_settings_are_read_as_windows_saves_them(login, run, scripted, form):
+    assert run(f"login {scripted.url} -c berlin", stdin=SAVED[form]("ccon_2_stored\nmore\n")).code == 0
+    settings_file().write_bytes(SAVED[form](settings_file().read_text()))
+    run("show machine A")
+    assert scripted.received[-1].headers["Authorization"] == "Bearer ccon_2_stored"
+
+
+@pytest.mark.parametrize("form", SAVED)
+def test_names_and_data_are_read_as_windows_saves_them(run, scripted, tmp_path, form):
+    (tmp_path / "data").write_bytes(SAVED[form]('{"reason": "café"}\n'))
+    run(f"configure --stdin --data @{tmp_path}/data", stdin=SAVED[form]("Zürich 1\n\nweb\n"))
+    assert scripted.received[-1].body == {"objects": ["Zürich 1", "web"], "reason": "café"}
 
 
 def _own_certificate(path):

@@ -3,7 +3,7 @@
 import getpass
 import re
 import sys
-from io import StringIO
+from io import BytesIO, StringIO, TextIOWrapper
 
 import pytest
 from django.core.management import CommandError, call_command
@@ -14,12 +14,16 @@ from tests.connecting.windows.wizard import thumbprint
 from tests.winlab.lab import USER
 
 
+def piped(text, encoding="utf-8"):
+    return TextIOWrapper(BytesIO(text.encode(encoding)))
+
+
 @pytest.fixture
 def add(db, windows, monkeypatch):
     """Return a function that runs the command with the password on standard input, and returns its output."""
 
     def run(*arguments, node="N1.contoso.test", password=None):
-        monkeypatch.setattr(sys, "stdin", password or StringIO(f"{windows.password}\n"))
+        monkeypatch.setattr(sys, "stdin", password or piped(f"{windows.password}\r\n", "utf-16"))
         output = StringIO()
         usual = ("lab", "--backend", "windows", "--node", node, "--user", USER)
         call_command("addcluster", *usual, *map(str, arguments), stdout=output, stderr=output)
@@ -78,8 +82,8 @@ def test_http_with_another_address_and_a_prompt(add, windows, dns, monkeypatch):
 
 @pytest.mark.simulation
 def test_a_script_that_repeats_a_wrong_password_sends_it_once(add, windows):
-    assert "Windows refused the account" in error_of(add, "--http", password=StringIO("wrong"))
-    assert "--retry-password" in error_of(add, "--http", password=StringIO("wrong"))
+    assert "Windows refused the account" in error_of(add, "--http", password=piped("wrong"))
+    assert "--retry-password" in error_of(add, "--http", password=piped("wrong"))
     assert windows.total("refused_logons") == 1
     windows.password = "wrong"
     assert "LAB was added." in add("--http", "--retry-password")
