@@ -76,15 +76,15 @@ def store(cluster: Cluster, observed: State, *, with_incident: bool = True) -> N
         sample_incident.store(cluster, with_ids(sample_incident.incident()))
 
 
-def with_ids(value):
-    """Return a value of the sample cluster with the ids of Windows."""
+def with_ids(value, ids=IDS):
+    """Return a value of the sample cluster with other ids, by default those of Windows."""
     if is_dataclass(value):
         names = (field.name for field in fields(value) if field.name not in NO_IDS)
-        return replace(value, **{name: with_ids(getattr(value, name)) for name in names})
+        return replace(value, **{name: with_ids(getattr(value, name), ids) for name in names})
     if isinstance(value, tuple):
-        parts = map(with_ids, value)
+        parts = (with_ids(part, ids) for part in value)
         return value._make(parts) if hasattr(value, "_make") else tuple(parts)
-    return IDS.get(value, value) if isinstance(value, str) and not isinstance(value, Enum) else value
+    return ids.get(value, value) if isinstance(value, str) and not isinstance(value, Enum) else value
 
 
 def _as_reported(item, build):

@@ -23,7 +23,7 @@ from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.unread import has_unread_dependencies, has_unread_owners
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import choice_label
-from clusters.presenters.words.fields import TYPED
+from clusters.presenters.words.references import field_with_names
 
 Read = Callable[[State, Key], Any]
 
@@ -158,10 +158,8 @@ def value_text(question: Question, value: Any, names: Mapping[str, str]) -> str:
         return choice_label(question.name, str(int(value)) if isinstance(value, int) else str(value))
     if question.answer is Answer.FLAG:
         return _("Yes") if value in (True, "on") else _("No")
-    if question.name in TYPED:
-        return str(value)
-    parts = value if isinstance(value, tuple) else str(value).split(",")
-    return ", ".join(names.get(part.strip(), part.strip()) for part in map(str, parts))
+    text = ", ".join(map(str, value)) if isinstance(value, tuple) else str(value)
+    return field_with_names(question.name, text, names)
 
 
 def _value(question: Question, action: Action, state: State, key: Key) -> Any:

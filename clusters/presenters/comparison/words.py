@@ -18,6 +18,7 @@ from clusters.domain.log import field_text
 from clusters.domain.state import State
 from clusters.presenters.words import actions, values
 from clusters.presenters.words.fields import FIELDS, VALUES, field_word, value_word
+from clusters.presenters.words.references import REFERENCES
 
 TOPICS: dict[Topic, Promise] = {
     Topic.SETTINGS: lazy("Settings"), Topic.NODES: lazy("Nodes"), Topic.HARDWARE: lazy("Hardware"),
@@ -47,12 +48,6 @@ WHEN_EMPTY: dict[str, Promise] = {
     "possible_owners": lazy("All nodes"), "preferred_owners": lazy("any node"), "failover_threshold": lazy("Default"),
     "startup_count": lazy("All"),
 }  # fmt: skip
-REFERENCES = {
-    "owner": "node", "current_host": "node", "preferred_owners": "node", "possible_owners": "node", "role": "role",
-    "members": "role", "providers": "set", "depends_on": "resource", "depends_on_any": "resource", "disk": "disk",
-    "network": "network", "protected_network": "network",
-}  # fmt: skip
-"""Fields with ids, and the kind of their objects."""
 AMOUNTS = ("memory_mb", "memory_min_mb", "memory_max_mb", "capacity_mb")
 CHOICES = ("assigned_vote", "rule_type", "strength", *QUESTIONS.values())
 

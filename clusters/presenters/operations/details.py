@@ -21,6 +21,7 @@ from clusters.presenters.until_moment import happened
 from clusters.presenters.words import events, states
 from clusters.presenters.words.fields import field_word, value_word
 from clusters.presenters.words.names import Names
+from clusters.presenters.words.references import field_with_names
 from clusters.presenters.words.sentences import original_message, sentence
 
 Remedy = tuple[str, str]
@@ -60,8 +61,8 @@ def _changes(subject: Subject) -> QuerySet[Transition]:
 
 
 def _before_and_after(change: Transition, names: Names) -> str:
-    texts = (names.get(value) or value_word(change.kind, change.what, value) for value in (change.before, change.after))
-    return " → ".join(texts)
+    texts = (value_word(change.kind, change.what, value) for value in (change.before, change.after))
+    return " → ".join(field_with_names(change.what, text, names) for text in texts)
 
 
 def _figure(subject: Subject, name: str, value: str) -> Fact:

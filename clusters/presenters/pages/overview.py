@@ -32,6 +32,7 @@ from clusters.presenters.pages.validation import mark_of
 from clusters.presenters.protections import ProtectionLine, protected_objects_text, protection_line
 from clusters.presenters.words import states, values
 from clusters.presenters.words.names import Names, names_of
+from clusters.presenters.words.references import field_with_names
 from clusters.presenters.words.resources import type_text
 from clusters.presenters.words.sentences import sentence
 from clusters.runs.validation import run_of
@@ -166,7 +167,7 @@ def _properties(info: ClusterInfo | None, names: Names) -> Facts:
     facts = tuple(
         Fact(
             name,
-            (names.get(value, value) if name == "LowerQuorumPriorityNodeId" else value) or "–",
+            field_with_names(name, value, names) or "–",
             hint="" if has_effect(info, name) else _("not simulated"),
         )
         for name, value in info.properties

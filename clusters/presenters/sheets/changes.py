@@ -9,8 +9,9 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.commands.values import setting_text
 from clusters.models import Change, Operation, Resource, Transition
-from clusters.presenters.words.fields import TYPED, VALUES, field_word, value_word
+from clusters.presenters.words.fields import VALUES, field_word, value_word
 from clusters.presenters.words.names import Names
+from clusters.presenters.words.references import field_with_names
 
 NEW_OBJECTS = frozenset({"clusters.create-role", "clusters.add-resource", "clusters.add-share"})
 """Commands whose fields are all settings of a new object."""
@@ -112,9 +113,7 @@ def _values(command: Mapping[str, Any]) -> dict[str, Any]:
 
 def _value_text(kind: str, field: str, value: Any, names: Names) -> str:
     """Return the text of a value."""
-    if field in TYPED and value:
-        return str(value)
     # Settings of a virtual machine belong to operations on its role, so the kind may differ.
     kind = kind if (kind, field) in VALUES else next((candidate for candidate, name in VALUES if name == field), kind)
     text = value_word(kind, field, str(value).lower() if isinstance(value, bool) else value)
-    return ", ".join(names.get(part.strip(), part.strip()) for part in text.split(","))
+    return field_with_names(field, text, names)

@@ -17,7 +17,8 @@ from clusters.domain.messages import Message
 from clusters.ledger.masked_numbers import numbers_of
 from clusters.models import Cluster
 from clusters.presenters.words.copies import marked_name
-from clusters.presenters.words.sentences import OBJECTS, sentence
+from clusters.presenters.words.references import OBJECT_PARAMETERS
+from clusters.presenters.words.sentences import sentence
 
 MAX_LETTERS = 32  # of a name that is not masked
 MASKED: Mapping[str, Promise] = {
@@ -116,4 +117,4 @@ def _contains_only_figures(message: Message | Mapping[str, Any] | None) -> bool:
     if not message:
         return True
     params = message.params if isinstance(message, Message) else message.get("params", ())
-    return all(str(value).isdecimal() and name not in OBJECTS for name, value in params)
+    return all(str(value).isdecimal() and name not in OBJECT_PARAMETERS for name, value in params)

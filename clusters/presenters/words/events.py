@@ -11,7 +11,8 @@ from clusters.domain.legible import legible
 from clusters.models import LogEntry
 from clusters.presenters.words.catalogue.eventlog import EVENTS, WITH_PARAMETER
 from clusters.presenters.words.durations import parameter
-from clusters.presenters.words.sentences import OBJECTS, REASONS, _Params, reasons
+from clusters.presenters.words.references import parameter_with_name
+from clusters.presenters.words.sentences import REASONS, _Params, reasons
 
 LOGS: dict[str, Promise] = {"system": lazy("System"), "operational": lazy("Operational")}
 """Names of the logs that cluster events are in. `vms` adds its own."""
@@ -71,5 +72,4 @@ def event_text(entry: LogEntry, names: Mapping[str, str]) -> str:
 
 
 def parameter_text(name: str, value: str, names: Mapping[str, str]) -> str:
-    is_figure = value.isdecimal() and name not in OBJECTS  # nodes can have numbers as ids
-    return parameter(name, value if is_figure else names.get(value, legible(value)))
+    return parameter(name, parameter_with_name(name, value, names))

@@ -19,11 +19,6 @@ if TYPE_CHECKING:
 
 Format = Callable[[Any], str]
 
-TYPED = frozenset(
-    "name new_name notes tags site anti_affinity share account runs access_name address folder description".split()
-)
-"""Fields with a text that users typed. It may look like the id of an object, which is often its first name."""
-
 FIELDS: dict[str, _StrPromise] = {
     "name": lazy("name"),
     "cluster": lazy("cluster"),

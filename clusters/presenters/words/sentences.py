@@ -16,6 +16,7 @@ from clusters.domain.messages import Message, from_parameter
 from clusters.domain.original_texts import ORIGINAL, original_texts
 from clusters.domain.renamed_codes import current_code
 from clusters.presenters.words.durations import IN_SECONDS, parameter
+from clusters.presenters.words.references import parameter_with_name
 
 Sentences = dict[str, Promise]
 ParameterTexts = dict[tuple[str, str], Callable[[str], str]]
@@ -23,13 +24,6 @@ ParameterTexts = dict[tuple[str, str], Callable[[str], str]]
 CATALOGUE: Sentences = {}
 PARAMETER_TEXTS: ParameterTexts = {}
 """By code and parameter: the function that returns the text of a value, for example of a state."""
-
-OBJECTS = frozenset({
-    "node", "nodes", "role", "roles", "source", "target", "owner", "host", "behind", "by", "disk", "resource",
-    "resources", "network", "machine", "object", "subject",
-})  # fmt: skip
-"""Parameters that contain ids of objects. In other parameters, a number is not an id."""
-
 
 REASONS = "why"
 """The parameter that contains other messages (`to_parameter`)."""
@@ -105,7 +99,7 @@ def _parameter_text(code: str, name: str, value: str, names: Mapping[str, str]) 
         return PARAMETER_TEXTS[code, name](value)
     if name in IN_SECONDS:
         return parameter(name, value)
-    if value.isdecimal() and name not in OBJECTS:
-        return int(value) if name == "count" else value
+    if name == "count" and value.isdecimal():
+        return int(value)
     # The ids of one object, or of several with commas between them.
-    return ", ".join(names.get(part.strip(), legible(part.strip())) for part in value.split(","))
+    return ", ".join(parameter_with_name(name, part.strip(), names) for part in value.split(","))
