@@ -1,5 +1,6 @@
 """A request that is too large closes its connection before it is read completely."""
 
+import tracemalloc
 from collections.abc import Iterator
 from typing import Any
 
@@ -75,6 +76,19 @@ def test_a_request_of_normal_size_is_accepted(client: Client) -> None:
     client.send(headers(1000) + b"x" * 1000)
     assert not client.is_refused
     assert client.requests
+
+
+def test_the_server_does_not_read_an_uploaded_file_into_memory(client: Client) -> None:
+    body = b'--B\r\nContent-Disposition: form-data; name="file"\r\n\r\n' + b"vm \n" * 100_000 + b"\r\n--B--\r\n"
+    client.send(headers(len(body)).replace(b"Host:", b"Content-Type: multipart/form-data; boundary=B\r\nHost:"))
+    tracemalloc.start()
+    try:
+        client.send(body)
+        peak = tracemalloc.get_traced_memory()[1]
+    finally:
+        tracemalloc.stop()
+    assert client.requests
+    assert peak < 2 * len(body)
 
 
 def test_an_address_that_is_too_long_gets_an_error(client: Client) -> None:

@@ -24,6 +24,10 @@ class LimitedRequest(WebRequest):  # type: ignore[misc]
     _refused = False
     _has_file = False
 
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        # Django reads the forms. Twisted would read them first, with up to 26 times their size in memory.
+        super().__init__(*args, **kwargs, parsePOSTFormSubmission=False)
+
     def gotLength(self, length: int | None) -> None:
         """Check the length in the header."""
         super().gotLength(length)
