@@ -2,13 +2,15 @@
 
 import asyncio
 import logging
+import secrets
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 
 from asgiref.sync import async_to_sync
 from channels.layers import get_channel_layer
 from django.conf import settings
+from django.contrib.sessions.models import Session
 from django.db import Error, connection, transaction
 from django.urls import reverse
 from django.utils import timezone
@@ -20,13 +22,14 @@ from clusters.alerts import outbox
 from clusters.forwarding.states import receiver_states, seal_state
 from clusters.ledger import lease
 from clusters.ledger.sources import MAIN, has_current_data
-from clusters.models import AlertAddress, Cluster, Ledger, Source
+from clusters.models import AlertAddress, Cluster, Source
 from clusters.presenters.current_state import load_states_once
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
 RESPONSE_SECONDS = 2  # the longest that the page waits for the channel layer
+TRIAL_BYTES = 256 * 1024  # more than an action writes: a full disk may still have room for a single row
 
 log = logging.getLogger(__name__)
 
@@ -68,13 +71,22 @@ def _warning() -> StateMark:
 def _database() -> Part:
     product = "PostgreSQL" if connection.vendor == "postgresql" else "SQLite"
     try:
-        with transaction.atomic():
-            Ledger.objects.filter(pk=0).update(horizon=0)  # changes no row, but fails if the database is read-only
+        _write_and_delete()
     except Error as error:
         log.error("The health page cannot write to the database: %s", error)
         return Part("database", _("Database"), _fault(), database_fault(error))
     text = _("The console can read and write its database (%(product)s).") % {"product": product}
     return Part("database", _("Database"), _works(), text)
+
+
+def _write_and_delete() -> None:
+    """Store data, as a session that has expired. In two transactions, because SQLite never writes what one undoes."""
+    data = secrets.token_urlsafe(TRIAL_BYTES)  # random, because PostgreSQL compresses texts
+    expired = datetime.fromtimestamp(0, UTC)
+    with transaction.atomic():
+        Session.objects.create(session_key=secrets.token_hex(16), session_data=data, expire_date=expired)
+    with transaction.atomic():
+        Session.objects.filter(expire_date=expired).delete()
 
 
 def _channel_layer() -> Part:

@@ -7,6 +7,7 @@ from html import unescape
 import pytest
 from channels.layers import get_channel_layer
 from django.contrib.auth.models import User
+from django.contrib.sessions.models import Session
 from django.db import connection
 from django.test import Client
 from django.utils import timezone
@@ -94,6 +95,23 @@ def test_a_read_only_database_is_a_fault(root: Client, controlled: Cluster) -> N
         finally:
             cursor.execute("PRAGMA query_only = OFF")
     assert shown["Database"] == "The console cannot write to its database: the database is read-only. Fault"
+
+
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite can be made full for one connection")
+@pytest.mark.django_db(transaction=True)
+def test_a_full_disk_is_a_fault_until_there_is_room_again(root: Client) -> None:
+    with connection.cursor() as cursor:
+        cursor.execute("VACUUM")
+        (most,) = cursor.execute("PRAGMA max_page_count").fetchone()
+        (used,) = cursor.execute("PRAGMA page_count").fetchone()
+        cursor.execute(f"PRAGMA max_page_count = {used + 4}")
+        try:
+            shown = parts(root)
+        finally:
+            cursor.execute(f"PRAGMA max_page_count = {most}")
+    assert shown["Database"] == "The disk of the database is full. Fault"
+    assert parts(root)["Database"].endswith("OK")
+    assert Session.objects.count() == 1
 
 
 @pytest.mark.parametrize("works", [True, False])
