@@ -1,22 +1,22 @@
 """The nodes that cannot run a role, by everything that Pacemaker considers for a single node. Pure.
 
-The reasons of stopped roles, the targets of moves, drains and forecasts use this. `nodes` tells whether a node accepts
-roles at all.
+The reasons of stopped roles, the targets of moves, drains and forecasts use this. `against_node` tells whether a node
+accepts roles at all.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from dataclasses import replace
 
 from clusters.backends.pacemaker.parsing.constraints import constraints_of
 from clusters.backends.pacemaker.parsing.document import parse_bool
-from clusters.backends.pacemaker.parsing.monitor import Ban, Unit
+from clusters.backends.pacemaker.parsing.monitor import Ban, ReportedNode, Unit
 from clusters.backends.pacemaker.parsing.node_attributes import STRATEGY
 from clusters.backends.pacemaker.parsing.node_bans import is_node_ban
 from clusters.backends.pacemaker.parsing.node_views import View
 from clusters.backends.pacemaker.state import agent_errors, allowed_nodes, capacity, failure_policy
 from clusters.backends.pacemaker.state.clones import configured_id
 from clusters.backends.pacemaker.state.moves import is_console_move
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.scores import INFINITY
 
 Reasons = Iterator[tuple[str, Message]]
@@ -29,7 +29,8 @@ def exclusions(unit: Unit, view: View, ignores: Test = is_console_move) -> dict[
     """Return the nodes that cannot run the role, by name, each with the first reason. Constraints whose id `ignores`
     accepts do not count."""
     reasons: dict[str, Message] = {}
-    for node, reason in (*_own_reasons(unit, view, ignores), *_reasons_of_partners(unit, view)):
+    own = tuple(_own_reasons(unit, view, ignores))
+    for node, reason in (*own, *_reasons_of_partners(_deciding_partners(unit, view, dict(own)), view)):
         reasons.setdefault(node, reason)
     return reasons
 
@@ -42,6 +43,19 @@ def refusing_nodes(unit: Unit, view: View) -> tuple[Message, ...]:
     named = {dict(node.params)["node"] for node in failed} | _impossible_owners(unit, view)
     reasons = ((ids[node], reason) for node, reason in exclusions(unit, view).items() if node in ids)
     return (*failed, *(_with_node(reason, node) for node, reason in reasons if node not in named))
+
+
+def against_node(node: ReportedNode) -> Message:
+    """Return why the node accepts no roles, or NOTHING."""
+    if node.online is not True or node.unclean is not False or node.pending is not False:
+        return say("why-node-offline", node=node.name)
+    if node.shutdown is True:
+        return say("node-shutting-down", node=node.name)
+    if node.standby is not False:
+        return say("why-node-standby", node=node.name)
+    if node.closed_for:
+        return say("why-node-paused", node=node.name)
+    return say("why-node-maintenance", node=node.name) if node.maintenance is not False else NOTHING
 
 
 def _with_node(reason: Message, node: str) -> Message:
@@ -98,9 +112,22 @@ def _unhealthy(names: frozenset[str], view: View) -> Reasons:
         yield from ((node, say("why-node-unhealthy", node=node, option=option)) for node in ill)
 
 
-def _reasons_of_partners(unit: Unit, view: View) -> Reasons:
-    """Return the nodes where a role cannot run that must run on the same node."""
-    for partner in _partners(unit, view):
+def _deciding_partners(unit: Unit, view: View, excluded: Container[str]) -> list[Unit]:
+    """Return the partners that keep the role from nodes. `excluded` are the nodes that it cannot use anyway.
+
+    Followers that are stopped count only if they leave the role a node: otherwise Pacemaker starts it without them.
+    Running ones always count, because they would stop if the role moved to a node that they cannot use."""
+    partners = list(_partners(unit, view, with_stopped_followers=True))
+    if all(partner.nodes for partner in partners):
+        return partners
+    shared = dict(_reasons_of_partners(partners, view))
+    left = (node for node in view.monitor.nodes if node.name not in excluded and node.name not in shared)
+    return list(_partners(unit, view, with_stopped_followers=False)) if all(map(against_node, left)) else partners
+
+
+def _reasons_of_partners(partners: Iterable[Unit], view: View) -> Reasons:
+    """Return the nodes where one of these roles cannot run."""
+    for partner in partners:
         if partner.id not in view.excluded:
             view.excluded[partner.id] = frozenset()  # ends circles of clones
             is_spread = partner.kind in SPREAD
@@ -110,7 +137,7 @@ def _reasons_of_partners(unit: Unit, view: View) -> Reasons:
             yield node, say("why-partner-excluded", node=node, role=partner.id)
 
 
-def _partners(unit: Unit, view: View) -> Iterator[Unit]:
+def _partners(unit: Unit, view: View, *, with_stopped_followers: bool) -> Iterator[Unit]:
     """Return the roles that must run on the same node, directly or through others.
 
     A role also stays away from nodes where those that follow it cannot run. The instances of a clone do not."""
@@ -124,6 +151,8 @@ def _partners(unit: Unit, view: View) -> Iterator[Unit]:
             is_follower = colocation.follower in names
             other = view.unit_of(colocation.leader if is_follower else colocation.follower)
             if other is None or other.id in seen or (not is_follower and {present.kind, other.kind} & SPREAD):
+                continue
+            if not (is_follower or other.nodes or with_stopped_followers):
                 continue
             seen.add(other.id)
             yield other

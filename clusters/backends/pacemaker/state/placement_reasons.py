@@ -17,7 +17,7 @@ from clusters.backends.pacemaker.parsing.node_views import View
 from clusters.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
 from clusters.backends.pacemaker.state import capacity, fencing, promotions
 from clusters.backends.pacemaker.state.allowed_nodes import scores
-from clusters.backends.pacemaker.state.exclusions import bans, exclusions, names_of
+from clusters.backends.pacemaker.state.exclusions import against_node, bans, exclusions, names_of
 from clusters.backends.pacemaker.state.moves import is_console_move
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.scores import INFINITY, score_text
@@ -129,19 +129,6 @@ def _refusals(unit: Unit, view: View, explained: bool) -> Iterator[tuple[Reporte
 
 def _no_constraint(identity: str) -> bool:
     return False
-
-
-def against_node(node: ReportedNode) -> Message:
-    """Return why the node accepts no roles, or NOTHING."""
-    if node.online is not True or node.unclean is not False or node.pending is not False:
-        return say("why-node-offline", node=node.name)
-    if node.shutdown is True:
-        return say("node-shutting-down", node=node.name)
-    if node.standby is not False:
-        return say("why-node-standby", node=node.name)
-    if node.closed_for:
-        return say("why-node-paused", node=node.name)
-    return say("why-node-maintenance", node=node.name) if node.maintenance is not False else NOTHING
 
 
 def _negative_score(node: ReportedNode, unit: Unit, view: View) -> Message:
