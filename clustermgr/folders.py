@@ -7,6 +7,7 @@ from clustermgr.environment import SettingError, text
 
 PACKAGE = Path(__file__).resolve().parent
 CHECKOUT = PACKAGE.parent
+DATABASE_FILE, SECRET_KEY_FILE, AUDIT_KEYS_FILE = "console.sqlite3", "secret-key", "audit-keys"  # in `data()`
 
 
 def is_checkout() -> bool:

@@ -20,9 +20,9 @@ FILES_DIR = folders.files()
 VAR_DIR = folders.data()
 try:
     VAR_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
-    SECRET_KEY = os.environ.get("CLUSTERMGR_SECRET_KEY") or keyfile.read_or_create(VAR_DIR / "secret-key")
+    SECRET_KEY = os.environ.get("CLUSTERMGR_SECRET_KEY") or keyfile.read_or_create(VAR_DIR / folders.SECRET_KEY_FILE)
     # The keys of the audit log, newest first. The first follows from the secret key, which all processes share.
-    AUDIT_KEYS = keyfile.audit_keys(text("CLUSTERMGR_AUDIT_KEYS"), VAR_DIR / "audit-keys", SECRET_KEY)
+    AUDIT_KEYS = keyfile.audit_keys(text("CLUSTERMGR_AUDIT_KEYS"), VAR_DIR / folders.AUDIT_KEYS_FILE, SECRET_KEY)
 except OSError as _error:
     raise SettingError(f"CLUSTERMGR_VAR_DIR: {VAR_DIR} cannot be used: {_error.strerror}") from _error
 
@@ -112,7 +112,7 @@ _CONNECTIONS = number("CLUSTERMGR_DATABASE_CONNECTIONS", databases.POSTGRESQL_PO
 DATABASES = {
     "default": databases.configuration(_url, _CONNECTIONS)
     if (_url := text("DATABASE_URL"))
-    else databases.sqlite(VAR_DIR / "console.sqlite3")
+    else databases.sqlite(VAR_DIR / folders.DATABASE_FILE)
 }
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 REDIS_URL = text("REDIS_URL")
