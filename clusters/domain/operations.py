@@ -11,6 +11,7 @@ from enum import StrEnum
 from typing import Any
 
 from clusters.domain.commands import Command, PauseNode, Replay
+from clusters.domain.delays import MAX_DELAY_MINUTES
 from clusters.domain.messages import NOTHING, Message, say
 
 
@@ -88,6 +89,7 @@ class Operation:
     cancel_sent_at: datetime | None = None  # cluster time
     cancellable: bool = True
     batch: str = ""  # the same for operations of one request
+    is_overdue: bool = False  # it has waited through a long interruption, so its command is not sent any more
 
     @property
     def queue(self) -> str:
@@ -159,6 +161,8 @@ def advance_unreachable(operation: Operation, given_up: bool) -> Operation:
 def _start(operation: Operation, now: datetime) -> tuple[Operation, tuple[Effect, ...]]:
     if operation.cancel_requested:
         return _move(operation, Status.CANCELLED, message=say("cancelled-before-start")), ()
+    if operation.is_overdue:
+        return _move(operation, Status.FAILED, message=say("overdue-not-sent", minutes=MAX_DELAY_MINUTES)), ()
     # Running before the command is sent: if this process is killed now, the next controller applies the replay rule.
     started = _move(operation, Status.RUNNING, submitted_at=now)
     return started, (Submit(operation.key, operation.command),)
@@ -172,6 +176,8 @@ def _missing(operation: Operation, ours: Container[str]) -> tuple[Operation, tup
     # The cluster may have carried it out, or never received it. Sending it twice is too dangerous.
     if operation.command.replay is Replay.ONCE:
         return _move(operation, Status.UNKNOWN, message=say("outcome-unknown")), ()
+    if operation.is_overdue:
+        return _move(operation, Status.UNKNOWN, message=say("overdue-not-sent-again", minutes=MAX_DELAY_MINUTES)), ()
     # Backends start nothing twice for the same key.
     return operation, (Submit(operation.key, operation.command),)
 

@@ -12,7 +12,7 @@ from django.utils import timezone
 from clusters.domain import codec
 from clusters.domain.operations import OPEN
 from clusters.domain.operations import Operation as OpenOperation
-from clusters.ledger import lease, processes, windows_reports
+from clusters.ledger import interruptions, lease, processes, windows_reports
 from clusters.ledger.database_threads import in_database_thread
 from clusters.models import Blob, Ledger, Operation
 
@@ -59,13 +59,16 @@ class JournalStore:
         if not self._lease().exists():
             return []
         journals = {name: bytes(body) for name, body in self._journals().values_list("name", "body")}
-        loaded = []
+        loaded, overdue = [], interruptions.overdue_operations(self._cluster_id, timezone.now())
         for row in self._open_operations().filter(submitted_at__isnull=False).order_by("id"):
             try:
                 command = codec.decode(row.command)
             except codec.Unreadable:
                 continue  # the ledger ends its operation as failed
-            operation = OpenOperation(row.key, command, cancel_requested=row.cancel_requested, deadline=row.deadline)
+            operation = OpenOperation(
+                row.key, command, cancel_requested=row.cancel_requested, deadline=row.deadline,
+                is_overdue=row.key in overdue,
+            )  # fmt: skip
             loaded.append((operation, journals.get(f"{PREFIX}{row.pk}")))
         return loaded
 

@@ -21,8 +21,8 @@ from clusters.domain import pauses
 from clusters.domain.items import ClusterInfo, key_of
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.operations import Cancel, Effect, Operation, Phase, Submit, Task
-from clusters.ledger import ledger, notify, snapshots, sources
+from clusters.domain.operations import Cancel, Effect, Operation, Phase, Status, Submit, Task
+from clusters.ledger import interruptions, ledger, notify, snapshots, sources
 from clusters.ledger.database_threads import in_database_thread
 from clusters.ledger.deferred_writes import DeferredWrites
 from clusters.ledger.pace import Pace
@@ -254,6 +254,9 @@ class Controller:
         sent = self._recently_sent(attempt.started_at if attempt else now)
         # The cluster never reports a command that it refused, so the controller remembers the refusal itself.
         tasks = {**self._tasks, **self._refused}
+        if any(one.status is Status.QUEUED or one.key not in tasks for one in open_operations):
+            overdue = interruptions.overdue_operations(self.cluster_id, now)
+            by_key = {key: replace(one, is_overdue=key in overdue) for key, one in by_key.items()}
         decision = advance_all(by_key.values(), tasks, self._cluster_time, sent, self._cancelled, is_fresh, silence)
         due = tuple(
             operation

@@ -88,7 +88,7 @@ def is_progress_only(before: Operation, after: Operation) -> bool:
 
 
 def _is_queued(operation: Operation) -> bool:
-    return operation.status is Status.QUEUED and not operation.cancel_requested
+    return operation.status is Status.QUEUED and not operation.cancel_requested and not operation.is_overdue
 
 
 def _with_queue_message(operation: Operation, earlier: Operation) -> tuple[Operation, ...]:

@@ -25,7 +25,7 @@ from clusters.domain.operations import OPEN, Status
 from clusters.domain.patching.other_updating import needs_check
 from clusters.domain.patching.refusals import against_command, against_start, version_without_drain
 from clusters.domain.patching.run import DECISIONS, Decided, Run
-from clusters.domain.patching.steps import Result, continue_run, requests
+from clusters.domain.patching.steps import Result, continue_run, continue_unseen, requests
 from clusters.domain.periods import InvalidMoment, parse_moment
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
@@ -157,10 +157,13 @@ def step(row: PatchingRun) -> None:
     now = timezone.now()
     results = _results(row)  # first, so that the state is never older than a result
     snapshot = snapshots.current(row.cluster_id)
-    if snapshot.at is None or services.connection_error(row.cluster):
-        return  # nothing is known about the nodes now
+    if snapshot.at is None:
+        return
     _correct_beginning(row, snapshot, now)
     at, state = clocks.present_time(row.cluster_id, snapshot, now), snapshot.state
+    if services.connection_error(row.cluster):  # nothing is known about the nodes now
+        RUNS.change(row, lambda run: continue_unseen(run, state, at))
+        return
     run = RUNS.change(row, lambda run: continue_run(run, state, results, at))
     if not run.has_ended and at >= run.begins_at:
         _request(row, run, results)

@@ -4,6 +4,7 @@ from datetime import datetime
 from functools import partial
 
 from django.db import transaction
+from django.utils import timezone
 
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
@@ -13,12 +14,13 @@ from clusters.domain.actions.definition import Risk
 from clusters.domain.approvals import Topic
 from clusters.domain.audit_events import AuditEvent
 from clusters.domain.commands import CLUSTER
+from clusters.domain.delays import MAX_DELAY_MINUTES
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.validation import run as validation
 from clusters.domain.validation.failover import Failover, Progress
 from clusters.domain.validation.run import Validation
-from clusters.ledger import snapshots
+from clusters.ledger import interruptions, snapshots
 from clusters.models import Cluster, ValidationRun
 from clusters.operations import approvals, services
 from clusters.operations.services import Refused
@@ -96,6 +98,9 @@ def _run_tests(cluster: Cluster, run: Validation) -> Validation:
 def _move_disk(row: ValidationRun, failover: Failover, place: int) -> bool:
     """Request a move of the failover, or store its result. Return whether it has ended."""
     operation = RUNS.operations(row).get(str(place))
+    if operation is None and interruptions.was_interrupted(row.cluster_id, row.requested_at, timezone.now()):
+        RUNS.change(row, partial(validation.abandon, reason=say("validation-interrupted", minutes=MAX_DELAY_MINUTES)))
+        return False
     if operation is None:
         refusal = _request(row, failover, place)
         if not refusal:

@@ -76,8 +76,8 @@ class RunWorker(Generic[Row]):
 
 
 def patching_worker() -> RunWorker[PatchingRun]:
-    """Return the worker for patching runs."""
-    return RunWorker(PatchingRun, patching.step, pause_seconds=2.0)
+    """Return the worker for patching runs. What was stored before says nothing about the present state."""
+    return RunWorker(PatchingRun, patching.step, pause_seconds=2.0, needs_response=True)
 
 
 def validation_worker(process: str = "") -> RunWorker[ValidationRun]:

@@ -134,7 +134,8 @@ class Run:
     """`restarts`: the console restarts each drained node, instead of waiting for a person. `runs_command`: it runs the
     patch command there. `unattended`: the run continues after a failure until a third of the nodes have failed;
     `accepted_failures` had failed when a user resumed it. `stopping`: no further node begins. `blocked_since`: none of
-    the waiting nodes can begin since then, and no other is in work."""
+    the waiting nodes can begin since then, and no other is in work. `is_held`: the run is paused, and requests nothing
+    even for the nodes in work. `active_at`: when it last followed an operation or a restart, or a user decided."""
 
     nodes: tuple[NodeWork, ...]
     begins_at: datetime
@@ -151,6 +152,8 @@ class Run:
     runs_command: bool = False
     blocked_since: datetime | None = None
     has_warned_of_updating: bool = False  # it was paused once because Cluster-Aware Updating could not be read
+    is_held: bool = False
+    active_at: datetime | None = None
 
     @property
     def after_drain(self) -> Stage:
@@ -181,6 +184,12 @@ class Run:
 
 
 register(Run)
+
+
+def hold(run: Run, why: Message) -> Run:
+    """Return the run that does nothing more until a user resumes or stops it."""
+    return replace(run, paused=True, is_held=True, message=why)
+
 
 Decision = Callable[[Run, str, datetime], Run]
 """What a user decides about a node of a run, or about the whole run (then the node is "")."""
@@ -235,18 +244,21 @@ def go_on(run: Run, node: str, now: datetime) -> Run:
 
 def pause(run: Run, node: str, now: datetime) -> Run:
     """Begin no further node for now. Nodes in work finish."""
-    return replace(run, paused=True, message=NOTHING)
+    return run if run.is_held else replace(run, paused=True, message=NOTHING)
 
 
 def resume(run: Run, node: str, now: datetime) -> Run:
     """Continue a paused run, also if it was paused because too many nodes have failed."""
     failed = sum(work.stage is Stage.FAILED for work in run.nodes)
-    return replace(run, paused=False, message=NOTHING, accepted_failures=failed, blocked_since=None)
+    return replace(run, paused=False, is_held=False, message=NOTHING, accepted_failures=failed, blocked_since=None)
 
 
 def stop(run: Run, node: str, now: datetime) -> Run:
     """Begin no further node, and end the run when the nodes in work are back in service."""
-    return replace(run, stopping=True, paused=False, message=NOTHING)
+    if run.is_held:  # it was too late for their restart
+        for work in run.nodes:
+            run = skip(run, work.node, now) if work.stage is Stage.DRAINING else run
+    return replace(run, stopping=True, paused=False, is_held=False, message=NOTHING)
 
 
 def end(run: Run, node: str, now: datetime) -> Run:
@@ -260,8 +272,19 @@ def end(run: Run, node: str, now: datetime) -> Run:
     return replace(stop(run, node, now), nodes=tuple(left))
 
 
-DECISIONS: dict[str, Decision] = {
+def _as_activity(decision: Decision) -> Decision:
+    """After a decision, its user expects the run to continue, however long it has waited."""
+
+    def decide(run: Run, node: str, now: datetime) -> Run:
+        changed = decision(run, node, now)
+        return run if changed == run else replace(changed, active_at=now)
+
+    return decide
+
+
+_BY_NAME: dict[str, Decision] = {
     "confirm": confirm, "skip": skip, "retry": retry, "go-on": go_on, "pause": pause, "resume": resume, "stop": stop,
     "end": end,
 }  # fmt: skip
+DECISIONS = {name: _as_activity(decision) for name, decision in _BY_NAME.items()}
 """By the name in addresses."""

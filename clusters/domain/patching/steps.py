@@ -1,6 +1,7 @@
 """Continues a patching run: which node begins, what each one waits for, and what to request for it.
 
-The run stops no node if the cluster would lose its quorum, and drains none whose roles no other node could take.
+The run stops no node if the cluster would lose its quorum, and drains none whose roles no other node could take. A run
+that is late waits for a person.
 """
 
 from collections.abc import Iterator, Mapping
@@ -16,6 +17,7 @@ from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.patching.other_updating import held_back
 from clusters.domain.patching.refusals import against_restart, is_emptied, refusal
 from clusters.domain.patching.run import ENDED, IN_WORK, NodeWork, Run, Stage
+from clusters.domain.patching.standstill import held_for_delay, is_late, noted_as_active
 from clusters.domain.patching.updates import separated
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
@@ -63,6 +65,30 @@ def continue_run(run: Run, state: State, results: Results, now: datetime) -> Run
     """Return the run after everything that has happened. `now` is cluster time."""
     if now < run.begins_at:
         return run
+    after = _advance(run, state, results, now)
+    does_nothing = after.has_ended or (_is_at_rest(run) and _is_at_rest(after))
+    if is_late(run, now, state.cluster.speed) and not does_nothing:
+        return _advance(held_for_delay(run), state, results, now)
+    return noted_as_active(after, now) if _is_at_work(after, results) else after
+
+
+def continue_unseen(run: Run, state: State, now: datetime) -> Run:
+    """Return the run of a cluster that does not respond. `state` is the last known one."""
+    return held_for_delay(run) if is_late(run, now, state.cluster.speed) and not _is_at_rest(run) else run
+
+
+def _is_at_rest(run: Run) -> bool:
+    """Return whether the run waits for a person, and does nothing meanwhile."""
+    is_busy = any(work.stage in IN_WORK and not work.waits_for_person for work in run.nodes)
+    return not is_busy and (run.paused or any(work.waits_for_person for work in run.nodes))
+
+
+def _is_at_work(run: Run, results: Results) -> bool:
+    is_open = any(results[request.token].is_open for request in requests(run) if request.token in results)
+    return is_open or any(work.stage is Stage.RESTARTING and not work.needs_person for work in run.nodes)
+
+
+def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
     for work in run.nodes:
         run = run.with_node(_continue(run, work, state, results, now))
     failed = [work for work in run.nodes if work.has_failed]
@@ -77,6 +103,10 @@ def continue_run(run: Run, state: State, results: Results, now: datetime) -> Run
 
 def requests(run: Run) -> Iterator[Request]:
     """Yield what has to be requested now, also if it was requested already."""
+    return iter(()) if run.is_held else _needed_requests(run)
+
+
+def _needed_requests(run: Run) -> Iterator[Request]:
     for number, work in enumerate(run.nodes):
         command = _command(run, work)
         if command and not work.needs_person:
@@ -101,11 +131,13 @@ def _continue(run: Run, work: NodeWork, state: State, results: Results, now: dat
     if node is None:
         has_ended = work.stage in ENDED
         return work if has_ended else _failed(run, work, say("patching-node-removed", node=work.node), now)
-    tokens = (request.token for request in requests(run) if request.node == work.node)
-    result = next((results[token] for token in tokens if token in results), None)
-    is_up = node.state in IN_SERVICE
+    token = next((request.token for request in _needed_requests(run) if request.node == work.node), "")
+    result, is_up = results.get(token), node.state in IN_SERVICE
     match work.stage:
-        case Stage.DRAINING if not work.needs_person:
+        # After the run is resumed, the node passes all checks again.
+        case Stage.PATCHING | Stage.RESTARTING if run.is_held and token and result is None:
+            return work.at(Stage.DRAINING, now)
+        case Stage.DRAINING if not work.needs_person and not run.is_held:
             return _drain(run, work, node, state, result, now)
         case Stage.DRAINED:
             work = work.observed(is_up, now)

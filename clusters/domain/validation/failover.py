@@ -61,6 +61,11 @@ class Failover:
         moves[place] = replace(moves[place], progress=progress, message=message)
         return replace(self, moves=tuple(moves))
 
+    def without_any_further(self) -> "Failover":
+        """Return the failover in which all moves are left out that have not ended."""
+        place = self.place
+        return self if place is None else self.ended(place, Progress.LEFT_OUT).without_any_further()
+
     def without_rest(self, is_moving: bool) -> "Failover":
         """Return the failover with only the moves that are still necessary after a cancellation: the present one, which
         may be requested at this moment, and the return of the disk to its owner."""

@@ -111,6 +111,17 @@ def cancel(run: Validation) -> Validation:
     return end_failover(replace(changed, failover=run.failover.without_rest(is_moving=not run.waiting)))
 
 
+def abandon(run: Validation, reason: Message) -> Validation:
+    """End the run without a further move. The disk stays on the node that has it."""
+    changed = give_up(replace(run, cancelled=True), reason)
+    if run.failover is None or run.is_failover_tested:
+        return changed
+    moves = run.failover.without_any_further()
+    failed = (finding for finding in failover.findings(moves) if finding.result is Result.FAILED)
+    result = Tested(failover.NAME, failover.CATEGORY, (*failed, Finding(Result.NOT_RUN, reason)))
+    return replace(changed, failover=moves, tested=(*changed.tested, result))
+
+
 def run_all(state: State, at: datetime) -> Validation:
     """Return the results of all tests that interrupt nothing."""
     run = begin(state, frozenset(test.name for test in applicable(state)))

@@ -93,7 +93,7 @@ def present_run(cluster: Cluster, row: PatchingRun) -> RunDetails:
     return RunDetails(
         title=_("%(done)s of %(total)s nodes are patched") % {"done": patched, "total": len(run.nodes)},
         summary=run_summary(run, names, has_ended),
-        mark=_mark(run, bool(asking), has_ended),
+        mark=_mark(run, bool(asking) or run.is_held, has_ended),
         started_by=requester(row),
         started_at=row.requested_at,
         began_at=min((reached.at for work in run.nodes for reached in work.reached), default=None),
@@ -109,7 +109,7 @@ def present_run(cluster: Cluster, row: PatchingRun) -> RunDetails:
         log=tuple(sorted(_log(run, names), key=lambda entry: entry.at, reverse=not has_ended)),
         has_ended=has_ended,
         figures=tuple(figures(cluster, run)) if has_ended and run.nodes else (),
-        left="" if has_ended or asking else _left(run),
+        left="" if has_ended or asking or run.is_held else _left(run),
         meters=() if has_ended else tuple(memory_meter(node) for node in state.nodes()),
         plan_href=reverse("patching", args=[cluster.slug]),
         sheet_href=reverse("patching-sheet", args=[cluster.slug, row.pk]),

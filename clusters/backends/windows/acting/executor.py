@@ -124,7 +124,7 @@ class Executor:
         except (TypeError, ValueError):
             self._add(operation.key, operation.command, Journal()).end(Phase.UNKNOWN, say("outcome-unknown"))
             return
-        if operation.deadline is not None and operation.deadline <= datetime.now(UTC):
+        if operation.is_overdue or (operation.deadline is not None and operation.deadline <= datetime.now(UTC)):
             job.against_calls = say("windows-interrupted-too-long")
         job.against_calls = job.against_calls if self._may_send else say("windows-made-read-only")
         if job.journal.end:

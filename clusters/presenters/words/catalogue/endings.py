@@ -25,6 +25,18 @@ add({
     "outcome-unknown": lazy(
         "The result is unknown, and this action must not run twice. Check the object before you try again."
     ),
+    "overdue-not-sent": lazy(
+        "The request was not sent, because the console or its connection to the cluster was down for more than "
+        "%(minutes)s minutes. Nothing has changed. Try again if the action is still needed."
+    ),
+    "overdue-not-sent-again": lazy(
+        "The result is unknown. The request was not sent again, because the console or its connection to the cluster "
+        "was down for more than %(minutes)s minutes. Check the object before you try again."
+    ),
+    "open-in-backup": lazy(
+        "The result is unknown, because a backup of the console was restored in which this operation had not ended. "
+        "Check the object before you try again."
+    ),
     "interrupted-by-operation": lazy("Interrupted by: %(by)s."),
     "already-on-node": lazy("Already on %(node)s."),
     "target-not-up": lazy("The target %(node)s is not up. Choose another node."),

@@ -20,6 +20,18 @@ PATCHING = {
     "patching-needs-operator": lazy(
         "The run is paused, because %(user)s may no longer operate this cluster. Resume it to continue in your name."
     ),
+    "patching-late": lazy(
+        "The run is paused, because it could not begin within %(minutes)s minutes of its start time. Resume it to "
+        "patch the nodes now, or stop it."
+    ),
+    "patching-stood-still": lazy(
+        "The run is paused, because it was held up for more than %(minutes)s minutes. Resume it to continue now, or "
+        "stop it to put drained nodes back into service."
+    ),
+    "patching-restored": lazy(
+        "The run is paused, because a backup of the console was restored. The run may have continued or ended after "
+        "the backup. Check the nodes, then resume or stop the run."
+    ),
     "patching-ended-early": lazy("The run was ended while %(node)s was out of service."),
     "patching-without-drain": lazy(
         "%(version)s cannot drain nodes. Move the roles away from a node and pause it, then patch only this node."

@@ -9,6 +9,11 @@ from clusters.presenters.words.values import memory, speed
 RUNS = {
     "validation-needs-tests": lazy("Select at least one test."),
     "validation-is-open": lazy("Another validation of this cluster is in progress. Wait for it, or cancel it."),
+    "validation-interrupted": lazy(
+        "The test has not ended, because the console or its connection to the cluster was down for more than "
+        "%(minutes)s minutes. Check which node owns the disk."
+    ),
+    "validation-restored": lazy("The run was cancelled, because a backup of the console was restored."),
     "found-run-cancelled": lazy("The run was cancelled before this test."),
     "found-never-observed": lazy("The cluster has not responded yet."),
 }

@@ -84,13 +84,15 @@ class TestWithTheLab:
             assert (await console.end("cancelled")).phase is Phase.CANCELLED
         assert console.lab.commands.calls == []
 
-    @pytest.mark.parametrize("obstacle", ["actions are switched off", "the time is over"])
+    @pytest.mark.parametrize("obstacle", ["actions are switched off", "the time is over", "it is overdue"])
     async def test_an_interrupted_command_sends_nothing_more_if(self, obstacle):
         async with controlled(small_lab()) as console:
             console.store.open["interrupted"] = StopRole(VM)
             console.store.journals["interrupted"] = Journal(has_changed_cluster=True).to_bytes()
             console.may_send = obstacle != "actions are switched off"
             console.store.changes = {"deadline": datetime(2020, 1, 1, tzinfo=UTC)} if console.may_send else {}
+            if obstacle == "it is overdue":
+                console.store.changes = {"is_overdue": True}
             await console.restart()
             assert (await console.end("interrupted")).phase is Phase.FAILED
         assert console.lab.commands.calls == []
