@@ -13,6 +13,7 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.db.backends.postgresql.client import DatabaseClient
 
+from clustermgr.backups import sqlite
 from clustermgr.backups.files import complete_or_absent
 
 MAX_SECONDS = 12 * 3600
@@ -62,6 +63,11 @@ def migrations(backup: Path) -> set[tuple[str, str]]:
     """Return the migrations in the backup, as app and name. Raises CommandError."""
     if not backup.is_file():
         raise CommandError(f"{backup} does not exist.")
+    if sqlite.is_database(backup):
+        raise CommandError(
+            f"{backup} is a backup of SQLite, but this console uses PostgreSQL. Restore it without DATABASE_URL, then "
+            'follow "Move from SQLite to PostgreSQL" in docs/operations.md.'
+        )
     text = _run({}, "pg_restore", ["--data-only", "--table=django_migrations", "--file=-", str(backup)])
     rows = [line.split("\t") for line in text.splitlines() if line.count("\t") == 3]
     if not rows:

@@ -15,6 +15,7 @@ from django.core.management.base import CommandError
 from clustermgr.backups.files import complete_or_absent
 
 FORMER = ".before-restore"
+HEADER = b"SQLite format 3\0"
 LOCK_WAIT_SECONDS = 20
 _PARTS = ("", "-wal", "-shm")  # the database first: a restore that is interrupted here can be repeated without loss
 
@@ -34,6 +35,15 @@ def restore(backup: Path, database: Path) -> Path | None:
     former = _set_aside(database)
     draft.rename(database)
     return former
+
+
+def is_database(file: Path) -> bool:
+    """Return whether the file begins like a database of SQLite. Raises CommandError."""
+    try:
+        with file.open("rb") as opened:
+            return opened.read(len(HEADER)) == HEADER
+    except OSError as error:
+        raise CommandError(f"{file} cannot be read: {error.strerror or error}.") from error
 
 
 def migrations(backup: Path) -> set[tuple[str, str]]:

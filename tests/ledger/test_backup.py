@@ -41,6 +41,10 @@ pytestmark = pytest.mark.django_db(transaction=True)
 def no_old_connections() -> Iterator[None]:
     """A restore replaces the file of the database, so later tests must not use connections to the old one."""
     yield
+    renew_threads()
+
+
+def renew_threads() -> None:
     database_threads._THREADS.shutdown()
     database_threads._THREADS = ThreadPoolExecutor(8, "controllers")
     frames._RENDERER.shutdown()

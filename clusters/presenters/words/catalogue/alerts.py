@@ -7,6 +7,9 @@ from clusters.presenters.words.sentences import add
 ALERTS = {
     "alert-answer": lazy("The server answered: %(answer)s"),
     "alert-unreachable": lazy("The server could not be reached, or did not answer in time."),
+    "alert-open-in-backup": lazy(
+        "A backup of the console was restored in which this message was not sent yet. It may have been sent later."
+    ),
     "alert-redirect": lazy(
         "The server answered: %(answer)s. Enter the address to which it redirects. It often begins with https."
     ),

@@ -1,0 +1,65 @@
+"""Keeps a restore from returning access that was ended or used up after the backup.
+
+A token, screen or recovery code works only if the previous database confirms it, or if the backup is trusted.
+Each function returns the lines that `restore` prints.
+"""
+
+from collections.abc import Iterator
+
+from allauth.mfa.models import Authenticator
+from django.contrib.sessions.models import Session
+
+from clustermgr.backups.previous import Restore
+from clusters.access import token_lists, tokens
+from clusters.models import ApiToken, Screen
+from clusters.people.factors.stored import RECOVERY
+from clusters.walls import screens
+
+UNCONFIRMED = (
+    "The previous database does not confirm them. If the backup is up to date, restore it again with --trust-backup."
+)
+
+
+def keep_present_sessions(restore: Restore) -> Iterator[str]:
+    Session.objects.all().delete()  # a backup of another program may contain old sessions
+    Session.objects.bulk_create(restore.previous.sessions)
+    return iter(())
+
+
+def end_tokens(restore: Restore) -> Iterator[str]:
+    known, unconfirmed = restore.previous.tokens, 0
+    for token in () if restore.trusts_backup else ApiToken.objects.filter(ended_at=None):
+        if token.key not in known:
+            tokens.end(token, restore.now)
+            unconfirmed += token.expires_at > restore.now
+        elif ended_at := known[token.key]:
+            ApiToken.objects.filter(pk=token.pk).update(ended_at=ended_at)
+    if unconfirmed:
+        yield f"Ended tokens for the API: {unconfirmed}. {UNCONFIRMED}"
+    if valid := token_lists.valid(restore.now).count():
+        yield f"Valid tokens for the API: {valid}. Check their list on the page Tokens."
+
+
+def revoke_screens(restore: Restore) -> Iterator[str]:
+    known, unconfirmed = restore.previous.screens, 0
+    for screen in () if restore.trusts_backup else Screen.objects.filter(revoked_at=None):
+        if screen.key_digest not in known:
+            screens.revoke(screen, restore.now)
+            unconfirmed += 1
+        elif revoked_at := known[screen.key_digest]:
+            Screen.objects.filter(pk=screen.pk).update(revoked_at=revoked_at)
+    if unconfirmed:
+        yield f"Revoked screens of status walls: {unconfirmed}. {UNCONFIRMED}"
+    if valid := Screen.objects.filter(revoked_at=None, access_until__gt=restore.now).count():
+        yield f"Screens with access to status walls: {valid}. Check their list on the page Walls."
+
+
+def remove_recovery_codes(restore: Restore) -> Iterator[str]:
+    without_codes = 0
+    for row in () if restore.trusts_backup else Authenticator.objects.filter(type=RECOVERY):
+        unused = [digest for digest in row.data["digests"] if digest in restore.previous.recovery_codes]
+        if unused != row.data["digests"]:
+            Authenticator.objects.filter(pk=row.pk).update(data={**row.data, "digests": unused})
+            without_codes += not unused
+    if without_codes:
+        yield f"Users whose recovery codes no longer work: {without_codes}. {UNCONFIRMED}"

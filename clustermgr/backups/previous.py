@@ -1,0 +1,70 @@
+"""Reads from the database that a restore replaces what has happened since the backup."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+from allauth.mfa.models import Authenticator
+from django.contrib.sessions.models import Session
+from django.db import DatabaseError
+from django.db.models import QuerySet
+
+from clusters.domain.approvals import Outcome
+from clusters.models import ApiToken, Approval, PatchingRun, Screen, Silence, ValidationRun
+from clusters.models.run import StoredRun
+from clusters.people.factors.stored import RECOVERY
+
+DECISION = ("outcome", "decided_by_name", "decided_at", "answer", "is_seen")
+SILENCE = ("pk", "cluster_id", "node", "begins_at", "ends_at")
+
+
+@dataclass(frozen=True, slots=True)
+class Previous:
+    """What the previous database knows. If it is gone or damaged, it knows nothing, and so confirms nothing.
+
+    `tokens` and `screens` say when each has ended, or None. `recovery_codes` are the digests of the unused ones.
+    `ended_runs` are by model, id and time of the request, because an id can be used again after a restore.
+    """
+
+    sessions: list[Session] = field(default_factory=list)
+    tokens: dict[str, datetime | None] = field(default_factory=dict)
+    screens: dict[str, datetime | None] = field(default_factory=dict)
+    recovery_codes: frozenset[str] = frozenset()
+    decisions: dict[str, dict[str, Any]] = field(default_factory=dict)
+    ended_runs: dict[tuple[type[StoredRun], int, datetime], dict[str, Any]] = field(default_factory=dict)
+    silences: frozenset[tuple[Any, ...]] = frozenset()
+
+
+def read(now: datetime) -> Previous:
+    """Read each table by itself, and only the necessary columns: the database may be of another version."""
+    codes = _rows(Authenticator.objects.filter(type=RECOVERY).values_list("data", flat=True))
+    decided = _rows(Approval.objects.exclude(outcome=Outcome.WAITING).values("key", *DECISION))
+    return Previous(
+        sessions=_rows(Session.objects.filter(expire_date__gt=now)),
+        tokens=dict(_rows(ApiToken.objects.values_list("key", "ended_at"))),
+        screens=dict(_rows(Screen.objects.values_list("key_digest", "revoked_at"))),
+        recovery_codes=frozenset(digest for data in codes for digest in data["digests"]),
+        decisions={row["key"]: {name: row[name] for name in DECISION} for row in decided},
+        ended_runs={
+            (model, row["pk"], row["requested_at"]): {"run": row["run"], "ended_at": row["ended_at"]}
+            for model in (PatchingRun, ValidationRun)
+            for row in _rows(model.objects.exclude(ended_at=None).values("pk", "requested_at", "run", "ended_at"))
+        },
+        silences=frozenset(_rows(Silence.objects.values_list(*SILENCE))),
+    )
+
+
+def _rows(query: QuerySet[Any, Any]) -> list[Any]:
+    try:
+        return list(query)
+    except DatabaseError:
+        return []
+
+
+@dataclass(frozen=True, slots=True)
+class Restore:
+    """A restore whose backup is in place. `trusts_backup`: no access was ended or used up after the backup."""
+
+    previous: Previous
+    now: datetime
+    trusts_backup: bool = False
