@@ -61,7 +61,7 @@ def test_a_run_that_was_interrupted_at_any_step_waits_and_can_be_resumed(minutes
     site.now, requested = site.now + NIGHT, set(site.results)
     run = site.pass_minutes(run, 20)
     assert set(site.results) == requested
-    assert waits_for(run) == ["patching-stood-still"]
+    assert waits_for(run) == ["patching-held-up"]
     run = site.pass_minutes(decide(run, "resume", site), 100)
     assert all(work.was_patched for work in run.nodes)
     assert sum("restarting" in token or "patching" in token for token in site.results) == len(NAMES)
@@ -116,7 +116,7 @@ def test_a_node_that_is_repaired_in_the_morning_does_not_set_off_the_next_one():
     site = Site("N1")
     run = site.pass_minutes(run_of(restarts=True), 90)
     site.set("N1", state=NodeState.PAUSED)
-    assert waits_for(site.pass_minutes(run, 5)) == ["patching-stood-still"]
+    assert waits_for(site.pass_minutes(run, 5)) == ["patching-held-up"]
     assert len(site.results) == 2
 
 

@@ -14,10 +14,10 @@ from clusters.domain.commands import Command, Failback, PatchNode, PauseNode, Re
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.patching.lateness import held_for_delay, is_late, noted_as_active
 from clusters.domain.patching.other_updating import held_back
 from clusters.domain.patching.refusals import against_restart, is_emptied, refusal
 from clusters.domain.patching.run import ENDED, IN_WORK, NodeWork, Run, Stage
-from clusters.domain.patching.standstill import held_for_delay, is_late, noted_as_active
 from clusters.domain.patching.updates import separated
 from clusters.domain.state import State
 from clusters.domain.states import DrainState

@@ -24,7 +24,7 @@ PATCHING = {
         "The run is paused, because it could not begin within %(minutes)s minutes of its start time. Resume it to "
         "patch the nodes now, or stop it."
     ),
-    "patching-stood-still": lazy(
+    "patching-held-up": lazy(
         "The run is paused, because it was held up for more than %(minutes)s minutes. Resume it to continue now, or "
         "stop it to put drained nodes back into service."
     ),

@@ -1,4 +1,4 @@
-"""Finds out whether a patching run is late: it has not begun in time, or has stood still in the middle.
+"""Finds out whether a patching run is late: it has not begun in time, or was held up in the middle.
 
 The cause does not matter: the console was off, the cluster did not respond, or a check refused the next step.
 """
@@ -22,7 +22,7 @@ def held_for_delay(run: Run) -> Run:
     """Return the run that waits for a person because it is late."""
     has_begun = any(step.at >= run.begins_at for work in run.nodes for step in work.reached)
     late = say("patching-late", minutes=MAX_DELAY_MINUTES)
-    return hold(run, say("patching-stood-still", minutes=MAX_DELAY_MINUTES) if has_begun else late)
+    return hold(run, say("patching-held-up", minutes=MAX_DELAY_MINUTES) if has_begun else late)
 
 
 def noted_as_active(run: Run, now: datetime) -> Run:
