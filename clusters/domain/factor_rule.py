@@ -30,5 +30,9 @@ class Deadline:
 
 
 def deadline(since: datetime, now: datetime) -> Deadline:
-    """Return the deadline of a person who was first asked at `since`."""
-    return Deadline(since + SETUP_TIME, pauses.is_over(SETUP_TIME, since, now))
+    """Return the deadline of a person who was first asked at `since`.
+
+    A time in the future was stored while the clock was ahead. The period then begins at the present time.
+    """
+    began = min(since, now)
+    return Deadline(began + SETUP_TIME, pauses.is_over(SETUP_TIME, began, now))

@@ -83,6 +83,15 @@ def test_a_new_sign_in_gives_no_further_time(required: None) -> None:
     assert enter_password("root").get("/").status_code == 302
 
 
+@pytest.mark.parametrize("days_ahead", [3, 100])
+def test_days_that_began_while_the_clock_was_ahead_begin_when_it_is_corrected(required: None, days_ahead: int) -> None:
+    client = enter_password("root")
+    days_pass(-days_ahead)
+    assert "Must set it up" not in client.get(RULE).text
+    assert client.get("/").status_code == 200
+    assert timedelta(0) <= timezone.now() - FactorNotice.objects.get().since < timedelta(hours=1)
+
+
 def test_the_rule_applies_to_people_of_a_directory(required: None, anna: User) -> None:
     grant(anna, Grant.Tier.OPERATOR)
     client = enter_password("anna")

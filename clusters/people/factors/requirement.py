@@ -55,6 +55,8 @@ def deadline(user: User, session: SessionBase, now: datetime) -> Deadline | None
     if not applies(user, session) or stored.factors_of(user).exists():
         return None
     notice, _is_new = FactorNotice.objects.get_or_create(user_id=user.pk, defaults={"since": now})
+    if notice.since > now:  # the clock was ahead: otherwise the time would not run until it shows that day again
+        FactorNotice.objects.filter(pk=notice.pk).update(since=now)
     return factor_rule.deadline(notice.since, now)
 
 
