@@ -6,7 +6,7 @@ from django.apps import AppConfig
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.contrib.auth.signals import user_logged_in, user_logged_out
-from django.db.models.signals import m2m_changed, post_delete, post_save
+from django.db.models.signals import m2m_changed, post_delete, post_save, pre_delete
 from django.utils.translation import gettext_lazy as _
 
 
@@ -25,6 +25,7 @@ class ClustersConfig(AppConfig):
         from clusters.ledger import mapping
         from clusters.operations import approvals
         from clusters.people.factors import stored as stored_factors
+        from clusters.people.openid import provider_secrets
         from clusters.presenters.comparison import around  # noqa: F401 (words, tabs)
         from clusters.presenters.details import places, roles  # noqa: F401 (words, tabs)
         from clusters.presenters.operations import details  # noqa: F401 (words, tabs)
@@ -37,6 +38,7 @@ class ClustersConfig(AppConfig):
         user_logged_in.connect(session_keys.remember_rights)
         post_delete.connect(stored_factors.delete_secret, sender="mfa.Authenticator")
         post_delete.connect(company_accounts.apply_remaining_mappings, sender=models.DirectoryGroup)
+        pre_delete.connect(provider_secrets.give_up_with_account, sender=models.CompanyAccount)
         user_logged_out.connect(sessions.close_pages_on_sign_out)
         for changed in (post_save, post_delete):
             changed.connect(sessions.close_pages_on_account_change, sender=settings.AUTH_USER_MODEL)

@@ -15,6 +15,7 @@ call(models.DirectoryGroup, lazy("mapped group"), lazy("mapped groups"))
 call(models.Directory, lazy("directory"), lazy("directories"))
 call(models.OpenIdProvider, lazy("OpenID provider"), lazy("OpenID providers"))
 call(models.OpenIdRenewal, lazy("renewal of a sign-in"), lazy("renewals of sign-ins"))
+call(models.OpenIdRevocation, lazy("refresh token to revoke"), lazy("refresh tokens to revoke"))
 call(models.OpenIdLinkRequest, lazy("request to link accounts"), lazy("requests to link accounts"))
 call(models.Secret, lazy("stored secret"), lazy("stored secrets"))
 
@@ -25,6 +26,7 @@ call(models.Secret, lazy("stored secret"), lazy("stored secrets"))
     models.Directory,
     models.OpenIdProvider,
     models.OpenIdRenewal,
+    models.OpenIdRevocation,
     models.OpenIdLinkRequest,
 )
 class SignInTableAdmin(SeenBySuperusers):

@@ -13,6 +13,7 @@ from clusters.operations.retention import are_ages_right
 from clusters.operations.supervisor import Supervisor
 from clusters.people.directory.worker import DirectoryWorker
 from clusters.people.openid.renewal import RenewalWorker
+from clusters.people.openid.revocation import RevocationWorker
 from clusters.rehearsals.drill_worker import DrillWorker
 from clusters.rehearsals.recording_worker import RecordingWorker
 from clusters.runs.worker import patching_worker, validation_worker
@@ -26,5 +27,6 @@ async def run_workers() -> None:
             group.create_task(worker.run())
         group.create_task(RecordingWorker(recordings.evaluate, recordings.repeat).run())
         group.create_task(DrillWorker().run())
+        group.create_task(RevocationWorker().run())
         group.create_task(AuditWorker(are_ages_right).run())
         group.create_task(ForwardingWorker().run())

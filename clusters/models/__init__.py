@@ -23,7 +23,7 @@ from clusters.models.limited_permission import LimitedPermission
 from clusters.models.masked_number import MaskedNumber
 from clusters.models.node import Interface, Network, Node
 from clusters.models.observed import Observed
-from clusters.models.openid import OpenIdLinkRequest, OpenIdProvider, OpenIdRenewal
+from clusters.models.openid import OpenIdLinkRequest, OpenIdProvider, OpenIdRenewal, OpenIdRevocation
 from clusters.models.operation import Claim, Operation
 from clusters.models.past import Outage, StoredState
 from clusters.models.process import Process, StaticFile
@@ -88,6 +88,7 @@ __all__ = (
     "OpenIdLinkRequest",
     "OpenIdProvider",
     "OpenIdRenewal",
+    "OpenIdRevocation",
     "Operation",
     "Outage",
     "PairingCode",

@@ -15,6 +15,8 @@ class OpenIdProvider(models.Model):
     scopes = models.CharField(max_length=500, default="openid profile email offline_access")
     parameters = models.CharField(max_length=500, blank=True)  # a query string that is added to each sign-in
     is_enabled = models.BooleanField(default=False)
+    reports_sign_in_time = models.BooleanField(default=False)  # one of its ID tokens had the claim `auth_time`
+    offers_revocation = models.BooleanField(default=False)  # as of its last ID token
 
     def __str__(self) -> str:
         return self.name
@@ -35,6 +37,19 @@ class OpenIdRenewal(models.Model):
 
     def __str__(self) -> str:
         return str(self.account)
+
+
+class OpenIdRevocation(models.Model):
+    """A refresh token that the console no longer needs. The row outlives its provider and its account."""
+
+    issuer = models.CharField(max_length=300)
+    client_id = models.CharField(max_length=300)
+    subject = models.CharField(max_length=255)
+    created_at = models.DateTimeField()
+    tried_at = models.DateTimeField(null=True)
+
+    def __str__(self) -> str:
+        return f"{self.subject} at {self.issuer}"
 
 
 class OpenIdLinkRequest(models.Model):

@@ -1,11 +1,13 @@
 """Finishes every sign-in, in whichever way the person was identified. allauth then asks for the second factor."""
 
 from allauth.account.utils import perform_login
+from django.conf import settings
 from django.contrib.auth import SESSION_KEY, logout
 from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.http import url_has_allowed_host_and_scheme
 
 from clusters.access import signin
@@ -34,6 +36,13 @@ def sign_in(
     vars(user)["backend"] = SESSION_BACKEND
     response: HttpResponse = perform_login(request, user, redirect_url=own_path(next_url))
     return response
+
+
+def remember_earlier_proof(request: HttpRequest, at: int | None) -> None:
+    """Call this after a sign-in in which the person may have entered nothing. `at` is when they last did, if known."""
+    now = int(timezone.now().timestamp())
+    oldest = now - 2 * settings.PROOF_MINUTES * 60  # still too old on a computer whose clock is behind
+    request.session[signin.PROVED_AT] = min(max(at or 0, oldest), now)
 
 
 def own_path(url: str) -> str:

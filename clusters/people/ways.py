@@ -30,8 +30,9 @@ class Button:
 class Confirmation:
     """How people without a password confirm that it is them.
 
-    `template` is shown inside the form of the action, and gets `request`. `error` is called when this form is sent and
-    the last confirmation is too old. It returns what the person has to do, or "" to go ahead.
+    `template` is shown inside the form of the action, and gets `request`, `has_app` and `has_passkey`. `error` is
+    called when this form is sent without a code and the last confirmation is too old. It returns what the person has
+    to do, or "" to go ahead.
     """
 
     template: str

@@ -7,8 +7,10 @@ from django.utils import timezone
 
 from clusters.access import signin
 from clusters.domain.factor_rule import Deadline
+from clusters.models import OpenIdProvider
 from clusters.people import ways
 from clusters.people.factors import checks, passkeys, requirement, stored
+from clusters.people.openid import sign_in_time
 
 register = template.Library()
 
@@ -17,14 +19,21 @@ register = template.Library()
 def confirm_identity(context: template.Context) -> dict[str, Any]:
     """Ask in the way in which the person signed in. People with a password can always use that instead."""
     request = context["request"]
-    if other := ways.confirmation_of(signin.way_of(request)):
-        return {"request": request, "template": other.template}
     factor, kinds = request.session.get(signin.FACTOR), stored.kinds_of(request.user)
+    if other := ways.confirmation_of(signin.way_of(request)):
+        own = {"has_app": stored.APP in kinds, "has_passkey": stored.PASSKEY in kinds}
+        return {"request": request, "template": other.template, **own}
     if factor == checks.PASSKEY and stored.PASSKEY in kinds:
         name = "passkey"
     else:
         name = "code" if factor == checks.CODE and stored.APP in kinds else "password"
     return {"request": request, "template": f"registration/confirm/{name}.html"}
+
+
+@register.simple_tag(takes_context=True)
+def provider_without_time(context: template.Context) -> OpenIdProvider | None:
+    """Return the provider of this session if it cannot confirm that it is the person."""
+    return sign_in_time.provider_without_time(context["request"])
 
 
 @register.simple_tag(takes_context=True)

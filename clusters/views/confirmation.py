@@ -19,13 +19,13 @@ from clusters.people.factors import checks
 def password_error(request: HttpRequest) -> str:
     """Check the password, the code or the other confirmation of the request, and return what is wrong, or ""."""
     assert isinstance(request.user, User)
-    if other := ways.confirmation_of(signin.way_of(request)):
-        return other.error(request)
     if code := request.POST.get("confirmation_code", "").strip():
         factor, error = check_code(request, request.user, code)
         if factor:
             signin.remember_confirmation(request)
         return error
+    if other := ways.confirmation_of(signin.way_of(request)):
+        return other.error(request)
     if not (password := request.POST.get("password", "")):
         has_choice = bool(request.session.get(signin.FACTOR))
         return (

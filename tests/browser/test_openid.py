@@ -4,6 +4,7 @@ import json
 import shutil
 import sqlite3
 import subprocess
+import time
 import urllib.request
 from contextlib import ExitStack, closing
 from urllib.parse import urlencode
@@ -15,6 +16,7 @@ from playwright.sync_api import expect
 from tests.browser.choosing import choose
 from tests.chromium import CLICK_AT_ONCE, PATIENCE_MILLISECONDS
 from tests.console_process import Console, Visitor
+from tests.factors.steps import code
 from tests.free_ports import free_port
 from tests.source_code import ROOT
 
@@ -86,9 +88,16 @@ class Company:
         page.fill("[name=person]", sub)
         page.get_by_role("button", name="Sign in").click(no_wait_after=True)
 
-    def make_renewals_due(self):
+    def ask_provider(self, path):
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.port}/{path}", timeout=60) as answer:
+            return answer.read().decode()
+
+    def sql(self, statement):
         with closing(sqlite3.connect(self.console.folder / "console.sqlite3", timeout=60)) as database, database:
-            database.execute("UPDATE clusters_openidrenewal SET tried_at = datetime('now', '-15 minutes')")
+            database.execute(statement)
+
+    def make_renewals_due(self):
+        self.sql("UPDATE clusters_openidrenewal SET tried_at = datetime('now', '-15 minutes')")
 
 
 @pytest.fixture(scope="module")
@@ -197,7 +206,39 @@ def test_renewals_follow_the_groups_and_a_sign_out_message_closes_open_pages(com
     expect(erin.get_by_text(NO_ACCESS)).to_be_visible(timeout=PATIENCE_MILLISECONDS)
     dave.reload()
     expect(dave.locator("[data-live-word]")).to_have_text("Live")
-    with urllib.request.urlopen(f"http://127.0.0.1:{company.port}/sign-out-message?sub=dave", timeout=60) as answer:
-        message = {"logout_token": answer.read().decode()}
+    message = {"logout_token": company.ask_provider("sign-out-message?sub=dave")}
     assert erin.request.post("/accounts/openid/1/sign-out/", form=message).status == 200
     expect(dave.get_by_text(NO_ACCESS)).to_be_visible()
+
+
+@pytest.mark.thorough
+def test_the_provider_revokes_the_token_of_a_refused_person(company):
+    company.hire("fred", groups=["others"])
+    page, until = company.sign_in("fred"), time.monotonic() + PATIENCE_MILLISECONDS / 1000
+    while "fred" not in company.ask_provider("revoked"):
+        assert time.monotonic() < until
+        page.wait_for_timeout(200)
+
+
+@pytest.mark.thorough
+def test_with_a_provider_like_google_an_overdue_person_sets_up_a_factor_and_confirms_with_it(company):
+    company.ask_provider("like-google?on=yes")
+    company.stack.callback(company.ask_provider, "like-google?on=no")
+    company.sql("UPDATE clusters_openidprovider SET reports_sign_in_time = 0")
+    company.sql("INSERT INTO clusters_factorrule (id, required_for) VALUES (1, 'operators')")
+    company.stack.callback(company.sql, "DELETE FROM clusters_factorrule")
+    company.hire("gina")
+    page = company.sign_in("gina")
+    company.sql("UPDATE clusters_factornotice SET since = datetime('now', '-8 days')")
+    page.goto(ROLE)
+    page.get_by_role("button", name="Set up an app").click()
+    secret = page.input_value("[name=secret]").partition(":")[0]
+    page.fill("[name=code]", code(secret=secret))
+    page.press("[name=code]", "Enter")
+    expect(page.get_by_role("heading", name="recovery codes")).to_be_visible()
+    page.goto("/tokens/new/")
+    page.fill("#new-token [name=name]", "script")
+    page.get_by_label("Code of your authenticator app").fill(code(1, secret))
+    assert not Axe().run(page).response["violations"]
+    page.get_by_role("button", name="Create token").click()
+    expect(page.locator("#secret")).to_be_visible()

@@ -17,6 +17,7 @@ from django.urls import reverse
 from clusters.domain.openid_claims import SIGN_OUT_EVENT
 
 ISSUER, CLIENT_ID, SECRET = "https://login.example.org", "console", "secret: of+the tests"
+BASIC = "Basic " + base64.b64encode(b"console:secret%3A%20of%2Bthe%20tests").decode()
 ANNA = {"sub": "a-1", "preferred_username": "anna", "email": "anna@example.org", "groups": ["operators"]}
 
 
@@ -34,6 +35,7 @@ class Signer:
         self.key_name = self.signs_with = "first"
         self.gives_refresh_token = self.gives_id_token = True
         self.failure = None  # an exception, or the status and body of the token endpoint
+        self.revoked = []
         self.asked, self.refresh_token, self.requests = {}, "", []
 
     def token(self, **changes):
@@ -73,12 +75,15 @@ class Signer:
             raise self.failure
         response = requests.Response()
         response.status_code, body = self._answer(urlsplit(request.url).path, request)
-        response._content, response.url, response.request = json.dumps(body).encode(), request.url, request
+        response._content = b"" if body is None else json.dumps(body).encode()
+        response.url, response.request = request.url, request
         return response
 
     def _answer(self, path, request):
         if path == "/token":
             return self.failure or self._tokens(dict(parse_qsl(request.body)), request.headers.get("Authorization"))
+        if path == "/revoke":
+            return self.failure or self._revoke(dict(parse_qsl(request.body)), request.headers.get("Authorization"))
         if path == "/keys":
             key = jwt.algorithms.RSAAlgorithm.to_jwk(private_key(self.key_name).public_key(), as_dict=True)
             return 200, {"keys": [key | {"kid": self.key_name}]}
@@ -87,8 +92,16 @@ class Signer:
         addresses = {f"{name}_endpoint": f"{ISSUER}/{name}" for name in ("authorization", "token", "userinfo")}
         return 200, {"issuer": ISSUER, "jwks_uri": f"{ISSUER}/keys"} | addresses | self.document
 
+    def _revoke(self, fields, authorization):
+        """Like Google, revoke all tokens of the person."""
+        if authorization != BASIC:
+            return 401, {"error": "invalid_client"}
+        self.revoked.append(fields["token"])
+        self.refresh_token = ""
+        return 200, None
+
     def _tokens(self, fields, authorization):
-        if authorization != "Basic " + base64.b64encode(b"console:secret%3A%20of%2Bthe%20tests").decode():
+        if authorization != BASIC:
             return 401, {"error": "invalid_client"}
         if fields["grant_type"] == "refresh_token":
             is_valid = fields["refresh_token"] == self.refresh_token

@@ -166,7 +166,7 @@ def test_every_admin_table_with_clusters_is_restricted() -> None:
     of_superusers |= {"LimitedPermission"}
     of_superusers |= {"AuditChain", "AuditEntry", "AuditReceiver", "RefusalCount"}
     of_superusers |= {"FactorNotice", "FactorRule", "CompanyAccount", "DirectoryGroup", "Directory", "Secret"}
-    of_superusers |= {"OpenIdLinkRequest", "OpenIdProvider", "OpenIdRenewal"}
+    of_superusers |= {"OpenIdLinkRequest", "OpenIdProvider", "OpenIdRenewal", "OpenIdRevocation"}
     of_superusers |= {"AlertAddress", "AlertMessage", "AlertRule", "QuietHours", "Silence"}
     assert (
         unrestricted

@@ -16,6 +16,7 @@ from clusters.access.signin import PROVED_AT
 from clusters.domain.proxy_sign_in import Flaw, Person, ProxySettings, read_person
 from clusters.models import DirectoryGroup, Grant, GroupGrant
 from tests.api.api_client import ApiClient
+from tests.factors.steps import code, give_app, make_old
 
 PROXY = ProxySettings((ip_network("127.0.0.0/30"),), mail_header="Remote-Email", groups_header="Remote-Groups")
 ELSEWHERE = "192.0.2.7"
@@ -166,6 +167,28 @@ def test_people_confirm_with_their_user_name(browser):
     assert b'name="own_name"' in browser.get(address, **named()).content
     answers = (browser.post(address, {"typed": "DC-02", "own_name": name}, **named()) for name in ("", "ben", " Anna"))
     assert [answer.status_code for answer in answers] == [422, 422, 204]
+
+
+def test_the_user_name_does_not_replace_a_second_factor(browser):
+    visit(browser)
+    give_app(User.objects.get(username="anna"))
+    make_old(browser)
+    address = "/clusters/ams/do/turn-off?kind=role&key=dc-02"
+    page = browser.get(address, **named()).text
+    assert ('name="own_name"' in page, 'name="confirmation_code"' in page) == (False, True)
+    assert browser.post("/accounts/factors/", {"own_name": "anna"}, **named()).status_code == 422
+    entered = ({"own_name": "anna"}, {"confirmation_code": code()})
+    assert [browser.post(address, {"typed": "DC-02", **own}, **named()).status_code for own in entered] == [422, 204]
+
+
+def test_signing_out_and_in_again_does_not_replace_a_second_factor(browser, settings):
+    settings.SIGN_IN_PROXY = replace(PROXY, has_second_factor=True)
+    visit(browser)
+    give_app(User.objects.get(username="anna"))
+    browser.post("/accounts/logout/", **named())
+    visit(browser)
+    assert signed_in_as(browser) == "anna"
+    assert browser.post("/accounts/factors/app/", **named()).url == "/accounts/factors/"
 
 
 @pytest.mark.parametrize(

@@ -22,6 +22,8 @@ ERRORS = {
 class ProviderSession(requests.Session):
     """Follows no redirect, because it could carry the client secret to another host."""
 
+    expects_json = True
+
     def request(self, method: str, url: str | bytes, *args: Any, **options: Any) -> requests.Response:
         """Return a response that contains a JSON object. Raises NotConfirmed."""
         options |= {"timeout": TIMEOUT_SECONDS, "allow_redirects": False, "verify": _authorities()}
@@ -31,7 +33,8 @@ class ProviderSession(requests.Session):
             raise NotConfirmed(Problem.CERTIFICATE, str(url)) from error
         except (OSError, ValueError) as error:
             raise NotConfirmed(Problem.UNREACHABLE, f"{url!s}: {type(error).__name__}") from error
-        _check(response)
+        if self.expects_json or response.status_code not in (200, 204):
+            _check(response)
         response.headers["content-type"] = "application/json"  # allauth decides by this header
         return response
 

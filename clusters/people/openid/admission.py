@@ -40,4 +40,5 @@ def keep_renewing(provider: OpenIdProvider, user: User, refresh_token: str, now:
         account=account, defaults={"provider": provider, "tried_at": now, "problem": problem}
     )
     if refresh_token:
+        provider_secrets.give_up_stored(account)
         provider_secrets.save(name, refresh_token)

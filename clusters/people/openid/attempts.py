@@ -52,9 +52,13 @@ def begin(request: HttpRequest, provider: OpenIdProvider, purpose: Purpose, next
     state, nonce, back = secrets.token_urlsafe(32), secrets.token_urlsafe(32), redirect_url(request, provider)
     # With max_age, the provider has to say when the person signed in.
     parameters = {"max_age": str(settings.PROOF_DAYS * 24 * 3600), **dict(parse_qsl(provider.parameters))}
+    scopes = provider.scopes.split()
     if purpose is Purpose.CONFIRM:
+        # A confirmation needs no refresh token. Keycloak would also end its own session for this scope.
+        scopes = [scope for scope in scopes if scope != "offline_access"]
+        parameters.pop("access_type", None)
         parameters |= {"prompt": "login", "max_age": "0"}
-    url, verifier = client.authorization_url(provider, back, state, {**parameters, "nonce": nonce})
+    url, verifier = client.authorization_url(provider, back, scopes, state, {**parameters, "nonce": nonce})
     attempt = Attempt(purpose.value, _client(provider), back, verifier, nonce, _now(), next_url)
     earlier = list(request.session.get(ATTEMPTS, {}).items())[1 - MAX_ATTEMPTS :]
     request.session[ATTEMPTS] = {**dict(earlier), state: asdict(attempt)}

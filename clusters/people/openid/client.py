@@ -1,6 +1,6 @@
-"""The requests of the code flow with PKCE: send a person to the provider, redeem the code, renew."""
+"""The requests of the code flow with PKCE: send a person to the provider, redeem the code, renew, revoke."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote
@@ -9,7 +9,9 @@ from django.views.decorators.debug import sensitive_variables
 
 from clusters.domain.openid_claims import NotConfirmed, Problem, lacks_groups, text_of
 from clusters.models import OpenIdProvider
-from clusters.people.openid import discovery, provider_secrets, signatures
+from clusters.people.openid import discovery, provider_secrets, sign_in_time, signatures
+
+NOTHING_TO_REVOKE = ("invalid_token:", "invalid_grant:", "unsupported_token_type:")  # errors of a revocation
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,7 +24,7 @@ class Tokens:
 
 
 def authorization_url(
-    provider: OpenIdProvider, redirect_url: str, state: str, parameters: Mapping[str, str]
+    provider: OpenIdProvider, redirect_url: str, scopes: Sequence[str], state: str, parameters: Mapping[str, str]
 ) -> tuple[str, str]:
     """Return the address to which the browser goes, and the verifier for its code. Raises NotConfirmed."""
     from allauth.socialaccount.providers.oauth2.client import OAuth2Client
@@ -33,7 +35,7 @@ def authorization_url(
     verifier = challenge.pop("code_verifier")
     address, _mark, query = about.authorization_url.partition("?")
     client = OAuth2Client(None, provider.client_id, "", "POST", about.token_url, redirect_url)
-    url = client.get_redirect_url(address, provider.scopes.split(), {**parameters, **challenge, "state": state})
+    url = client.get_redirect_url(address, scopes, {**parameters, **challenge, "state": state})
     return f"{url}&{query}" if query else url, verifier
 
 
@@ -48,9 +50,33 @@ def refresh(provider: OpenIdProvider, token: str) -> Tokens:
     return _request_tokens(provider, "", "", {"grant_type": "refresh_token", "refresh_token": token})
 
 
+@sensitive_variables()
+def revoke(about: discovery.Metadata, client_id: str, secret: str, token: str) -> None:
+    """Revoke a refresh token. One that is no longer valid counts as revoked. Raises NotConfirmed."""
+    from clusters.people.openid.adapter import ProviderSession
+
+    fields = {"token": token, "token_type_hint": "refresh_token"}
+    basic = (quote(client_id, safe=""), quote(secret, safe="")) if about.needs_basic_auth else None
+    if basic is None:
+        fields |= {"client_id": client_id, "client_secret": secret}
+    with ProviderSession() as session:
+        session.expects_json = False
+        try:
+            session.post(about.revocation_url, data=fields, auth=basic)
+        except NotConfirmed as refusal:
+            if not refusal.detail.startswith(NOTHING_TO_REVOKE):
+                raise
+
+
 def identity(provider: OpenIdProvider, tokens: Tokens) -> dict[str, Any]:
-    """Return the claims of the ID token. Raises NotConfirmed."""
-    return signatures.verified(tokens.identity, discovery.metadata(provider.issuer), provider.client_id, ("sub", "exp"))
+    """Return the claims of the ID token, and store what the provider can do. Raises NotConfirmed."""
+    about = discovery.metadata(provider.issuer)
+    claims = signatures.verified(tokens.identity, about, provider.client_id, ("sub", "exp"))
+    sign_in_time.note(provider, claims)
+    if provider.offers_revocation != bool(about.revocation_url):
+        provider.offers_revocation = bool(about.revocation_url)
+        OpenIdProvider.objects.filter(pk=provider.pk).update(offers_revocation=provider.offers_revocation)
+    return claims
 
 
 def completed(provider: OpenIdProvider, tokens: Tokens, claims: Mapping[str, Any]) -> dict[str, Any]:

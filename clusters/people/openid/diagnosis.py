@@ -17,9 +17,10 @@ from clusters.domain.openid_claims import (
     has_second_factor,
     person_of,
     seconds_of,
+    text_of,
 )
 from clusters.models import DirectoryGroup, OpenIdProvider
-from clusters.people.openid import attempts, client, discovery
+from clusters.people.openid import attempts, client, discovery, provider_secrets
 from clusters.people.openid.sentences import SENTENCES
 
 Tone = Literal["good", "warn", "crit"]
@@ -71,6 +72,7 @@ def sign_in_steps(request: HttpRequest, provider: OpenIdProvider, attempt: attem
     title = _("Sign-in")
     try:
         tokens, identity = attempts.finish(request, provider, attempt)
+        provider_secrets.give_up(provider, text_of(identity, "sub"), tokens.refresh)
         claims = client.completed(provider, tokens, identity)
         person = person_of(claims)
         named = f"{person.name}, email: {person.email or '-'}, sub: {person.subject}"
@@ -117,7 +119,7 @@ def _proof_steps(identity: Claims) -> Iterator[Step]:
     one = _("The provider reports no second factor in the claim amr.")
     yield _either(_("Second factor"), has_second_factor(identity), two, one)
     timed = _("The provider reports the time of the sign-in, which is needed to confirm destructive actions.")
-    untimed = _("The claim auth_time is missing. Without it, people cannot confirm destructive actions.")
+    untimed = _("The claim auth_time is missing. People need a second factor of the console to confirm actions.")
     yield _either(_("Confirmation"), seconds_of(identity, "auth_time") is not None, timed, untimed)
 
 

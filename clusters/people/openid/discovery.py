@@ -16,13 +16,14 @@ LOOPBACK = frozenset({"localhost", "127.0.0.1", "::1"})
 
 @dataclass(frozen=True, slots=True)
 class Metadata:
-    """What a provider says about itself. `userinfo_url` is "" if it has none."""
+    """What a provider says about itself. `userinfo_url` and `revocation_url` are "" if it has none."""
 
     issuer: str
     authorization_url: str
     token_url: str
     keys_url: str
     userinfo_url: str
+    revocation_url: str
     needs_basic_auth: bool
     has_pkce: bool
     has_sign_out: bool
@@ -52,6 +53,7 @@ def metadata(issuer: str, again: bool = False) -> Metadata:
         token_url=_address(document, "token_endpoint"),
         keys_url=_address(document, "jwks_uri"),
         userinfo_url=_address(document, "userinfo_endpoint") if document.get("userinfo_endpoint") else "",
+        revocation_url=_revocation_address(document),
         needs_basic_auth="client_secret_post" not in methods,
         has_pkce="S256" in _listed(document, "code_challenge_methods_supported"),
         has_sign_out=document.get("backchannel_logout_supported") is True,
@@ -85,6 +87,14 @@ def _kept(url: str, again: bool) -> dict[str, Any]:
 def _listed(document: dict[str, Any], name: str) -> list[Any]:
     value = document.get(name)
     return value if isinstance(value, list) else []
+
+
+def _revocation_address(document: dict[str, Any]) -> str:
+    """Return "" also for an address without HTTPS, which must not keep people from signing in."""
+    try:
+        return _address(document, "revocation_endpoint")
+    except NotConfirmed:
+        return ""
 
 
 def _address(document: dict[str, Any], name: str) -> str:

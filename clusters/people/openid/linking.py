@@ -50,10 +50,11 @@ def link(wanted: OpenIdLinkRequest, user: User, by: User, now: datetime) -> None
             raise NotLinked(_("This is the last local superuser. The console needs one for when the provider is down."))
         if CompanyAccount.objects.filter(source=source, identifier=wanted.subject).exists():
             raise NotLinked(_("This person already has an account."))
+        if earlier := CompanyAccount.objects.filter(user=user).first():
+            provider_secrets.give_up_stored(earlier)
         identity = {"source": source, "identifier": wanted.subject, "checked_at": now, "source_groups": []}
         account, _is_new = CompanyAccount.objects.update_or_create(user=user, defaults=identity)
         OpenIdRenewal.objects.filter(account=account).delete()
-        provider_secrets.delete_unused()
         # Without a sign-in at the provider, the user's tokens stop like those of everybody who is not confirmed.
         OpenIdRenewal.objects.create(account=account, provider=wanted.provider, tried_at=now)
         sessions.end_others(user, None)

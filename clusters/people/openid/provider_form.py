@@ -73,7 +73,7 @@ class ProviderForm(NameForm):
     scopes = LineField(
         max_length=490,
         label=lazy("Scopes"),
-        help_text=lazy("Separated by spaces. With offline_access, the console notices when people are removed."),
+        help_text=lazy("Separated by spaces. Most providers need offline_access to report removed people."),
     )
     parameters = LineField(
         max_length=500,
@@ -130,6 +130,8 @@ class ProviderForm(NameForm):
         changes = [f"{name}: {self.initial[name]} → {answers[name]}" for name in STORED if self._differs(name)]
         for name in STORED:
             setattr(provider, name, answers[name])
+        if any(self._differs(name) for name in ("issuer", "client_id", "parameters")):
+            provider.reports_sign_in_time = False  # these settings decide about the claim
         provider.save()
         if answers["secret"]:
             provider_secrets.save(provider_secrets.client_name(provider), answers["secret"])
@@ -153,9 +155,10 @@ def delete(provider: OpenIdProvider, by: User, now: datetime) -> None:
     """Delete the provider with its secrets and mapped groups. The accounts of its people stay, disabled."""
     record(AuditEvent.SETTING_CHANGED, by, provider.name, source=provider.source, change="deleted")
     company_accounts.remove_source(provider.source, now)
+    provider.renewals.all().delete()
+    provider_secrets.delete_unused()
     stored_secrets.delete(provider_secrets.client_name(provider))
     provider.delete()
-    provider_secrets.delete_unused()
 
 
 def _accounts(provider: OpenIdProvider) -> list[CompanyAccount]:

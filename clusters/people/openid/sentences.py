@@ -42,7 +42,10 @@ SENTENCES = {
     ),
     Problem.DISABLED: _("Your account in this console is disabled. Ask an administrator to enable it."),
     Problem.OTHER_PERSON: _("You signed in at the provider as another person. Use the account of this session."),
-    Problem.NOT_FRESH: _("The provider did not report a new sign-in, so the console cannot confirm that it is you."),
+    Problem.NOT_FRESH: _(
+        "The provider did not report a new sign-in, so the console cannot confirm that it is you. Sign out at the "
+        "provider and try again, or confirm with a second factor."
+    ),
     Problem.NO_RENEWAL: _(
         "The provider gives no refresh token, so the console cannot notice that a person was removed. Sessions and API "
         "tokens stop working 12 hours after each sign-in. Add the scope offline_access."

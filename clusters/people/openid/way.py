@@ -19,8 +19,7 @@ def _buttons() -> list[Button]:
 
 
 def _error(request: HttpRequest) -> str:
-    is_old = signin.is_password_entry_old(request)
-    return _("First confirm with your company account that it is you.") if is_old else ""
+    return _("Confirm that it is you first.") if signin.is_password_entry_old(request) else ""
 
 
 WAY = CompanyWay(_is_configured, _buttons, Confirmation("openid/confirm_field.html", _error))

@@ -3,6 +3,7 @@
 import json
 from hashlib import sha256
 
+from django.contrib.auth import SESSION_KEY
 from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -13,6 +14,7 @@ from clusters.access.signin import SignInWay
 from clusters.audit.refusals import record_refused_sign_in
 from clusters.domain.proxy_sign_in import Person
 from clusters.people import entrance
+from clusters.people.factors import stored
 from clusters.people.proxy.headers import NAME, proxy_settings
 
 SOURCE = "proxy"
@@ -26,6 +28,8 @@ def sign_in(request: HttpRequest, person: Person, next_url: str) -> HttpResponse
         return refusal(request, person)
     response = entrance.sign_in(request, user, SignInWay.PROXY, proxy_settings().has_second_factor, next_url)
     request.session.update({NAME: person.name, DETAILS: _digest(person)})
+    if SESSION_KEY in request.session and stored.factors_of(user).exists():
+        entrance.remember_earlier_proof(request, None)  # otherwise, signing out and in again would replace the factor
     request.session.clear_expired()
     return response
 

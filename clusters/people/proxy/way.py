@@ -1,16 +1,24 @@
 """The proxy as a way to sign in: its button, and how its people confirm dangerous actions."""
 
+from django.contrib.auth.models import User
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.access import signin
+from clusters.people.factors import stored
 from clusters.people.proxy.headers import proxy_settings
 from clusters.people.ways import Button, CompanyWay, Confirmation
 
 
 def _confirmation_error(request: HttpRequest) -> str:
-    """Ask for the user name. This prevents slips only: the console cannot make the proxy ask for a password."""
+    """Ask for the user name. This prevents slips only: the console cannot make the proxy ask for a password.
+
+    So the name is not enough for people with a second factor. Otherwise, anybody at their browser could replace it.
+    """
+    assert isinstance(request.user, User)
+    if stored.factors_of(request.user).exists():
+        return _("Confirm that it is you first.")
     if request.POST.get("own_name", "").strip().casefold() != request.user.get_username().casefold():
         return _("Type your user name to confirm this action.")
     signin.remember_confirmation(request)

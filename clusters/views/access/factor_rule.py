@@ -10,6 +10,7 @@ from django.views.decorators.http import require_http_methods
 from clusters.access import signin
 from clusters.domain.factor_rule import RequiredFor
 from clusters.people.factors import requirement
+from clusters.people.openid import sign_in_time
 from clusters.views.access.frame import manages_access, render_access_page
 from clusters.views.confirmation import password_error
 from clusters.views.frame import UserRequest
@@ -32,6 +33,7 @@ def page(request: UserRequest) -> HttpResponse:
         "chosen": chosen,
         "error": error,
         "needs_password": signin.is_password_entry_old(request),
+        "providers_without_time": sign_in_time.providers_without_time(),
         "missing": requirement.people_without_factor(timezone.now()),
     }
     title = _("Second factor")

@@ -21,6 +21,7 @@ from clusters.access import sessions, signin
 from clusters.connecting.keyring import Unreadable
 from clusters.people import entrance
 from clusters.people.factors import checks, codes, passkeys, recovery, requirement, stored
+from clusters.people.openid import sign_in_time
 from clusters.presenters.words.sentences import sentence
 from clusters.views.confirmation import password_error
 from clusters.views.factors.entering import refuse
@@ -28,6 +29,13 @@ from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.login_required import signed_in
 
 SCAN_SECONDS = 3600
+
+
+def may_change(request: UserRequest) -> bool:
+    """Whether the person has confirmed a short while ago, or needs a first factor to be able to confirm."""
+    if not signin.is_password_entry_old(request):
+        return True
+    return sign_in_time.has_just_signed_in(request) and not stored.factors_of(request.user).exists()
 
 
 def confirmed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponseBase]:
@@ -39,7 +47,7 @@ def confirmed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponseBa
     @sensitive_post_parameters()
     @wraps(view)
     def guarded(request: UserRequest, **kwargs: Any) -> HttpResponse:
-        if not signin.is_password_entry_old(request):
+        if may_change(request):
             return view(request, **kwargs)
         address = _page_address(request)
         return JsonResponse({"location": address}) if "X-Requested-With" in request.headers else redirect(address)
@@ -54,7 +62,7 @@ def page(request: UserRequest) -> HttpResponse:
     """Show the factors, and check the confirmation."""
     if request.method != "POST":
         return _show(request, {})
-    error = password_error(request) if signin.is_password_entry_old(request) else ""
+    error = "" if may_change(request) else password_error(request)
     return _show(request, {"error": error}, 422) if error else redirect(_page_address(request))
 
 
@@ -148,7 +156,8 @@ def _show(request: UserRequest, content: Mapping[str, Any], status: int = 200) -
         "has_app": any(factor.type == stored.APP for factor in factors),
         "unused_codes": recovery.count_unused(request.user),
         "deadline": requirement.deadline(request.user, request.session, timezone.now()),
-        "needs_password": signin.is_password_entry_old(request),
+        "needs_password": not may_change(request),
+        "sign_in_again": None if factors else sign_in_time.provider_without_time(request),
         "next": _next(request),
         "page_address": _page_address(request),
         **content,

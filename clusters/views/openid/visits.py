@@ -3,7 +3,6 @@
 import logging
 from typing import cast
 
-from django.conf import settings
 from django.contrib.auth import SESSION_KEY
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
 from django.shortcuts import get_object_or_404, render
@@ -21,12 +20,11 @@ from clusters.domain.openid_claims import (
     Problem,
     has_second_factor,
     is_fresh,
-    seconds_of,
     text_of,
 )
 from clusters.models import CompanyAccount, OpenIdProvider
 from clusters.people import entrance
-from clusters.people.openid import admission, attempts, client, sign_out
+from clusters.people.openid import admission, attempts, client, provider_secrets, sign_in_time, sign_out
 from clusters.people.openid.attempts import Attempt, Purpose
 from clusters.people.openid.client import Tokens
 from clusters.people.openid.sentences import SENTENCES
@@ -72,6 +70,7 @@ def callback(request: HttpRequest, number: int) -> HttpResponseBase:
     try:
         tokens, identity = attempts.finish(request, provider, attempt)
         if attempt.purpose == Purpose.CONFIRM:
+            provider_secrets.give_up(provider, text_of(identity, "sub"), tokens.refresh)
             return _finish_confirmation(request, provider, attempt, identity)
         return _finish_sign_in(request, provider, attempt, tokens, identity)
     except NotConfirmed as refusal:
@@ -110,6 +109,7 @@ def _finish_sign_in(
             raise NotConfirmed(Problem.DISABLED)
     except NotConfirmed as refusal:
         subject = text_of(identity, "sub")
+        provider_secrets.give_up(provider, subject, tokens.refresh)
         account = CompanyAccount.objects.filter(source=provider.source, identifier=subject).first()
         reason = f"{provider.source}, sub {subject}: {refusal.problem}"
         record_refused_sign_in(account.user.username if account else "", reason)
@@ -118,10 +118,7 @@ def _finish_sign_in(
     response = entrance.sign_in(request, user, SignInWay.OPENID, has_second_factor(identity), attempt.next_url)
     sign_out.remember(request, provider, identity)
     if SESSION_KEY in request.session:
-        # A provider that still knows the browser asks for nothing. That must not replace a confirmation.
-        seconds = int(now.timestamp())
-        oldest = seconds - settings.PROOF_MINUTES * 60
-        request.session[signin.PROVED_AT] = min(max(seconds_of(identity, "auth_time") or 0, oldest), seconds)
+        sign_in_time.remember(request, provider, identity, now)
     request.session.clear_expired()
     return response
 

@@ -22,7 +22,7 @@ const provider = new Provider(`http://localhost:${port}`, {
   cookies: { keys: ['cookie key of the tests'] },
   pkce: { required: () => true },
   claims: { openid: ['sub', 'amr'], email: ['email', 'email_verified'], profile: ['preferred_username', 'groups'] },
-  features: { devInteractions: { enabled: false } },
+  features: { devInteractions: { enabled: false }, revocation: { enabled: true } },
   issueRefreshToken: () => true,
   rotateRefreshToken: true,
   findAccount: (_context, sub) => people()[sub] && { accountId: sub, claims: () => ({ sub, ...people()[sub] }) },
@@ -35,8 +35,23 @@ const provider = new Provider(`http://localhost:${port}`, {
   },
 });
 
+const revoked = [];
+let isLikeGoogle = false;
+
 provider.use(async (context, next) => {
-  if (context.path === '/sign-out-message') {
+  if (context.path === '/auth' && isLikeGoogle) {
+    /* Google forces no new sign-in, and does not report its time. */
+    const { max_age, prompt, ...others } = context.query;
+    context.query = others;
+  }
+  if (context.path === '/like-google') {
+    context.body = isLikeGoogle = context.query.on === 'yes';
+  } else if (context.path === '/token/revocation') {
+    await next();
+    if (context.oidc.entities.RefreshToken) revoked.push(context.oidc.entities.RefreshToken.accountId);
+  } else if (context.path === '/revoked') {
+    context.body = revoked;
+  } else if (context.path === '/sign-out-message') {
     /* The library does not send to loopback addresses, so tests get only the signed message. */
     const message = new provider.IdToken({}, { client: await provider.Client.find('console') });
     message.set('sub', context.query.sub);
