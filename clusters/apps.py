@@ -22,8 +22,8 @@ class ClustersConfig(AppConfig):
         from clusters.access import company_accounts, session_keys, sessions, signin
         from clusters.audit import signals as audit_signals
         from clusters.domain import affinity, items, protections, storage_pools, unclustered_disks
-        from clusters.ledger import mapping
-        from clusters.operations import approvals
+        from clusters.ledger import identities, mapping
+        from clusters.operations import approvals, replaced_roles
         from clusters.people.factors import stored as stored_factors
         from clusters.people.openid import provider_secrets
         from clusters.presenters.comparison import around  # noqa: F401 (words, tabs)
@@ -33,6 +33,7 @@ class ClustersConfig(AppConfig):
         from clusters.walls import planned_work
 
         approvals.requested.connect(_report_request)
+        identities.role_replaced.connect(replaced_roles.end_references)
         user_logged_in.connect(signin.remember_password_entry)
         user_logged_in.connect(sessions.remember_sign_in)
         user_logged_in.connect(session_keys.remember_rights)

@@ -31,6 +31,7 @@ class VmsConfig(AppConfig):
     def ready(self) -> None:
         """Add the actions of virtual machines, their tables, and their texts and tabs."""
         from vms.domain.comparison import add_comparison
+        from vms.domain.identities import add_identities
         from vms.domain.rights import add_rights
         from vms.domain.rules import add_rules
         from vms.presenters import (  # noqa: F401 (add texts and tabs when imported)
@@ -58,6 +59,7 @@ class VmsConfig(AppConfig):
         add_rules()
         add_rights()
         add_comparison()
+        add_identities()
         _add_events()
         _add_tables()
 

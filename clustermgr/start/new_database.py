@@ -16,6 +16,7 @@ NEEDLESS_WHEN_EMPTY = frozenset(
         "clusters.0020_cluster_traits",
         "clusters.0028_alerts_to_send",
         "clusters.0030_numbers_of_masked_names",
+        "clusters.0064_roles_deleted_earlier",
         "contenttypes.0002_remove_content_type_name",
     }
 )

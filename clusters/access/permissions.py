@@ -11,7 +11,7 @@ from typing import Any
 
 from django.contrib.auth import models as auth_models
 from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
-from django.db.models import F, Q, QuerySet, Value
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Value
 from django.utils import timezone
 
 from clusters.domain.actions import permits
@@ -23,7 +23,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.rights import reach, requests
 from clusters.domain.scopes import Scope, included
 from clusters.domain.state import State
-from clusters.models import ApiToken, Cluster, Copy, Grant, GroupGrant, LimitedPermission
+from clusters.models import ApiToken, Cluster, Copy, Grant, GroupGrant, LimitedPermission, UnconfirmedRole
 from clusters.models.limited_permission import valid_at
 from clusters.models.lookups import Prepared
 
@@ -170,8 +170,14 @@ def _closed_copies(found: Sequence[tuple[int | None, int]]) -> set[int | None]:
 
 
 def limited_permissions(user: User, now: datetime) -> QuerySet[LimitedPermission]:
-    """Return the limited permissions of the user and of the user's groups that have not expired."""
-    return _limited(user.pk, now)
+    """Return the limited permissions of the user and of the user's groups that count now.
+
+    One for a machine that was missing counts again when its UUID shows that it is the same machine.
+    """
+    missing = UnconfirmedRole.objects.filter(
+        cluster=OuterRef("cluster"), role=OuterRef("limit_value"), was_missing=True
+    )
+    return _limited(user.pk, now).exclude(Exists(missing), limit_kind=LimitKind.MACHINE)
 
 
 def _limited(user_id: int | None, now: datetime) -> QuerySet[LimitedPermission]:

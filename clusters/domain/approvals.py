@@ -43,7 +43,7 @@ class Outcome(StrEnum):
     APPROVED = "approved"
     SKIPPED = "skipped"  # in an emergency, without a second person
     REJECTED = "rejected"
-    WITHDRAWN = "withdrawn"
+    WITHDRAWN = "withdrawn"  # without a person: one of its roles was deleted, or another one has its name
     EXPIRED = "expired"  # never stored
 
 

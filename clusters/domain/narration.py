@@ -103,8 +103,7 @@ def _transitions(
 def _reason(change: Change, what: str, failures: Failures, claimed: dict[Key, Operation]) -> ChangeReason:
     """Return the first cause with evidence: an operation, a person, a lost node, a failed resource."""
     operation = claimed.get(change.key) or claimed.get(Key("role", getattr(change.after, "role", "")))
-    stops = isinstance(change.after, Role) and change.after.state in INACTIVE
-    if operation is not None and not (stops and isinstance(operation.command, SETTING_COMMANDS)):
+    if operation is not None and not (_stops(change, what) and isinstance(operation.command, SETTING_COMMANDS)):
         return operation_reason(operation, change.key)
     # Before the failures: the loss of a node moves roles, but changes no settings.
     if (change.key.kind, what) in MANUAL_FIELDS:
@@ -112,6 +111,14 @@ def _reason(change: Change, what: str, failures: Failures, claimed: dict[Key, Op
     if isinstance(change.before, Role) and isinstance(change.after, Role):
         return _role_reason(change.before, change.after, failures)
     return UNKNOWN
+
+
+def _stops(change: Change, what: str) -> bool:
+    """Return whether this change of a field belongs to a role that has just stopped or failed."""
+    before, after = change.before, change.after
+    if not isinstance(before, Role) or not isinstance(after, Role) or (Role.kind, what) in MANUAL_FIELDS:
+        return False
+    return after.state in INACTIVE and after.state is not before.state
 
 
 def operation_reason(operation: Operation, key: Key) -> ChangeReason:

@@ -5,7 +5,7 @@ another process continues: `Ledger.incidents_seq` is the last change that was ev
 """
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import chain
@@ -22,7 +22,7 @@ from clusters.incidents import history, records, restarts
 from clusters.incidents.history import KINDS, Moment
 from clusters.incidents.reported import Reports
 from clusters.incidents.unobserved import with_unobserved_failures
-from clusters.ledger import ledger, snapshots
+from clusters.ledger import identities, ledger, snapshots
 from clusters.ledger.changes_since import SOURCE, changes_since
 from clusters.ledger.lease import LeaseLost
 from clusters.ledger.snapshots import Snapshot
@@ -101,7 +101,12 @@ class Evaluator:
         """Continue the incidents change by change. Return those that are different now."""
         changed: dict[tuple[Identity, int], Incident] = {}
         successors = Counter[Identity]()
+        roles = {incident.subject.id for incident in self._known.values() if incident.subject.kind == "role"}
+        ends = identities.times_of_ends(self.cluster_id, roles) if roles else {}
         for moment in self._moments(snapshot):
+            for identity in self._of_deleted_roles(ends, moment.at):
+                del self._known[identity]
+                successors[identity] += 1
             step = ObservedStep(self._state, moment.state, moment.at, problems)
             latest = history.latest(self.cluster_id, moment)
             for incident in continue_incidents(self._known.values(), step, thresholds, latest):
@@ -116,6 +121,15 @@ class Evaluator:
             if incident.ended_at is None or moment.at - incident.ended_at <= RETURNS_WITHIN
         }
         return tuple(changed.values())
+
+    def _of_deleted_roles(self, ends: Mapping[str, datetime], now: datetime) -> list[Identity]:
+        """Return the ended incidents that the next role with the same id must not open again."""
+        return [
+            identity
+            for identity, incident in (self._known.items() if ends else ())
+            if incident.ended_at and incident.subject.kind == "role" and incident.subject.id in ends
+            if incident.began_at < ends[incident.subject.id] <= now
+        ]
 
     def _moments(self, snapshot: Snapshot) -> Iterator[Moment]:
         """Return the states that are not evaluated yet, or the present one: some problems depend on time."""

@@ -10,11 +10,23 @@ from django.db.models import Max, Q, QuerySet
 
 from clusters.domain import codec
 from clusters.domain.comparison.differences import Difference
-from clusters.domain.comparison.fields import EXISTENCE, PROPERTY, Topic, stored_field, values_of
+from clusters.domain.comparison.fields import (
+    ADDED,
+    EFFECTS,
+    EXISTENCE,
+    PROPERTY,
+    REMOVED,
+    Topic,
+    stored_field,
+    values_of,
+)
+from clusters.domain.identities import IDENTITIES
+from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, field_text
-from clusters.domain.narration import RECORDED_FIELDS
+from clusters.domain.narration import MANUAL_FIELDS, RECORDED_FIELDS
 from clusters.domain.operations import Status
+from clusters.ledger.identities import ended_between
 from clusters.ledger.ledger import KEYS_PER_STATEMENT
 from clusters.models import Change, Operation, Transition
 
@@ -22,6 +34,8 @@ OBSERVATION_DELAY = timedelta(seconds=60)
 """A real cluster may show a setting only some time after its operation has ended."""
 PARTS_OF_CLUSTER = frozenset({"witness", "rule", "set", "node", "network"})
 """Kinds that commands for the whole cluster change."""
+NOT_MANUAL = ("state", "pending")
+"""Fields among the settings that also change by themselves: each start of a machine applies its pending settings."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +73,8 @@ class Commit:
 def origins(span: Span, differences: Sequence[Difference]) -> dict[Difference, Origin]:
     """Return the origin of each difference that the history still contains."""
     found = dict(_from_transitions(span, differences))
-    commits = dict(_from_values(span, [difference for difference in differences if difference not in found]))
+    commits = dict(_of_ended_roles(span, differences))
+    commits |= _from_values(span, [one for one in differences if one not in found and one not in commits])
     return found | dict(_with_operations(span.cluster_id, commits))
 
 
@@ -89,9 +104,23 @@ def _from_transitions(span: Span, differences: Iterable[Difference]) -> Iterator
     operations = Operation.objects.in_bulk({row[5] for row in transitions} - {None})
     for identity, seq, after, cause, evidence, operation in transitions:
         difference = wanted[identity]
-        is_known = operation or cause != Cause.UNKNOWN
+        # A setting may have been observed after the end of its operation, which `_with_operations` finds.
+        is_manual = cause == Cause.OUTSIDE and (difference.item.kind, difference.field) in MANUAL_FIELDS
+        is_known = operation or (cause != Cause.UNKNOWN and not (is_manual and difference.topic is Topic.SETTINGS))
         if is_known and seq in times and after == field_text(getattr(difference.item, difference.field))[:255]:
             yield difference, Origin(times[seq], cause, evidence, operations.get(operation))
+
+
+def _of_ended_roles(span: Span, differences: Iterable[Difference]) -> Iterator[tuple[Difference, Commit]]:
+    """Yield when roles were removed, and when the next ones with their ids were added: maybe in the same change."""
+    roles = [one for one in differences if (one.item.kind, one.field) == (Role.kind, EXISTENCE)]
+    ends = ended_between(span.cluster_id, span.first, span.last) if roles else {}
+    for difference in (one for one in roles if one.item.id in ends):
+        later, missing = Q(seq__gt=ends[difference.item.id]), Q(after__isnull=True)
+        rows = Change.objects.filter(span.condition, kind__in=(Role.kind, *IDENTITIES), key=difference.item.id)
+        rows = rows.filter(later & ~missing if difference.after else later | missing).order_by("seq")
+        if first := rows.values_list("seq", "at", "recorded_at").first():
+            yield difference, Commit(*first)
 
 
 def _from_values(span: Span, differences: Iterable[Difference]) -> Iterator[tuple[Difference, Commit]]:
@@ -143,7 +172,7 @@ def _with_operations(cluster_id: int, commits: dict[Difference, Commit]) -> Iter
         candidates += by_subject["self"] if difference.item.kind in PARTS_OF_CLUSTER else []
         operation = _operation_of(difference, commit, candidates)
         # Only people change settings and hardware. For the rest, the cause is not known.
-        is_manual = difference.topic not in (Topic.STATES, Topic.OWNERS) and difference.field != "state"
+        is_manual = difference.topic not in (Topic.STATES, Topic.OWNERS) and difference.field not in NOT_MANUAL
         cause = Cause.USER if operation else Cause.OUTSIDE if is_manual else Cause.UNKNOWN
         yield difference, Origin(commit.at, cause, None, operation)
 
@@ -166,12 +195,18 @@ def _operation_of(difference: Difference, commit: Commit, candidates: Iterable[O
     return max(fitting, key=lambda pair: pair[0])[1] if fitting else None
 
 
+def _is_effect(operation: Operation, difference: Difference) -> bool:
+    field = difference.field if difference.field != EXISTENCE else ADDED if difference.after else REMOVED
+    needed = EFFECTS.get(operation.action, {}).get(field)
+    return needed is not None and (not needed or any(map(operation.command.get, needed)))
+
+
 def _names(operation: Operation, difference: Difference) -> bool:
     """Return whether the command sets this field; a number must be the later value."""
     field = difference.field.removeprefix(PROPERTY)
     values = dict(operation.command.get("values") or ())
     if field not in values:
-        return operation.command.get(field) is not None
+        return operation.command.get(field) is not None or _is_effect(operation, difference)
     # Somebody may have changed it again outside the console, soon after the operation.
     is_number = isinstance(difference.after, int) and str(values[field]).isdecimal()
     return not is_number or int(values[field]) == difference.after

@@ -12,9 +12,9 @@ from django.db.models import OuterRef, Q, Subquery
 from clusters.domain import codec
 from clusters.domain.changes import Change as ItemChange
 from clusters.domain.comparison.differences import Difference, of_change
-from clusters.domain.items import Item, key_of
+from clusters.domain.items import Item, Role, key_of
 from clusters.domain.keys import Key
-from clusters.ledger import mapping
+from clusters.ledger import identities, mapping
 from clusters.models import Change
 
 STATE_FIELDS = {"role": ("status",), "node": ("state", "paused", "drain"), "disk": ("state",), "network": ("state",)}
@@ -51,15 +51,25 @@ def ends_of_states(cluster_id: int, seq: int, kind: str, items: Iterable[Item]) 
 def steps_around(cluster_id: int, seq: int, parts: Sequence[Item], count: int) -> tuple[list[Step], list[Step]]:
     """Return up to `count` changes of each part up to that number, and after it, oldest first."""
     before, after = list[Step](), list[Step]()
+    role = next((part.id for part in parts if part.kind == Role.kind), "")
+    life = identities.lifetime(cluster_id, role, seq)
     for part in parts:
         key = key_of(part)
         rows = Change.objects.filter(cluster_id=cluster_id, kind=key.kind, key=key.id).values_list("seq", "at", "after")
-        before += islice(_earlier(key, rows.filter(seq__lte=seq).order_by("-seq")[:MAX_READ]), count)
-        after += islice(_later(part, rows.filter(seq__gt=seq).order_by("seq")[:MAX_READ]), count)
+        before += islice(_earlier(key, _within(life, rows.filter(seq__lte=seq).order_by("-seq")[:MAX_READ])), count)
+        after += islice(_later(part, _within(life, rows.filter(seq__gt=seq).order_by("seq")[:MAX_READ])), count)
     return sorted(before, key=lambda step: step.seq), sorted(after, key=lambda step: step.seq)
 
 
 Row = tuple[int, datetime, codec.Json]
+
+
+def _within(life: range, rows: Iterable[Row]) -> Iterator[Row]:
+    """Yield the rows of one role. Before and after its life, another one may have its id."""
+    for seq, at, stored in rows:
+        yield seq, at, stored if seq in life else None
+        if seq not in life:
+            return
 
 
 def _items(rows: Iterable[Row]) -> Iterator[tuple[int, datetime, Item | None]]:

@@ -6,7 +6,7 @@ controller that has lost its lease. Without a change there is no commit, no numb
 """
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
@@ -20,6 +20,7 @@ from django.utils import timezone
 from clusters.backends.base import Observation
 from clusters.domain import codec, narration, operations
 from clusters.domain.changes import Change, apply, diff
+from clusters.domain.identities import roles_in_question
 from clusters.domain.keys import Key
 from clusters.domain.log import LogEntry, Transition
 from clusters.domain.messages import NOTHING, say
@@ -30,6 +31,7 @@ from clusters.ledger import (
     change_counts,
     cluster_names,
     history,
+    identities,
     mapping,
     masked_numbers,
     open_transactions,
@@ -112,11 +114,11 @@ def commit(
     observed = with_protections(observation.state, stored.state.all(Protection)) if observation else stored.state
     changes = diff(stored.state, observed)
     due_changes = [change for change in changes if pace.is_due(change, now)]
-    content = (
-        _Content(due_changes, updated)
-        if observation is None
-        else _content_of(cluster_id, stored, observation, due_changes, updated, possible_causes, now)
-    )
+    roles = roles_in_question(stored.state, observed, due_changes)
+    found = identities.examine(cluster_id, stored.seq, stored.state, observed, roles, (*possible_causes, *updated))
+    content = _Content(due_changes, updated)
+    if observation is not None:
+        content = _content_of(cluster_id, stored, observation, content, possible_causes, found.other_objects, now)
     state = _state_as_stored(observed, changes, due_changes)
     if not content:
         # The state is equal, but contains the backend's own objects: comparing identical objects is much faster.
@@ -128,7 +130,8 @@ def commit(
         with transaction.atomic():
             number = _next_seq_under_lease(cluster_id, term, observation, read_at)
             _write(cluster_id, number, observation, content, stored.at or now, now)
-            if number != stored.seq + 1:  # a request came in between
+            identities.save(cluster_id, number, at or now, found)
+            if number != stored.seq + 1 or found.replacements:  # a request came in between, or a protection has ended
                 state = protections.with_stored(cluster_id, state)
             snapshot = Snapshot(stored.epoch, number, at, state, read_at)
             if read_at != stored.read_at:  # only then can readers tell this commit from a request with its number
@@ -180,6 +183,9 @@ def reset(cluster_id: int) -> int:
         deletions = [Change(key, item, None) for key, item in stored.state.items()]
         history.save_changes(cluster_id, number, stored.at or now, now, deletions)
         change_counts.count_commit(cluster_id, number, stored.at or now, _kept(deletions))
+        roles = roles_in_question(stored.state, State(), deletions)
+        found = identities.examine(cluster_id, stored.seq, stored.state, State(), roles, ())
+        identities.save(cluster_id, number, stored.at or now, found)
         for table in mapping.mappings():
             table.model._default_manager.filter(cluster_id=cluster_id).delete()
         for model in (Blob, Source, Claim, Gauge, Sample):
@@ -235,15 +241,18 @@ def _content_of(
     cluster_id: int,
     stored: Snapshot,
     observation: Observation,
-    changes: list[Change],
-    updated: Sequence[operations.Operation],
+    content: _Content,
     possible_causes: Sequence[operations.Operation],
+    replaced: Set[Key],
     now: datetime,
 ) -> _Content:
-    """Return the changes, with the backend's own log and with events and transitions that its log does not contain."""
+    """Return the content with the backend's own log, and with events and transitions that its log does not contain.
+
+    The `replaced` objects have not moved or changed: they are others.
+    """
     # The backend's log is more exact than a comparison, and the same change must not appear twice.
-    logged_keys = {transition.key for transition in observation.transitions}
-    unlogged = [change for change in changes if change.key not in logged_keys]
+    logged_keys = {transition.key for transition in observation.transitions} | replaced
+    unlogged = [change for change in content.changes if change.key not in logged_keys]
     added = narration.transitions(stored.state, unlogged, possible_causes, observation.at)
     transitions = (*observation.transitions, *added)
     logged_events = {(entry.code, entry.subject) for entry in observation.log}
@@ -251,8 +260,8 @@ def _content_of(
     events = (*observation.log, *(entry for entry in entries if (entry.code, entry.subject) not in logged_events))
     clock_jumped = _has_clock_jumped(stored, observation, now)
     return _Content(
-        changes,
-        updated,
+        content.changes,
+        content.updated,
         history.with_causes_of_losses(cluster_id, history.missing_transitions(cluster_id, transitions)),
         history.missing_events(cluster_id, events),
         sources.changed_sources(cluster_id, observation.sources, now, clock_jumped=clock_jumped),

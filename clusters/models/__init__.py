@@ -15,6 +15,7 @@ from clusters.models.directory import Directory
 from clusters.models.drill import AcceptedLoss, DrillRun, NightlyDrill
 from clusters.models.factor import FactorNotice, FactorRule
 from clusters.models.history import Change, LogEntry, Transition
+from clusters.models.identity import EndedRole, UnconfirmedRole
 from clusters.models.incident import Incident
 from clusters.models.information import ActiveFault, ClusterInfo, Limits
 from clusters.models.inquiry import Inquiry
@@ -66,6 +67,7 @@ __all__ = (
     "DirectoryGroup",
     "Disk",
     "DrillRun",
+    "EndedRole",
     "FactorNotice",
     "FactorRule",
     "Gauge",
@@ -115,6 +117,7 @@ __all__ = (
     "Total",
     "Transition",
     "UnclusteredDisk",
+    "UnconfirmedRole",
     "ValidationRun",
     "VolumeAccess",
     "Wall",

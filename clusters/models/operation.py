@@ -18,6 +18,8 @@ class Operation(models.Model):
     action = models.CharField(max_length=40)  # the command's name
     command = models.JSONField()
     undo = models.JSONField(null=True)  # the command that reverses it
+    # The role of its subject was deleted, or another one has its id: it can be neither undone nor repeated.
+    is_outdated = models.BooleanField(default=False, db_default=False)
     reason = models.CharField(max_length=500, blank=True)
     status = models.CharField(max_length=20, choices=[(s.value, s.value) for s in Status], default=Status.QUEUED)
     progress = models.SmallIntegerField(null=True)

@@ -25,7 +25,7 @@ def find_latest(operations: Iterable[Operation]) -> frozenset[str]:
     Every later operation counts, also one that failed or is queued. A refused request changed nothing, so it
     counts only for other refused requests.
     """
-    rows = list(operations)
+    rows = [operation for operation in operations if not operation.is_outdated]
     if not rows:
         return frozenset()
     # One condition for each kind of object, because SQLite limits their number.
@@ -89,6 +89,8 @@ def late_refusal(cluster: Cluster, token: str) -> Message:
 
 
 def _against_newer(operation: Operation) -> Message:
+    if operation.is_outdated:
+        return say("role-was-replaced")
     is_possible = find_undoable([operation]) or _is_undone_together(operation)
     return NOTHING if is_possible else say("newer-operation-exists")
 

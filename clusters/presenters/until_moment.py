@@ -13,11 +13,12 @@ from django.db.models import Case, F, Q, QuerySet, Value, When
 from clusters.domain import codec
 from clusters.domain.incidents.earlier import incident_before
 from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.traits import Trait
 from clusters.incidents.records import columns, incident_of
-from clusters.ledger import outages
+from clusters.ledger import identities, outages
 from clusters.ledger.past import Moment
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Incident, Operation, Outage, Source
@@ -31,6 +32,12 @@ def happened(cluster: Cluster) -> Q:
     """Return the condition for events, transitions and changes."""
     moment = moment_of(cluster)
     return Q(seq__lte=moment.last_seq, at__lt=moment.end) if moment else Q()
+
+
+def happened_to(cluster: Cluster, key: Key) -> Q:
+    """Return the same for the records of one object, without those of an earlier role with its id."""
+    moment = moment_of(cluster)
+    return happened(cluster) & identities.since_beginning(cluster.pk, key, moment.snapshot.seq if moment else None)
 
 
 def requested(cluster: Cluster) -> QuerySet[Operation]:

@@ -27,6 +27,8 @@ from clusters.presenters.lists.page import list_page
 from clusters.presenters.lists.specification import parse_spec
 from tests.web.responses import text
 from tests.web.sample_cluster import NOON
+from vms.domain.commands import SetMachine
+from vms.domain.hardware import NetworkAdapter
 
 PAGE, SHEET = "/clusters/ams/compare/", "/clusters/ams/compare.csv"
 PERIOD = {"from": "2026-11-22T12:00:00Z", "to": "2026-11-22T13:00:00Z"}
@@ -184,3 +186,27 @@ def test_a_moment_without_a_response_is_named(alice, change):
     change(10, "cluster", "self", has_quorum=None)
     change(70, "cluster", "self", has_quorum=True)
     assert "The cluster did not respond on 22 November, 14:00." in words(alice.get(PAGE, PERIOD))
+
+
+@pytest.mark.parametrize(
+    ("command", "author"),
+    [
+        (SetMachine("dc-02", switches=(("net0", "br1"),)), "alice"),
+        (SetMachine("dc-02", (("notes", "Moved"),), vlans=(("net0", "7"),)), "alice"),
+        (SetMachine("dc-02", (("notes", "Moved"),)), "Outside this console"),
+    ],
+)
+def test_an_adapter_that_is_observed_after_its_operation_has_its_author(cluster, change, alice, command, author):
+    Operation.objects.create(
+        key="op-adapter", cluster=cluster, subject_kind="role", subject="dc-02", action=command.name, seq=1,
+        command=codec.encode(command), status="succeeded", token="adapter", requested_by_name="alice",
+        requested_at=NOON + timedelta(minutes=9), ended_at=NOON + timedelta(minutes=9, seconds=50),
+    )  # fmt: skip
+    change(10, "vm", "dc-02", adapters=(NetworkAdapter("net0", "br1"),))
+    assert [row[7] for row in rows(alice.get(SHEET, PERIOD))[1:]] == [author]
+
+
+def test_what_pacemaker_notes_among_its_properties_is_no_setting(cluster, change, alice):
+    properties = snapshots.current(cluster.pk).state.cluster.properties
+    change(10, "cluster", "self", properties=(*properties, ("last-lrm-refresh", "1798365150"), ("batch-limit", "4")))
+    assert [row[2] for row in rows(alice.get(SHEET, PERIOD))[1:]] == ["batch-limit"]

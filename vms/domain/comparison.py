@@ -3,7 +3,17 @@
 from dataclasses import replace
 from typing import Any
 
-from clusters.domain.comparison.fields import COMPARED, CORRECTIONS, PARENTS, UNREAD, topics
+from clusters.domain.comparison.fields import (
+    ADDED,
+    COMPARED,
+    CORRECTIONS,
+    EFFECTS,
+    PARENTS,
+    REMOVED,
+    UNREAD,
+    Topic,
+    topics,
+)
 from vms.domain.items import VirtualMachine
 from vms.domain.settings import unknown_settings
 
@@ -15,6 +25,21 @@ FIELDS = topics(
 )
 PARTS = ("disk", "disks", "adapters", "checkpoints", "firmware", "notes", "tags", "pending")
 """The fields that are unknown until the hardware was read."""
+OF_DISKS = ("new_disks", "sizes_mb", "detached_disks")
+OF_ADAPTERS = ("new_adapters", "switches", "removed_adapters", "vlans", "macs")
+EFFECTS_OF_COMMANDS: dict[str, dict[str, tuple[str, ...]]] = {
+    "set-vm": {
+        "disks": OF_DISKS, "adapters": OF_ADAPTERS, "monitored_services": ("monitored",),
+        "pending": ("values", *OF_DISKS, *OF_ADAPTERS),
+    },
+    "set-offline-action": {"offline_action": ()},
+    "move-storage": {"disk": (), "disks": ()},
+    "repair-vm": {"disks": (), "adapters": (), "pending": ()},
+    **{f"{verb}-checkpoint": {"checkpoints": (), "disks": ()} for verb in ("create", "delete", "rename")},
+    "apply-checkpoint": dict.fromkeys((field for field in FIELDS if FIELDS[field] is Topic.HARDWARE), ()),
+    "create-vm": {ADDED: ()},
+    **{f"{verb}-vm": {REMOVED: ()} for verb in ("remove", "delete", "discard")},
+}  # fmt: skip
 
 
 def _corrections(machine: VirtualMachine) -> dict[str, Any]:
@@ -31,5 +56,6 @@ def _corrections(machine: VirtualMachine) -> dict[str, Any]:
 def add_comparison() -> None:
     """Add machines to the tables of `clusters`."""
     COMPARED[VirtualMachine.kind] = FIELDS
+    EFFECTS.update(EFFECTS_OF_COMMANDS)
     PARENTS[VirtualMachine.kind] = "role", "role"
     CORRECTIONS[VirtualMachine.kind] = _corrections

@@ -1,12 +1,13 @@
 """Compares two states field by field."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
 from clusters.domain.changes import Change, between
 from clusters.domain.comparison.fields import COMPARED, EXISTENCE, PARENTS, UNREAD, Topic, topic_of, values_of
-from clusters.domain.items import Item, key_of
+from clusters.domain.identities import parts_of
+from clusters.domain.items import Item, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 
@@ -63,6 +64,17 @@ def differences(old: State, new: State) -> list[Difference]:
     # The adapters of a node go down and come up with it.
     nodes = {one.key for one in distinct.values() if (one.item.kind, one.field) == ("node", "state")}
     return [one for one in distinct.values() if not (one.item.kind == "interface" and _follows(one, nodes))]
+
+
+def with_replaced(old: State, new: State, ended: Iterable[str]) -> tuple[State, list[Difference]]:
+    """Return the earlier state without the `ended` roles whose ids others have in the later one, and what differs.
+
+    Each of them was removed, and the other one added.
+    """
+    replaced = [old[key] for role in sorted(ended) if (key := Key(Role.kind, role)) in old and key in new]
+    if parts := [part for role in replaced for part in parts_of(role.id, old) if part in old]:
+        old = old.with_changes(dict.fromkeys(parts).items())
+    return old, [*(Difference(role, EXISTENCE, True, False) for role in replaced), *differences(old, new)]
 
 
 def _follows(difference: Difference, nodes: set[Key]) -> bool:

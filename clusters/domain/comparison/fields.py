@@ -23,7 +23,7 @@ EXISTENCE = "exists"
 """Instead of a field: the object was added or removed."""
 PROPERTY = "properties."
 """Each property of the cluster is a field of its own, whose name begins so."""
-DERIVED = ("DynamicQuorum", "WitnessDynamicWeight")
+DERIVED = ("DynamicQuorum", "WitnessDynamicWeight", "last-lrm-refresh", "dc-version", "cluster-infrastructure")
 """Properties that repeat another field, or that the cluster sets itself."""
 UNREAD = object()
 """The value of a field that the cluster had not reported at that moment."""
@@ -60,6 +60,14 @@ COMPARED: dict[str, dict[str, Topic]] = {
     "rule": topics(settings="name rule_type strength members"),
 }  # fmt: skip
 """By kind and field. `vms` adds its own."""
+
+ADDED, REMOVED = "added", "removed"
+EFFECTS: dict[str, dict[str, tuple[str, ...]]] = {
+    "create-role": {ADDED: ()}, "remove-role": {REMOVED: ()}, "add-resource": {ADDED: ()},
+    "remove-resource": {REMOVED: ()},
+}  # fmt: skip
+"""By command: the fields that it changes without naming them, each with the fields of the command of which one must
+have a value for that. `vms` adds its own."""
 
 PARENTS = {"resource": ("role", "role"), "interface": ("node", "node")}
 """By kind: the kind of the object that it is a part of, and the field with its id. `vms` adds its own."""

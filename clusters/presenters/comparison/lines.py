@@ -6,10 +6,11 @@ from datetime import datetime
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.comparison.differences import Difference, differences
+from clusters.domain.comparison.differences import Difference, with_replaced
 from clusters.domain.comparison.fields import Topic
 from clusters.domain.comparison.weakness import Weakness, weaknesses
 from clusters.domain.keys import Key
+from clusters.ledger.identities import ended_between
 from clusters.ledger.last_changes import Span, origins
 from clusters.models import Cluster
 from clusters.presenters.comparison.authors import Author, authors
@@ -52,9 +53,10 @@ class Comparison:
         old, new = moments.old.state, moments.new.state
         self.span = Span(cluster.pk, moments.old.seq, moments.new.seq)
         self.wording = Wording(old, new)
-        self.all = differences(old, new)
+        ended = ended_between(cluster.pk, self.span.first, self.span.last)
+        self.old, self.all = with_replaced(old, new, ended)
         known = [difference for difference in self.all if not difference.is_unread]
-        self.weaker: dict[Difference, Weakness] = weaknesses(old, new, known)
+        self.weaker: dict[Difference, Weakness] = weaknesses(self.old, new, known)
         self.by_topic: dict[Topic, list[Difference]] = {topic: [] for topic in Topic}
         for difference in sorted(known, key=lambda one: (one not in self.weaker, self.name(one).casefold())):
             self.by_topic[difference.topic].append(difference)

@@ -87,7 +87,7 @@ def _listed(names: list[str]) -> str:
 def not_listed(comparison: Comparison) -> Iterator[str]:
     """Yield sentences about what changed and changed back, and about what cannot be compared."""
     moments = comparison.moments
-    back = reversals(comparison.span, moments.old.state, moments.new.state, comparison.all)
+    back = reversals(comparison.span, comparison.old, moments.new.state, comparison.all)
     unread = len(comparison.all) - comparison.count
     counted = (
         (back.moved, ngettext(

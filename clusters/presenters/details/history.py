@@ -13,11 +13,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
+from clusters.domain.keys import Key
 from clusters.models import Change, Ledger
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import Subject
 from clusters.presenters.details.last_move import current_move, evidence_of, sentence_of
 from clusters.presenters.details.why import PastMove, moves, transitions
+from clusters.presenters.until_moment import happened_to
 from clusters.presenters.words import values
 
 LEFT, RIGHT, LANE, TOP = 120, 1000, 30, 26
@@ -218,7 +220,10 @@ def _round(start: datetime, now: datetime, step: timedelta) -> Iterator[datetime
 
 def _known_since(subject: Subject, past: tuple[PastMove, ...]) -> datetime | None:
     """Return when the console first recorded the object. Nothing is drawn before that time."""
-    changes = Change.objects.filter(cluster=subject.cluster, kind=subject.kind, key=subject.id)
+    own = happened_to(subject.cluster, Key(subject.kind, subject.id))
+    changes = Change.objects.filter(
+        own, cluster=subject.cluster, kind=subject.kind, key=subject.id, after__isnull=False
+    )
     first_change = changes.order_by("seq").values_list("at", flat=True).first()
     return min([at for at in (first_change, past[-1].at if past else None) if at], default=None)
 

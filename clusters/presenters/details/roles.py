@@ -26,7 +26,7 @@ from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import Fact, Facts, Meter, Note, Table, TableRow, percent
 from clusters.presenters.lists.stored_conditions import about
 from clusters.presenters.lists.summary import shown_roles
-from clusters.presenters.until_moment import happened
+from clusters.presenters.until_moment import happened_to
 from clusters.presenters.words import events, states, values
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.resources import dependency_text, type_text
@@ -252,7 +252,8 @@ def _free(free: int | None, whole: int | None) -> str:
 def event_table(subject: Subject) -> Table:
     """Return the cluster events of this object, newest first."""
     key = Key(subject.kind, subject.id)
-    entries = LogEntry.objects.filter(happened(subject.cluster), about(subject.state, key), cluster=subject.cluster)
+    own = happened_to(subject.cluster, key) & about(subject.state, key)
+    entries = LogEntry.objects.filter(own, cluster=subject.cluster)
     rows = tuple(
         TableRow((
             Cell(mark=states.mark(states.LEVEL, entry.level)), Cell(at=entry.at, slug=subject.slug),

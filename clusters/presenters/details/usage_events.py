@@ -16,6 +16,7 @@ from clusters.domain.keys import Key
 from clusters.domain.operations import Status
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
+from clusters.ledger.identities import since_beginning
 from clusters.models import Cluster, Operation, Transition
 from clusters.presenters.words import states, values
 from clusters.presenters.words.actions import operation_label
@@ -44,7 +45,8 @@ class UsageEvent:
 def events_of(cluster: Cluster, state: State, key: Key, start: datetime, now: datetime) -> tuple[UsageEvent, ...]:
     """Return the newest events since then, newest first."""
     names, is_simulated = names_of(state), Trait.SIMULATED in state.cluster.traits
-    changes = Transition.objects.filter(cluster=cluster, recorded_at__gte=start).order_by("-recorded_at", "-id")
+    changes = Transition.objects.filter(since_beginning(cluster.pk, key), cluster=cluster, recorded_at__gte=start)
+    changes = changes.order_by("-recorded_at", "-id")
 
     def dated(found: QuerySet[Transition], limit: int) -> list[tuple[datetime, Transition]]:
         """Return changes with their time. Real clusters also report what happened before the console observed them."""
@@ -63,7 +65,8 @@ def events_of(cluster: Cluster, state: State, key: Key, start: datetime, now: da
 def _operations(cluster: Cluster, key: Key, start: datetime) -> Iterator[UsageEvent]:
     """Yield what was requested for the object in this console."""
     requested = Operation.objects.filter(cluster=cluster, subject_kind=key.kind, subject=key.id)
-    requested = requested.filter(requested_at__gte=start).exclude(status=Status.REFUSED)
+    requested = requested.filter(since_beginning(cluster.pk, key), requested_at__gte=start)
+    requested = requested.exclude(status=Status.REFUSED)
     for operation in requested.order_by("-requested_at")[:MAX_EVENTS]:
         label = operation_label(operation.action, operation.command)
         who = {"what": label, "who": requester(operation)}

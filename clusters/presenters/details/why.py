@@ -7,9 +7,10 @@ from datetime import datetime, timedelta
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
+from clusters.domain.keys import Key
 from clusters.domain.move_methods import MOVE_STATUSES, Method
 from clusters.models import Cluster, Operation, Transition
-from clusters.presenters.until_moment import happened
+from clusters.presenters.until_moment import happened_to
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.durations import duration
@@ -51,9 +52,13 @@ class PastMove:
         return with_token(self.account, self.token)
 
 
+def _changes(cluster: Cluster, kind: str, key: str) -> QuerySet[Transition]:
+    return Transition.objects.filter(happened_to(cluster, Key(kind, key)), cluster=cluster, kind=kind, key=key)
+
+
 def transitions(cluster: Cluster, kind: str, key: str, cause: str = "") -> QuerySet[Transition]:
     """Return the changes of an object's owner node, for all causes or for one."""
-    changes = Transition.objects.filter(happened(cluster), cluster=cluster, kind=kind, key=key, what="owner")
+    changes = _changes(cluster, kind, key).filter(what="owner")
     return (changes.filter(cause=cause) if cause else changes).select_related("operation")
 
 
@@ -71,7 +76,7 @@ Migrations = tuple[tuple[datetime, datetime | None, str], ...]
 
 
 def _migrations(cluster: Cluster, kind: str, key: str, limit: int) -> Migrations:
-    changes = Transition.objects.filter(happened(cluster), cluster=cluster, kind=kind, key=key, what="status")
+    changes = _changes(cluster, kind, key).filter(what="status")
     changes = changes.filter(Q(after__in=MOVE_STATUSES) | Q(before__in=MOVE_STATUSES)).order_by("-at", "-id")
     migrations: list[tuple[datetime, datetime | None, str]] = []
     end = None

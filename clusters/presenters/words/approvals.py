@@ -62,4 +62,6 @@ def title_of(approval: Approval) -> str:
 def outcome_mark(approval: Approval, outcome: Outcome) -> StateMark:
     """Return what became of the request, and who decided that."""
     shape, tone, word = OUTCOMES[outcome]
+    if outcome is Outcome.WITHDRAWN and not approval.decided_by_name:
+        return StateMark(shape, tone, _("Withdrawn, because the role was deleted or replaced"))
     return StateMark(shape, tone, str(word) % {"user": approval.decided_by_name})

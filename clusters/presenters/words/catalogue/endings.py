@@ -22,6 +22,7 @@ add({
     "drain-waits": lazy("Starts when %(node)s is drained."),
     "cancelled-before-start": lazy("Cancelled before it started."),
     "deadline-passed": lazy("The cluster did not report the result in time. Check the object before you try again."),
+    "role-was-replaced": lazy("The role was deleted, or another role has its name now."),
     "outcome-unknown": lazy(
         "The result is unknown, and this action must not run twice. Check the object before you try again."
     ),

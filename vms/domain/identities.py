@@ -1,0 +1,24 @@
+"""What tells a virtual machine from another one with the same name."""
+
+from clusters.domain import identities
+from clusters.domain.state import State
+from clusters.domain.traits import Trait
+from vms.domain.commands import CreateMachine, DeleteMachine
+from vms.domain.items import VirtualMachine
+
+
+def identity_of(state: State, role: str) -> str:
+    """Return the UUID of the role's machine, or "". A simulated one without a UUID has the time of its creation."""
+    machine = state.find(VirtualMachine, role)
+    if machine is None:
+        return ""
+    if machine.uuid or not identities.has_trait(state, Trait.SIMULATED):
+        return machine.uuid.lower()
+    return machine.created_at.isoformat() if machine.created_at else "from the beginning"
+
+
+def add_identities() -> None:
+    """Add machines to the tables of `clusters`."""
+    identities.IDENTITIES[VirtualMachine.kind] = identity_of
+    identities.CREATIONS.add(CreateMachine.name)
+    identities.DELETIONS.add(DeleteMachine.name)
