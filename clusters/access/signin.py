@@ -15,7 +15,6 @@ from django.utils import timezone
 from clusters.access import programs
 from clusters.audit.recording import record
 from clusters.domain import pauses
-from clusters.domain.actions.definition import Action
 from clusters.domain.audit_events import AuditEvent
 from clusters.models import CompanyAccount
 
@@ -63,11 +62,6 @@ def remember_confirmation(request: HttpRequest) -> None:
 def remember_password_entry(sender: object, request: HttpRequest, user: AbstractBaseUser, **also: Any) -> None:
     """Receiver of `user_logged_in`: store in the session when the password was entered."""
     request.session[PROVED_AT] = int(timezone.now().timestamp())
-
-
-def needs_password(request: HttpRequest, action: Action) -> bool:
-    """Whether the action is destructive and the password was entered too long ago."""
-    return action.wants_name and is_password_entry_old(request)
 
 
 def is_password_entry_old(request: HttpRequest) -> bool:

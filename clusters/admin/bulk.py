@@ -21,6 +21,7 @@ from clusters.admin.bulkform import PREFIX, Consent, Questions, is_about_one_clu
 from clusters.admin.preview import Preview, PreviewLine, preview
 from clusters.admin.result import RefusedObject, show_result, show_waiting
 from clusters.domain.actions import registry
+from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import Action
 from clusters.domain.amounts import is_between
@@ -72,7 +73,7 @@ def _perform(
     # The preview was computed again, so that objects that refuse the action by now are left out.
     if agreed and answers is not None and shown.changing and consent.is_valid():
         return _request(page, request, action, shown, questions, answers, consent.cleaned_data["reason"])
-    return _page(page, request, action, shown, questions, None if answers is None else consent)
+    return _page(page, request, action, shown, questions, answers, None if answers is None else consent)
 
 
 def _rows(page: "ModelAdmin[Any]", request: HttpRequest, chosen: QuerySet[Any]) -> list[Observed]:
@@ -100,6 +101,7 @@ def _page(
     action: Action,
     shown: Preview,
     questions: Questions,
+    answers: dict[str, str] | None,
     consent: Consent | None,
 ) -> HttpResponse:
     """Render the questions or, after they are answered, the preview with the confirmation."""
@@ -113,20 +115,21 @@ def _page(
         "rows": ",".join(str(line.row.pk) for line in shown.lines),
         "token": request.POST.get("token") or uuid4().hex,
         "shown": shown,
-        "effects": _effects(action, shown.changing),
+        "effects": _effects(action, shown.changing, answers),
         "questions": questions,
         "consent": consent,
     }
     return TemplateResponse(request, "admin/bulk.html", context)
 
 
-def _effects(action: Action, changing: Sequence[PreviewLine]) -> list[str]:
+def _effects(action: Action, changing: Sequence[PreviewLine], answers: dict[str, str] | None) -> list[str]:
     """Return the consequences of the action, each once."""
     effects: dict[str, None] = {}
     for cluster_id in {line.row.cluster_id for line in changing}:
         state = snapshots.current(cluster_id).state
         keys = [line.key for line in changing if line.row.cluster_id == cluster_id]
-        consequences = registry.consequences(action, state, keys)
+        commands = [] if answers is None else [registry.command(action, key, answers) for key in keys]
+        consequences = (*content_effects(commands, state), *registry.consequences(action, state, keys))
         effects |= dict.fromkeys(sentence(consequence, names_of(state)) for consequence in consequences)
     return list(effects)
 

@@ -1,11 +1,11 @@
 """Describes a waiting request for the person who decides: its exact settings, and its effects at this moment."""
 
-from collections.abc import Iterator
-from dataclasses import dataclass, fields
-from typing import Any
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from hashlib import sha256
 from zoneinfo import ZoneInfo
 
-from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from clusters.approvals.contents import commands_of
@@ -13,15 +13,15 @@ from clusters.domain import codec
 from clusters.domain.actions.command_risks import effects_of
 from clusters.domain.actions.origins import action_of
 from clusters.domain.approvals import Topic
-from clusters.domain.commands import Command, setting_text
+from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.patching.run import Run
 from clusters.domain.state import State
 from clusters.models import Approval, Cluster
 from clusters.operations import connections, services, undoing
+from clusters.presenters.actions.command_lines import lines_of
 from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS
-from clusters.presenters.words.fields import field_word
-from clusters.presenters.words.names import Names, name_of, names_of
+from clusters.presenters.words.names import name_of, names_of
 from clusters.presenters.words.sentences import sentence
 
 
@@ -42,6 +42,11 @@ class Details:
     refused: tuple[tuple[str, str], ...] = ()
     has_forecast: bool = False
 
+    @property
+    def digest(self) -> str:
+        """A text that changes with the settings and the effects."""
+        return sha256(repr((self.settings, self.effects)).encode()).hexdigest()[:16]
+
 
 def present_details(approval: Approval, cluster: Cluster, state: State) -> Details:
     """Return the details. A request of another version has none."""
@@ -59,7 +64,6 @@ def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
     commands, names = commands_of(approval), names_of(state)
     earlier = [codec.decode(effect) for effect in approval.effects]
     effects = (Effect(sentence(effect, names), effect not in earlier) for effect in effects_of(commands, state))
-    settings = dict.fromkeys(line for command in commands for line in _settings(command, state, names))
     is_few = len(commands) <= MAX_FORECAST_OBJECTS
     checked = commands if is_few and len(commands) > 1 else []  # each needs several queries
     reasons = (
@@ -68,32 +72,20 @@ def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
     )
     refused = tuple((name_of(state, key), sentence(reason, names)) for key, reason in reasons if reason)
     has_forecast = is_few and any((action := action_of(one, state)) and action.has_forecast for one in commands)
-    return Details(tuple(settings), tuple(effects), refused, has_forecast)
+    return Details(settings_of(commands, state), tuple(effects), refused, has_forecast)
 
 
-def _settings(command: Any, state: State, names: Names) -> Iterator[str]:
-    """Yield each field of the command that says more than its object, such as the target of a move."""
-    assert isinstance(command, Command)
-    for name, value in _values(command):
-        if value in ("", None, ()) or value is False or (name == command.subject.kind and value == command.subject.id):
-            continue
-        text = _("Yes") if value is True else setting_text(value)
-        named = state.get(Key(name, text))
-        yield f"{capfirst(_field_label(name))}: {named.name if named else names.get(text, text)}"
-
-
-def _field_label(name: str) -> str:
-    labels = {"target": _("To"), "drain": _("Drain roles")}
-    return labels.get(name) or field_word(name)
-
-
-def _values(command: Any) -> Iterator[tuple[str, Any]]:
-    for field in fields(command):
-        value = getattr(command, field.name)
-        if field.name == "values":
-            yield from ((name, text or "–") for name, text in value)
-        else:
-            yield field.name, value
+def settings_of(commands: Sequence[Command], state: State) -> tuple[str, ...]:
+    """Return the settings of the commands. A line that is not true for all objects begins with their names."""
+    names, objects = names_of(state), defaultdict[str, dict[Key, None]](dict)
+    for command in commands:
+        for label, text in lines_of(command, state, names):
+            objects[f"{label}: {text}"][command.subject] = None
+    count = len({command.subject for command in commands})
+    return tuple(
+        line if len(keys) == count else f"{', '.join(name_of(state, key) for key in keys)} · {line}"
+        for line, keys in objects.items()
+    )
 
 
 def _run_settings(approval: Approval, cluster: Cluster) -> Iterator[str]:

@@ -10,9 +10,9 @@ from clusters.approvals import levels
 from clusters.approvals.contents import commands_of, keys_of
 from clusters.connecting import registration
 from clusters.domain import codec, protections
-from clusters.domain.actions.command_risks import refusals_together
+from clusters.domain.actions.command_risks import content_effects, refusals_together, risk_of
 from clusters.domain.approvals import CLOCK_TOLERANCE, Level, Topic
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.patching.run import Run
 from clusters.domain.validation.run import Validation, begin
 from clusters.ledger import clocks, snapshots
@@ -51,6 +51,8 @@ def carry_out(case: Case) -> Result:
 
 def _against_commands(case: Case) -> Message:
     commands, state = commands_of(case.approval), snapshots.current(case.cluster.pk).state
+    if worse := [command for command in commands if risk_of(command, state) > case.approval.risk]:
+        return say("approval-risk-has-risen", why=to_parameter(content_effects(worse, state)))
     if together := refusals_together(commands, state):
         return together[0]
     # One possible command is enough: as without approval, the others are then refused one by one.

@@ -17,7 +17,7 @@ from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.audit.recording import record
 from clusters.domain import codec
-from clusters.domain.actions.command_risks import effects_of, highest_risk, risk_of
+from clusters.domain.actions.command_risks import effects_of, highest_risk, risk_for_tokens, risk_of
 from clusters.domain.actions.definition import Risk
 from clusters.domain.approvals import Level, Outcome, Topic, valid_requests
 from clusters.domain.audit_events import AuditEvent
@@ -96,7 +96,13 @@ def of_commands(
     return Proposal(
         Topic.COMMANDS,
         max(risk_of(command, state) for command in commands),
-        {"commands": encoded, "tokens": list(by_token), "batch": batch, "left_out": refusals(left_out)},
+        {
+            "commands": encoded,
+            "tokens": list(by_token),
+            "batch": batch,
+            "left_out": refusals(left_out),
+            "risk_for_tokens": int(max(risk_for_tokens(command, state) for command in commands)),
+        },
         [item.name if (item := state.get(key)) else key.id for key in subjects],
         effects_of(commands, state),
         identity=encoded,
@@ -126,13 +132,13 @@ def waiting(now: datetime) -> QuerySet[Approval]:
 
 
 def store(cluster: Cluster, user: User, proposal: Proposal, reason: str) -> Approval:
-    """Store the request. If the same one of this user is still waiting, return that one."""
+    """Store the request. If the same one of this user is still waiting, and its risk has not risen, return that one."""
     token, now = permissions.token_of(user), timezone.now()
     same = [user.pk, token and token.pk, proposal.topic, proposal.identity or proposal.content]
     digest = sha256(json.dumps(same, sort_keys=True).encode()).hexdigest()
     with transaction.atomic():
         mark_changed(cluster.pk)  # first, because its lock keeps a second click out
-        if existing := waiting(now).filter(cluster=cluster, digest=digest).first():
+        if existing := waiting(now).filter(cluster=cluster, digest=digest, risk__gte=proposal.risk).first():
             return existing
         approval = Approval.objects.create(
             key=f"ap-{token_hex(8)}",

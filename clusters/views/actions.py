@@ -22,8 +22,9 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
 from clusters.models import Cluster, Operation
 from clusters.operations import batches, inquiries, repeating, services, undoing
+from clusters.presenters.actions import raised_risks
 from clusters.presenters.actions.conflicts import changed_meanwhile, resolve_conflicts, with_values
-from clusters.presenters.actions.dialog import dialog, name_to_type
+from clusters.presenters.actions.dialog import Dialog, confirming_text, dialog
 from clusters.presenters.actions.links import BEST, action_title, address, opens_node_menu
 from clusters.presenters.actions.node_menu import node_menu
 from clusters.presenters.actions.refill import prefill, refill, reordered
@@ -79,12 +80,16 @@ def _new_dialog(request: UserRequest, visit: Visit, action: Action, keys: Sequen
     names = [question.name for question in action.questions if question.name in request.GET]
     if names:
         shown = prefill(shown, {name: request.GET.getlist(name) for name in names})
-        shown = replace(shown, has_target="target" in names and action.risk <= Risk.REVERSIBLE)
+        shown = replace(shown, has_target="target" in names and shown.risk <= Risk.REVERSIBLE)
     shown = with_values(shown, action, visit.state, keys, request.GET)
-    shown = replace(shown, needs_password=signin.needs_password(request, action))
+    shown = _with_password(request, shown)
     matching = total_if_too_many(request, visit.cluster, keys[0].kind)
     context = {"dialog": shown, "cluster": visit.cluster, "total_matching": matching}
     return render(request, "clusters/_dialog.html", context)
+
+
+def _with_password(request: UserRequest, shown: Dialog) -> Dialog:
+    return replace(shown, needs_password=bool(shown.name_to_type) and signin.is_password_entry_old(request))
 
 
 def _missing_input(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key]) -> str:
@@ -193,15 +198,21 @@ def action_for_selection(action: Action, keys: Sequence[Key], answers: Mapping[s
 
 
 def _missing_confirmation(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key]) -> str:
-    """Return what is missing for an action that destroys something, or "".
+    """Return what is missing for an action that destroys something or does more than its dialog said, or "".
 
-    These actions need the typed name of the object and, if the sign-in is not recent, the password.
+    Those that destroy need the typed name of the object and, if the sign-in is not recent, the password.
     """
+    answers = answers_of(action, resolve_conflicts(action, request.POST))
+    raised = raised_risks.of_action(action, visit.state, keys, answers)
+    destroys = max(action.risk, raised.risk) is Risk.DESTROYS
+    # A forecast has shown which roles the answers interrupt.
+    is_unseen = "typed" not in request.POST if destroys else not action.has_forecast
+    if is_unseen and raised.is_unread(request.POST):
+        return _("Nothing has been changed yet. Read the effects below, then confirm.")
     # The name first, because each check of the password counts as an attempt.
-    name = name_to_type(action, visit.cluster, visit.state, keys)
-    if name and request.POST.get("typed", "").strip() != name:
+    if destroys and request.POST.get("typed", "").strip() != confirming_text(visit.cluster, visit.state, keys):
         return _("Type the name exactly as shown.")
-    return password_error(request) if signin.needs_password(request, action) else ""
+    return password_error(request) if destroys and signin.is_password_entry_old(request) else ""
 
 
 def answers_of(action: Action, posted: QueryDict) -> Mapping[str, str]:
@@ -244,9 +255,9 @@ def _request_operations(
 
 def _dialog_again(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key], error: str) -> HttpResponse:
     """Show the dialog again with the error and everything that the user entered."""
-    shown = dialog(visit.cluster, action, keys, visit.rights, request.POST.get("token", "") or uuid4().hex, error)
-    posted = resolve_conflicts(action, request.POST)
+    posted, token = resolve_conflicts(action, request.POST), request.POST.get("token", "") or uuid4().hex
+    shown = dialog(visit.cluster, action, keys, visit.rights, token, error, answers_of(action, posted))
     entered = reordered(dict(posted.lists())) if {"up", "down"} & posted.keys() else dict(posted.lists())
     shown = with_values(refill(shown, entered), action, visit.state, keys, posted)
-    shown = replace(shown, needs_password=signin.needs_password(request, action))
+    shown = _with_password(request, shown)
     return render(request, "clusters/_dialog.html", {"dialog": shown, "cluster": visit.cluster}, status=422)

@@ -16,12 +16,14 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.operations import batches
 from clusters.operations.batches import Request
+from clusters.presenters.actions import raised_risks
 from clusters.presenters.actions.conflicts import resolve_conflicts
 from clusters.presenters.actions.links import WITH_PROPERTIES, properties_address
 from clusters.presenters.actions.properties import present_properties
 from clusters.presenters.actions.property_parts import Part, changed_answers, has_conflict, parts
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.answers import expected_answer
+from clusters.presenters.words.sentences import sentence
 from clusters.views import outcomes
 from clusters.views.action_menus import selected_ids
 from clusters.views.frame import UserRequest, cluster_view
@@ -77,6 +79,12 @@ def _apply(request: UserRequest, visit: Visit, keys: Sequence[Key]) -> HttpRespo
         return _show(request, visit, keys, posted, str(invalid), invalid.name)
     if not requests:
         return HttpResponse(status=204)  # the user has kept all stored values
+    raised = raised_risks.of_commands([one.command for one in requests if not one.refusal], visit.state)
+    if raised.is_unread(posted):
+        posted = posted.copy()
+        posted[raised_risks.READ] = raised.digest
+        effects = (sentence(effect, visit.names) for effect in raised.effects)
+        return _show(request, visit, keys, posted, " ".join((*effects, _("To accept this, apply the changes again."))))
     batch = token if len(requests) > 1 else ""
     refused = list(batches.request_each(visit.cluster, requests, visit.user, posted.get("reason", ""), batch).values())
     if not refused:

@@ -7,7 +7,9 @@ from django.utils import timezone
 
 from clusters.models import AlertAddress, Approval, ApprovalRule, Grant
 from tests.api.conftest import user_with
+from tests.web import sample_cluster
 from tests.web.conftest import alice, bob, charlie, cluster, pretend  # noqa: F401 (fixtures)
+from vms.domain.hardware import Checkpoint, NetworkAdapter, VirtualDisk
 
 PAGE = "/access/requests/"
 HTMX = {"HX-Request": "true", "HX-Target": "dialog"}
@@ -51,3 +53,15 @@ def outcome_of(approval):
 
 def receiver(name, service="email", **values):
     return AlertAddress.objects.create(name=name, service=service, created_at=timezone.now(), **values)
+
+
+def with_hardware(stored, **facts):
+    """Give DC-02 two disks, a network adapter and a checkpoint."""
+    disks = (VirtualDisk("disk-1", "System", "csv-02", 61440), VirtualDisk("disk-2", "Data", "csv-02", 409600))
+    hardware = {
+        "adapters": (NetworkAdapter("adapter-1", "LAN"),),
+        "checkpoints": (Checkpoint("checkpoint-1", "Before the update"),),
+    }
+    sample_cluster.store(
+        stored, instead=tuple(sample_cluster.machine("DC-02", "ams-hv02", disks=disks, **hardware, **facts))
+    )

@@ -91,6 +91,13 @@ def test_an_ended_token_ends_what_it_has_requested(asker, decider):
     assert decider.post(f"{address}/approve").json()["code"] == "approval-token-invalid"
 
 
+def test_an_expired_token_ends_what_it_has_requested(asker, decider):
+    address = address_of(turn_off(asker))
+    ApiToken.objects.filter(pk=asker.token.pk).update(expires_at=timezone.now())
+    assert decider.post(f"{address}/approve").json()["code"] == "approval-token-invalid"
+    assert not Operation.objects.exists()
+
+
 def test_a_rejection_has_its_reason(asker, decider):
     address = address_of(turn_off(asker))
     assert decider.post(f"{address}/withdraw").status_code == 403

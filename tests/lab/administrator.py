@@ -183,8 +183,12 @@ class Administrator:
         self.runs_dangerous_action("nodes/", node, "fence")
 
     def runs_dangerous_action(self, path: str, name: str, action: str) -> None:
-        """Run an action that needs the typed name. Repeat it if the forecast has changed in the meantime."""
+        """Run an action that needs the typed name."""
         self.opens_dialog(path, name, action)
+        self.confirms_with_name(name)
+
+    def confirms_with_name(self, name: str) -> None:
+        """Type the name in the open dialog, and confirm. Repeat it if the forecast has changed in the meantime."""
         for _ in range(MAX_FORECASTS):
             self.page.fill("#ask [name=typed]", name)
             if not (refused := self.submits("#ask button.danger")):

@@ -20,7 +20,12 @@ def test_a_move_runs_the_chosen_offline_action(
     admin.runs_action("roles/", "vm1", "set-offline-action", action)
     admin.sees_result("vm1", "Offline action", "Done")
     guest = Guest(lab, "vm1")
-    admin.runs_action("roles/", "vm1", "move-machine", "node3")
+    if action == "Turn off":  # the move then destroys, and needs the name
+        admin.opens_dialog("roles/", "vm1", "move-machine")
+        admin.page.locator("#ask .choice", has_text="node3").click()
+        admin.confirms_with_name("vm1")
+    else:
+        admin.runs_action("roles/", "vm1", "move-machine", "node3")
     admin.sees("vm1", "node3", "Running")
     admin.sees_result("vm1", "Move", "Done")
     guest.wait_for_heartbeats()

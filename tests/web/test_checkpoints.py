@@ -72,7 +72,8 @@ def test_each_dialog_requests_its_action(alice: Client, name: str) -> None:
     dialog = unescape(alice.get(f"{address}?checkpoint=b").content.decode())
     action = dialog.partition('action="')[2].partition('"')[0]
     answers = {"key": "dc-02", "checkpoint": "b", "label": "New", "keep_as": "Old", "token": name}
-    assert alice.post(action, answers).status_code == 204
+    assert ('name="typed"' in dialog) == (name == "delete")
+    assert alice.post(action, answers | {"typed": "DC-02"} if name == "delete" else answers).status_code == 204
     operation = Operation.objects.get()
     assert (operation.action, operation.command["checkpoint"]) == (f"{name}-checkpoint", "b")
     assert alice.get(f"{address}?checkpoint=gone").status_code == 404

@@ -12,8 +12,8 @@ from django.urls import reverse
 from django.utils import translation
 
 from clusters.models import Claim, Cluster, Operation
-from vms.forms.settings import SETTINGS
 from vms.forms.settings_sheet import READERS
+from vms.presenters.machine_settings import SETTINGS
 
 EXPORT, IMPORT = reverse("admin:vms_settings_export"), reverse("admin:vms_settings_import")
 LIST = reverse("admin:vms_virtualmachine_changelist")

@@ -2,14 +2,15 @@
 
 from collections.abc import Iterator
 
-from clusters.domain.actions import command_risks
+from clusters.domain.actions import field_effects
 from clusters.domain.commands import CLUSTER, Command
 from clusters.domain.messages import say
 from clusters.domain.rights import action_sets, reach
 from clusters.domain.rights.reach import Need
 from clusters.domain.state import State
 from vms.domain import commands
-from vms.domain.items import FileType, OfflineAction, StoredFile, VirtualMachine
+from vms.domain.actions.side_effects import add_side_effects
+from vms.domain.items import FileType, StoredFile, VirtualMachine
 
 OF_MACHINES = frozenset({
     "save", "shut-down", "shut-down-forced", "turn-off", "stop-machine", "pause-machine", "resume-machine",
@@ -25,10 +26,11 @@ CHANGE_FILES = (commands.DeleteMachine, commands.MoveStorage, commands.ApplyChec
 def add_rights() -> None:
     """Add the actions and commands of virtual machines to the tables of limited permissions and approval."""
     action_sets.OF_MACHINES.update(OF_MACHINES)
+    action_sets.IRREVERSIBLE.update(("remove-machine", "delete-checkpoint"))
     reach.MOVES.extend((commands.LiveMigrate, commands.QuickMigrate))
     reach.FINDERS.extend((_turned_off_later, _foreign_files, _shared_disks))
     reach.TAG_CHANGES.append(_changed_tags)
-    command_risks.DESTROYS_LATER.update(dict.fromkeys((commands.SetMachine, commands.SetOfflineAction), _sets_turn_off))
+    add_side_effects()
 
 
 def _changed_values(command: Command, state: State, field: str) -> Iterator[tuple[VirtualMachine | None, str]]:
@@ -44,19 +46,9 @@ def _changed_tags(command: Command, state: State) -> Iterator[str]:
 
 
 def _turned_off_later(command: Command, state: State) -> Iterator[Need]:
-    """With this offline action, *Stop* and *Move* turn the machine off."""
-    wanted = [text.strip() for _, text in _changed_values(command, state, "offline_action")]
-    if isinstance(command, commands.SetOfflineAction):
-        wanted.append(str(int(command.action)))
-    harmless = {str(int(action)) for action in OfflineAction if action is not OfflineAction.TURN_OFF}
-    if set(wanted) - harmless:
-        machine = state.find(VirtualMachine, command.subject.id)
-        if machine is None or machine.offline_action is not OfflineAction.TURN_OFF:
-            yield Need(command.subject, say("offline-action-needs-turn-off"), "turn-off")
-
-
-def _sets_turn_off(command: Command, state: State) -> bool:
-    return any(_turned_off_later(command, state))
+    """A setting that makes other actions turn the machine off needs the permission to do so."""
+    if any(effect.is_later for effect in field_effects.effects(command, state)):
+        yield Need(command.subject, say("offline-action-needs-turn-off"), "turn-off")
 
 
 def _foreign_files(command: Command, state: State) -> Iterator[Need]:

@@ -9,7 +9,7 @@ from clusters.presenters.words import values
 from vms.domain.items import VirtualMachine
 from vms.domain.settings import unknown_settings
 from vms.domain.windows_settings import is_real_windows
-from vms.forms.settings import SETTINGS
+from vms.presenters.machine_settings import SETTINGS
 
 
 def known_settings(state: State, vm: VirtualMachine, role: Role) -> tuple[tuple[str, str], ...]:

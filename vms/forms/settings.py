@@ -4,20 +4,18 @@ It sends the values that the page showed when it was opened (`SEEN`). Only what 
 two people can change different settings of a machine at the same time.
 """
 
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Mapping
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
 from django import forms
 from django.http import QueryDict
-from django.utils.functional import Promise
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy as lazy
 
 from clusters.connecting.addresses import parse_name
+from clusters.domain.commands import setting_text
 from clusters.domain.items import Network, Role, key_of
-from clusters.domain.log import field_text
 from clusters.domain.state import State
 from clusters.domain.traits import Trait
 from clusters.domain.unread import has_unread_services
@@ -27,7 +25,7 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, SecureBoot
-from vms.domain.items import Power, StartAction, StopAction, VirtualMachine
+from vms.domain.items import Power, VirtualMachine
 from vms.domain.settings import refusal
 from vms.domain.versions import secure_boot_choices
 from vms.domain.vlans import MAX_VLAN, can_have_vlan
@@ -35,95 +33,13 @@ from vms.domain.windows_settings import is_real_windows
 from vms.forms.fields import GigabytesField, gigabytes
 from vms.forms.hyperv_options import HyperVOptions
 from vms.forms.new_machine import MAX_CPUS, MAX_DISK_GB, MAX_MEMORY_GB, choices_of
-from vms.presenters.hardware import BOOT_DEVICES, SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
+from vms.presenters.hardware import SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
+from vms.presenters.machine_settings import SETTINGS, Setting
 from vms.presenters.words import OFFLINE_ACTIONS
 
 SEEN = "seen-"
 DISK_SIZE, DETACH, SWITCH, UNPLUG, VLAN = "size-", "detach-", "switch-", "unplug-", "vlan-"
 """Beginnings of field names. The id of the disk or adapter follows."""
-
-
-@dataclass(frozen=True, slots=True)
-class Setting:
-    """A setting of the machine or its role: the field of the form, its name in commands, and how it is shown.
-
-    `read` returns the present value as the text that commands contain.
-    """
-
-    field: str
-    name: str
-    label: Promise
-    read: Callable[[VirtualMachine, Role], str]
-    show: Callable[[str], str] = str
-
-
-def _memory(text: str) -> str:
-    """Return the amount so that a field for amounts reads the same from it, such as "1.5 GB" or "2000 MB"."""
-    megabytes = int(text) if text.isdigit() else 0
-    if megabytes * 10 % 1024:  # not exact with one decimal
-        return _("%(figure)s MB") % {"figure": megabytes}
-    return values.exact_memory(megabytes) if megabytes else "–"
-
-
-def _flag(text: str) -> str:
-    return _("on") if text == "on" else _("off")
-
-
-def _text(flag: bool) -> str:
-    return "on" if flag else "off"
-
-
-def _boot_order(vm: VirtualMachine, role: Role) -> str:
-    """Return all devices, first those that the machine tries, as the page shows them."""
-    return ",".join(dict.fromkeys((*(vm.boot_order or ()), *BootDevice)))
-
-
-SETTINGS = (
-    Setting("name", "name", lazy("Name"), lambda vm, role: vm.name),
-    Setting("memory", "memory_mb", lazy("Memory"), lambda vm, role: field_text(vm.memory_mb), _memory),
-    Setting("minimum", "memory_min_mb", lazy("Minimum"), lambda vm, role: str(vm.memory_min_mb), _memory),
-    Setting("maximum", "memory_max_mb", lazy("Maximum"), lambda vm, role: str(vm.memory_max_mb), _memory),
-    Setting("cpus", "cpus", lazy("Processors"), lambda vm, role: field_text(vm.cpus)),
-    Setting("dvd", "dvd", lazy("DVD drive"), lambda vm, role: vm.dvd or "", lambda text: text or _("Empty")),
-    Setting(
-        "boot", "boot_order", lazy("Boot order"), _boot_order,
-        lambda text: ", ".join(str(BOOT_DEVICES[BootDevice(part)]) for part in text.split(",") if part),
-    ),
-    Setting("protected_network", "protected_network", lazy("Protected network"), lambda vm, role: vm.protected_network),
-    Setting(
-        "monitor_heartbeat", "monitor_heartbeat", lazy("Heartbeat monitoring"),
-        lambda vm, role: _text(vm.monitor_heartbeat), _flag,
-    ),
-    Setting(
-        "monitor_applications", "monitor_applications", lazy("Application monitoring"),
-        lambda vm, role: _text(vm.monitor_applications), _flag,
-    ),
-    Setting(
-        "services", "monitored_services", lazy("Monitored services"), lambda vm, role: ",".join(vm.monitored_services)
-    ),
-    Setting(
-        "priority", "priority", lazy("Startup priority"), lambda vm, role: str(role.priority),
-        lambda text: values.word(values.PRIORITIES, int(text)),
-    ),
-    Setting(
-        "offline_action", "offline_action", lazy("Offline action"), lambda vm, role: str(int(vm.offline_action)),
-        lambda text: values.word(OFFLINE_ACTIONS, int(text)),
-    ),
-    Setting(
-        "start_action", "start_action", lazy("Automatic start action"), lambda vm, role: vm.start_action or "",
-        lambda text: str(START_ACTIONS[StartAction(text)]),
-    ),
-    Setting(
-        "stop_action", "stop_action", lazy("Automatic stop action"), lambda vm, role: vm.stop_action or "",
-        lambda text: str(STOP_ACTIONS[StopAction(text)]),
-    ),
-    Setting(
-        "secure_boot", "secure_boot", lazy("Secure Boot"), lambda vm, role: vm.secure_boot or "",
-        lambda text: str(SECURE_BOOT[SecureBoot(text)]),
-    ),
-    Setting("tags", "tags", lazy("Tags"), lambda vm, role: ",".join(vm.tags), lambda text: text.replace(",", ", ")),
-    Setting("notes", "notes", lazy("Notes"), lambda vm, role: vm.notes),
-)  # fmt: skip
 
 
 class MachineSettingsForm(forms.Form):
@@ -262,7 +178,7 @@ class MachineSettingsForm(forms.Form):
             **{name: str(cleaned[name]) for name in ("priority", "offline_action")},
             **{name: cleaned[name] or self.stored[name] for name in ("start_action", "stop_action", "secure_boot")},
             **{name: str(cleaned[name] or cleaned["memory"]) if is_dynamic else "0" for name in ("minimum", "maximum")},
-            **{name: _text(cleaned[name]) for name in ("monitor_heartbeat", "monitor_applications")},
+            **{name: setting_text(cleaned[name]) for name in ("monitor_heartbeat", "monitor_applications")},
             **{
                 name: self.seen[name] if self.hyperv else without_spaces(cleaned[name]) for name in ("services", "tags")
             },

@@ -8,6 +8,7 @@ from hashlib import blake2s
 from django.forms import BoundField
 from django.utils.translation import gettext as _
 
+from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.versions import not_in_version
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
@@ -19,7 +20,7 @@ from vms.domain.live_changes import waits_for_start
 from vms.domain.windows_settings import needs_off
 from vms.forms.hyperv_options import SERVICE
 from vms.forms.settings import DETACH, DISK_SIZE, SWITCH, UNPLUG, VLAN, MachineSettingsForm
-from vms.presenters.hardware import vlan_text
+from vms.presenters.device_changes import device_changes
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +44,7 @@ class Changes:
     at_next_start: tuple[Change, ...]
     fit: str = ""
     refusal: str = ""
+    effects: tuple[str, ...] = ()  # what they interrupt or destroy
 
     @property
     def count(self) -> int:
@@ -140,10 +142,12 @@ def present_changes(form: MachineSettingsForm) -> Changes:
     if not form.is_valid():
         return Changes((), ())
     wanted = command(form)
-    changes = (*_changes(form, wanted), *_adapter_changes(form, wanted), *_option_changes(form, wanted))
+    changes = (*_changes(form, wanted), *_option_changes(form, wanted))
     at_once, later = ([change for change in changes if change.waits is waits] for waits in (False, True))
     refusal = not_in_version(form.state, wanted) or settings.refusal(form.state, wanted)
-    return Changes(tuple(at_once), tuple(later), _fit(form), sentence(refusal, names_of(form.state)))
+    names = names_of(form.state)
+    effects = tuple(sentence(effect, names) for effect in content_effects([wanted], form.state))
+    return Changes(tuple(at_once), tuple(later), _fit(form), sentence(refusal, names), effects)
 
 
 def _waits(form: MachineSettingsForm, name: str, text: str = "") -> bool:
@@ -151,44 +155,12 @@ def _waits(form: MachineSettingsForm, name: str, text: str = "") -> bool:
 
 
 def _changes(form: MachineSettingsForm, wanted: SetMachine) -> Iterator[Change]:
-    vm, names = form.vm, names_of(form.state)
     for setting in form.changed():
         texts = setting.show(form.seen[setting.field]), setting.show(form.entered[setting.field])
         text = _("changed") if setting.field == "notes" else " → ".join(text or "–" for text in texts)
         yield Change(str(setting.label), text, _waits(form, setting.name, form.entered[setting.field]))
-    disks = {disk.id: disk for disk in vm.disks}
-    waits = _waits(form, "disks")
-    for disk, size in wanted.sizes_mb:
-        before = values.size(disks[disk].size_mb) if disks[disk].size_mb else _("unknown")
-        text = f"{before} → {values.size(int(size))}"
-        yield Change(_("Disk %(name)s") % {"name": disks[disk].name}, text, waits)
-    for disk in wanted.detached_disks:
-        yield Change(_("Disk %(name)s") % {"name": disks[disk].name}, _("detached; its file stays"), waits)
-    for new in wanted.new_disks:
-        text = new.path or _("%(size)s on %(volume)s") % {
-            "size": values.size(new.size_mb),
-            "volume": names.get(new.volume or vm.disk, new.volume) or "–",
-        }
-        yield Change(_("New disk %(name)s") % {"name": new.name}, text, waits)
-
-
-def _adapter_changes(form: MachineSettingsForm, wanted: SetMachine) -> Iterator[Change]:
-    waits = _waits(form, "adapters")
-    numbers = {adapter.id: number for number, adapter in enumerate(form.vm.adapters, start=1)}
-    for adapter, mac in wanted.macs:
-        yield Change(_("Network adapter %(number)s") % {"number": numbers[adapter]}, mac, _waits(form, "macs"))
-    for adapter, switch in wanted.switches:
-        label = _("Network adapter %(number)s") % {"number": numbers[adapter]}
-        yield Change(label, switch or _("Not connected"), waits=False)
-    for adapter, vlan in wanted.vlans:
-        label = _("Network adapter %(number)s") % {"number": numbers[adapter]}
-        yield Change(label, vlan_text(int(vlan)), waits=False)
-    for adapter in wanted.removed_adapters:
-        yield Change(_("Network adapter %(number)s") % {"number": numbers[adapter]}, _("removed"), waits)
-    for added in wanted.new_adapters:
-        switch = added.switch or _("Not connected")
-        text = f"{switch}, {vlan_text(added.vlan)}" if added.vlan else switch
-        yield Change(_("New network adapter"), text, waits)
+    for change in device_changes(form.vm, wanted, names_of(form.state)):
+        yield Change(change.label, change.text, bool(change.part) and _waits(form, change.part))
 
 
 def _option_changes(form: MachineSettingsForm, wanted: SetMachine) -> Iterator[Change]:

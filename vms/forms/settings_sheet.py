@@ -34,7 +34,8 @@ from vms.domain.items import VirtualMachine
 from vms.domain.settings import refusal
 from vms.forms.fields import GigabytesField
 from vms.forms.new_machine import MAX_CPUS, MAX_MEMORY_GB
-from vms.forms.settings import SETTINGS, plain_lines, without_spaces
+from vms.forms.settings import plain_lines, without_spaces
+from vms.presenters.machine_settings import SETTINGS
 from vms.presenters.words import OFFLINE_ACTIONS
 
 MAX_BYTES, MAX_LINES = 2 * 1024**2, 10_000

@@ -8,8 +8,10 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from clusters.access import signin
 from clusters.domain.actions import registry
 from clusters.domain.keys import Key
+from clusters.presenters.actions.dialog import confirming_text
 from clusters.presenters.actions.links import address, command_address
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import UserRequest, cluster_view
@@ -35,6 +37,8 @@ class CheckpointDialog:
     refusal: str
     keep_as: str
     has_later: bool
+    name_to_type: str
+    needs_password: bool
 
 
 @require_safe
@@ -67,5 +71,7 @@ def dialog(request: UserRequest, visit: Visit, name: str, key: str) -> HttpRespo
         refusal=sentence(refusal, visit.names),
         keep_as=_("Before applying %(checkpoint)s") % {"checkpoint": checkpoint.name},
         has_later=any(later.parent == checkpoint.id for later in vm.checkpoints),
+        name_to_type=confirming_text(visit.cluster, visit.state, keys) if name == "delete" else "",
+        needs_password=name == "delete" and signin.is_password_entry_old(request),
     )
     return render(request, "vms/checkpoint.html", {"dialog": shown, "cluster": visit.cluster})

@@ -13,10 +13,12 @@ from clusters.api.acting.menu import permission_refusal
 from clusters.api.acting.plans import Step
 from clusters.api.acting.requesting import confirmation, require_confirmation
 from clusters.api.acting.results import RefusedObject, UnchangedObject, refused_json, unchanged_json
+from clusters.api.acting.risk_values import RISK, RiskName, risk_name
 from clusters.api.caller import ApiRequest
 from clusters.api.reading.moments import Moment
 from clusters.api.schemas import MessageOut, message_json
 from clusters.domain.actions import registry
+from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.actions.definition import Action
 from clusters.operations import approvals, services
 from clusters.presenters.words.names import names_of
@@ -28,6 +30,7 @@ class ActionCheck(ForecastFields):
     changed: bool = Field(description="The request would create at least one operation.")
     may_request: bool = Field(description="This token has the scope and the permission for the request itself.")
     needs_approval: bool = Field(description="The request would wait for the approval of a second person.")
+    risk: RiskName = Field(description=RISK)
     confirm: str | None = Field(description="The text that the request needs as `confirm`.")
     effects: list[MessageOut]
     unchanged: list[UnchangedObject]
@@ -47,12 +50,14 @@ def check_action(request: ApiRequest, moment: Moment, action: Action, body: Acti
     needed = [step for step in steps if step.is_needed]
     keys = [step.key for step in needed if step.key]
     commands = [step.command for step in needed if step.command]
+    effects = (*content_effects(commands, state), *registry.consequences(action, state, keys))
     fields = {
         "changed": bool(needed),
         "may_request": may_request and not plans.are_all_denied(steps, denied),
         "needs_approval": approvals.is_needed_for(moment.cluster, commands),
+        "risk": risk_name(commands, state),
         "confirm": confirmation(moment, action, steps) or None,
-        "effects": [message_json(effect, names) for effect in registry.consequences(action, state, keys)],
+        "effects": [message_json(effect, names) for effect in dict.fromkeys(effects)],
         "unchanged": unchanged_json(steps, state),
         "refused": refused_json(steps, state),
     }

@@ -11,6 +11,7 @@ from pydantic import Field
 
 from clusters.api.acting.operation_values import OperationValue, operations_json
 from clusters.api.acting.operations import OperationQuery
+from clusters.api.acting.risk_values import RiskName
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.reading.lists import Page, Paging, list_response, page_of, refuse_unknown_parameters
@@ -55,7 +56,8 @@ class ApprovalValue(Output):
     title: str
     objects: list[str] = Field(description="Their names.")
     destroys: bool = Field(description="To approve it, a token needs the scope `destroy`.")
-    settings: list[str] = Field(description="For people, while it waits: such as the target of a move.")
+    risk: RiskName = Field(description="By its content, and the state at the time of the request.")
+    settings: list[str] = Field(description="For people, while it waits: the values before and after.")
     effects: list[str] = Field(description="For people, while it waits: what it would do now.")
     obstacle: str | None = Field(description="Why it could not be carried out now.")
     left_out: list[LeftOutObject]
@@ -102,7 +104,8 @@ def describe_approval(approval: Approval) -> dict[str, Any]:
         "topic": approval.topic,
         "title": title_of(approval),
         "objects": approval.names,
-        "destroys": approval.risk == Risk.DESTROYS,
+        "destroys": _needs_destroy_scope(approval),
+        "risk": Risk(approval.risk).name.lower(),
         "settings": details.settings,
         "effects": [effect.text for effect in details.effects],
         "obstacle": sentence(obstacle, names) or None,
@@ -160,7 +163,7 @@ def approve_request(request: ApiRequest, cluster: str, approval: str) -> HttpRes
     """
     found = request.caller.cluster(cluster)
     row, names = _find(found, approval), names_of(snapshots.current(found.pk).state)
-    if row.risk == Risk.DESTROYS:
+    if _needs_destroy_scope(row):
         request.caller.require(Scope.DESTROY, found)
     try:
         deciding.approve(row, request.caller.user, timezone.now())
@@ -183,6 +186,11 @@ def withdraw_request(request: ApiRequest, cluster: str, approval: str) -> HttpRe
     row = _find(request.caller.cluster(cluster), approval)
     deciding.withdraw(row, request.caller.user, timezone.now())
     return _answer(row)
+
+
+def _needs_destroy_scope(approval: Approval) -> bool:
+    """As for the request itself, it does not count that the content or the state makes an action destroy something."""
+    return bool(approval.content.get("risk_for_tokens", approval.risk) == Risk.DESTROYS)
 
 
 def _find(cluster: Cluster, key: str) -> Approval:

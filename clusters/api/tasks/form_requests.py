@@ -5,23 +5,25 @@ from dataclasses import asdict, dataclass
 from typing import Any
 
 from django.http import HttpResponse
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
 from clusters.access import permissions
 from clusters.api.acting import idempotency
 from clusters.api.acting.operation_values import OperationValue, operations_json
+from clusters.api.acting.risk_values import RISK, RiskName, risk_name
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.reading.moments import Moment, moment_of
-from clusters.api.schemas import Output, json_response
+from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.domain.actions import admission
+from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.models import Claim, Operation
-from clusters.operations import services
+from clusters.operations import approvals, services
 from clusters.presenters.words.names import names_of
 
 
@@ -32,9 +34,14 @@ class RequestedChange(Output):
 
 
 class RequestedChanges(Output):
+    model_config = ConfigDict(json_schema_serialization_defaults_required=False)
+
     changed: bool = Field(description="Something differs. With `check`: something would be requested.")
     operations: list[OperationValue]
     changes: list[RequestedChange] = Field(description="For people. Empty in the answer to a repeated request.")
+    risk: RiskName | None = Field(None, description=f"Only with `check`. {RISK}")
+    needs_approval: bool | None = Field(None, description="Only with `check`: the request would wait for approval.")
+    effects: list[MessageOut] | None = Field(None, description="Only with `check`: what it interrupts or destroys.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,13 +83,13 @@ def request_form(
     if isinstance(command, Key):
         if doubt := _doubt(moment, command):
             raise Problem(409, doubt, names=names_of(state))
-        return _answer(state, [], (), changed=False)
+        return _answer(state, [], (), changed=False, **(_checked(moment, []) if check else {}))
     if check:
         if request.caller.is_limited(cluster):
             permissions.require_command(request.caller.user, cluster, command, state)
         if refusal := services.unavailable_reason(cluster) or admission.refusal(command, ActionContext(state)):
             raise Problem(409, refusal, names=names_of(state))
-        return _answer(state, [], lines, changed=True)
+        return _answer(state, [], lines, changed=True, **_checked(moment, [command]))
     try:
         operation = services.request(cluster, command, request.caller.user, reason.strip(), f"{token}-0")
     except services.Refused as refused:
@@ -100,6 +107,15 @@ def _doubt(moment: Moment, key: Key) -> Message:
     return services.Busy(claim.operation, key).message if claim else NOTHING
 
 
-def _answer(state: State, operations: list[Operation], lines: Sequence[Line], *, changed: bool) -> HttpResponse:
-    fields = {"changed": changed, "operations": operations_json(operations, state), "changes": [*map(asdict, lines)]}
+def _checked(moment: Moment, commands: Sequence[Command]) -> dict[str, object]:
+    names = names_of(moment.state)
+    return {
+        "risk": risk_name(commands, moment.state),
+        "needs_approval": approvals.is_needed_for(moment.cluster, commands),
+        "effects": [message_json(effect, names) for effect in content_effects(commands, moment.state)],
+    }
+
+
+def _answer(state: State, operations: list[Operation], lines: Sequence[Line], **fields: object) -> HttpResponse:
+    fields |= {"operations": operations_json(operations, state), "changes": [*map(asdict, lines)]}
     return json_response(fields, 202 if operations else 200)

@@ -7,6 +7,7 @@ from django.http import HttpResponse
 from django.utils import timezone
 from pydantic import Field
 
+from clusters.api.acting.risk_values import RiskName
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.reading.finding import Finder
@@ -14,6 +15,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import Input, MessageOut, Output, json_response
 from clusters.api.tasks.patching_values import Method, PatchingRun, describe_run
 from clusters.api.tasks.shared_fields import message_or_null
+from clusters.domain.actions.definition import Risk
 from clusters.domain.bookings import Bookings
 from clusters.domain.messages import say
 from clusters.domain.patching.refusals import against_start, refusal
@@ -23,6 +25,7 @@ from clusters.domain.state import State
 from clusters.ledger import clocks
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster
+from clusters.operations import approvals
 from clusters.operations.services import Refused
 from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.pages.patching_plan import RETURN_MINUTES, can_restart, usual_order, usual_return_minutes
@@ -67,6 +70,8 @@ class PatchingPlan(Output):
     begins_at: datetime
     method: Method
     nodes: list[PlannedNode]
+    risk: RiskName
+    needs_approval: bool = Field(description="The run would wait for the approval of a second person.")
 
 
 @route(
@@ -87,7 +92,9 @@ def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, chec
         return json_response(describe_run(found.slug, row, names_of(snapshot.state)), 202)
     if reason := runs.start_refusal(found, run, now):
         raise Problem(409, reason, names=names_of(snapshot.state))
-    return json_response({"begins_at": run.begins_at, "method": body.method, "nodes": _planned(snapshot.state, run)})
+    plan = {"begins_at": run.begins_at, "method": body.method, "nodes": _planned(snapshot.state, run)}
+    risk = {"risk": Risk.INTERRUPTS.name.lower(), "needs_approval": approvals.is_needed(found, Risk.INTERRUPTS)}
+    return json_response(plan | risk)
 
 
 def _run(cluster: Cluster, snapshot: Snapshot, body: NewPatchingRun, now: datetime) -> Run:

@@ -1,34 +1,46 @@
 """The risk and the effects of commands. Operations store only the command, and several actions may share its class."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
-from clusters.domain.actions import registry
+from clusters.domain.actions import field_effects, registry
 from clusters.domain.actions.definition import Action, Risk
+from clusters.domain.actions.field_effects import Effect
 from clusters.domain.actions.origins import action_of
+from clusters.domain.actions.side_effects import add_side_effects
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
 
-DESTROYS_LATER: dict[type, Callable[[Command, State], bool]] = {}
-"""By command: whether it makes another action destroy something, and so has that risk. `vms` adds its own."""
+add_side_effects()
 
-
-def highest_risk(command: Command) -> Risk:
-    """Return the highest risk that a command of this class can have."""
-    return Risk.DESTROYS if type(command) in DESTROYS_LATER else _risk_of_class(command)
-
-
-def _risk_of_class(command: Command) -> Risk:
-    """Patching a node has no action."""
-    return max((row.risk for row in _rows(command)), default=Risk.INTERRUPTS)
+NAMES = "names"
+"""The parameter with the roles that an effect is about."""
 
 
 def risk_of(command: Command, state: State) -> Risk:
-    """Return the risk of the command. If it changes several settings, the one with the highest risk counts."""
-    if (destroys_later := DESTROYS_LATER.get(type(command))) and destroys_later(command, state):
-        return Risk.DESTROYS
+    """Return the risk of the command in this state: the declared one, or that of its content if that is higher.
+
+    Dialogs, permissions and approval decide by it.
+    """
+    return max((declared_risk(command, state), *(effect.risk for effect in field_effects.effects(command, state))))
+
+
+def immediate_risk(command: Command, state: State) -> Risk:
+    """Return the risk without what a stored setting makes other actions do later."""
+    return max((declared_risk(command, state), *(effect.risk for effect in _immediate([command], state))))
+
+
+def risk_for_tokens(command: Command, state: State) -> Risk:
+    """Return the risk that decides which scope a token needs to approve the command."""
+    later = (effect.risk for effect in field_effects.effects(command, state) if effect.is_later)
+    return max((declared_risk(command, state), *later))
+
+
+def declared_risk(command: Command, state: State) -> Risk:
+    """Return the risk of the command's action. If it changes several settings, the highest one counts."""
     if action := action_of(command, state):
         return action.risk
     changed = dict(getattr(command, "values", ())).keys()
@@ -36,10 +48,48 @@ def risk_of(command: Command, state: State) -> Risk:
     return max(risks, default=_risk_of_class(command))
 
 
+def highest_risk(command: Command) -> Risk:
+    """Return a risk that no command of this class exceeds."""
+    return Risk.DESTROYS if field_effects.has_finders(type(command)) else _risk_of_class(command)
+
+
 def effects_of(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
-    """Return what the commands do, as the dialogs of their actions say it."""
-    found = (registry.consequences(action, state, keys) for action, keys in _selections(commands, state))
-    return tuple(dict.fromkeys(effect for effects in found for effect in effects))
+    """Return what the commands do: the effects of their content first, then those that their dialogs always name."""
+    usual = (registry.consequences(action, state, keys) for action, keys in _selections(commands, state))
+    return tuple(dict.fromkeys((*content_effects(commands, state), *(effect for found in usual for effect in found))))
+
+
+def content_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
+    """Return what the commands do because of their content and the state."""
+    return _joined(effect for command in commands for effect in field_effects.effects(command, state))
+
+
+def immediate_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
+    """Return the same, without what a stored setting makes other actions do later."""
+    return _joined(_immediate(commands, state))
+
+
+def _immediate(commands: Sequence[Command], state: State) -> Iterator[Effect]:
+    return (effect for one in commands for effect in field_effects.effects(one, state) if not effect.is_later)
+
+
+def _joined(effects: Iterable[Effect]) -> tuple[Message, ...]:
+    """Return the messages, the worst first. Those that differ only in their roles become one."""
+    names = defaultdict[Message, set[str]](set)
+    for effect in sorted(effects, key=lambda effect: -effect.risk):
+        params = dict(effect.message.params)
+        name = params.pop(NAMES, "")
+        names[Message(effect.message.code, tuple(params.items()))].add(name)
+    return tuple(_with_names(message, ", ".join(sorted(found))) for message, found in names.items())
+
+
+def _with_names(message: Message, names: str) -> Message:
+    return replace(message, params=tuple(sorted((*message.params, (NAMES, names))))) if names else message
+
+
+def _risk_of_class(command: Command) -> Risk:
+    """Patching a node has no action."""
+    return max((row.risk for row in _rows(command)), default=Risk.INTERRUPTS)
 
 
 def refusals_together(commands: Sequence[Command], state: State) -> list[Message]:

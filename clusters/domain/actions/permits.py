@@ -48,11 +48,15 @@ class Limit:
 
 @dataclass(frozen=True, slots=True)
 class Permit:
-    """Actions within a limit. With `only_machines`, they are not for other roles that have the same actions."""
+    """Actions within a limit. With `only_machines`, they are not for other roles that have the same actions.
+
+    Without `may_destroy`, they are not permitted where their content or the state makes them destroy something.
+    """
 
     limit: Limit
     actions: frozenset[str]
     only_machines: bool = False
+    may_destroy: bool = True
 
     def covers(self, state: State, key: Key) -> bool:
         """Return whether the actions are permitted on the object now."""

@@ -36,6 +36,9 @@ OF_NODES = frozenset({
     "node-maintenance-on", "node-maintenance-off",
 })  # fmt: skip
 
+IRREVERSIBLE: set[str] = set()
+"""Actions that an operator of machines could not reverse, although they do not declare that. `vms` adds them."""
+
 BEST = "-best"
 
 
@@ -54,7 +57,8 @@ def actions_of(action_set: ActionSet, kind: LimitKind, chosen: Iterable[str] = (
         case ActionSet.USE:
             return USE
         case ActionSet.OPERATE_MACHINES:
-            return frozenset(name for name in OF_MACHINES if name == SCREEN or ACTIONS[name].risk < Risk.DESTROYS)
+            names = OF_MACHINES - IRREVERSIBLE
+            return frozenset(name for name in names if name == SCREEN or ACTIONS[name].risk < Risk.DESTROYS)
         case ActionSet.OPERATE:
             return possible_actions(kind)
         case ActionSet.CHOSEN:
@@ -64,7 +68,7 @@ def actions_of(action_set: ActionSet, kind: LimitKind, chosen: Iterable[str] = (
 def permit_of(limit: Limit, action_set: ActionSet, chosen: Iterable[str] = ()) -> Permit:
     """Return what a stored permission permits."""
     only_machines = action_set in (ActionSet.USE, ActionSet.OPERATE_MACHINES)
-    return Permit(limit, actions_of(action_set, limit.kind, chosen), only_machines)
+    return Permit(limit, actions_of(action_set, limit.kind, chosen), only_machines, may_destroy=not only_machines)
 
 
 def is_operator(kind: LimitKind, action_set: ActionSet) -> bool:

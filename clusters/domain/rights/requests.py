@@ -5,13 +5,14 @@ from dataclasses import fields
 from typing import Any
 
 from clusters.domain.actions import permits
-from clusters.domain.actions.definition import Action, Tier
+from clusters.domain.actions.command_risks import immediate_effects, immediate_risk
+from clusters.domain.actions.definition import Action, Risk, Tier
 from clusters.domain.actions.origins import OF_FORMS, QUESTIONS_OF, action_of
-from clusters.domain.actions.permits import Rights
+from clusters.domain.actions.permits import Permit, Rights
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.rights import reach
 from clusters.domain.state import State
 
@@ -52,11 +53,15 @@ def _asks_for(action: Action, value: str) -> bool:
     return any(question.name in (value, QUESTIONS_OF.get(value)) for question in action.questions)
 
 
-def _refusal_as(action: str, rights: Rights, command: Command, state: State) -> Message:
+def _refusal_as(action: str, rights: frozenset[Permit], command: Command, state: State) -> Message:
     # A migration is the subject of its cancellation, and belongs to its role.
     role = getattr(command, "role", "")
-    if reason := permits.refusal(rights, action, state, Key("role", role) if role else command.subject):
+    key = Key("role", role) if role else command.subject
+    if reason := permits.refusal(rights, action, state, key):
         return reason
+    destroying = frozenset(permit for permit in rights if permit.may_destroy)
+    if permits.refusal(destroying, action, state, key) and immediate_risk(command, state) is Risk.DESTROYS:
+        return say("destroying-not-permitted", why=to_parameter(immediate_effects([command], state)))
     needs = reach.needs(command, state)
     return next(
         (need.why for need in needs if permits.refusal(rights, need.action or action, state, need.key)), NOTHING

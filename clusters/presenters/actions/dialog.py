@@ -1,6 +1,6 @@
 """The dialog of an action: what will happen, questions, and confirmations."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from urllib.parse import urlencode
 
@@ -8,13 +8,14 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action
+from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import Entry
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.models import Cluster
+from clusters.presenters.actions import raised_risks
 from clusters.presenters.actions.fields import Field, dialog_field
 from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS, action_title, command_address, forecast_address
 from clusters.presenters.current_state import state_of
@@ -59,12 +60,19 @@ class Dialog:
     failure_effects: tuple[str, ...] = ()  # the effects that occur only if the action fails
     cancel_label: str = ""  # label of the button that closes the dialog, if "Cancel" could be misunderstood
     has_target: bool = False  # whether the node was selected before, so that Enter confirms
+    effects_read: str = ""  # posted back, so that effects that the dialog has not shown are noticed
 
 
 def dialog(
-    cluster: Cluster, action: Action, keys: Sequence[Key], rights: Rights, token: str, error: str = ""
+    cluster: Cluster,
+    action: Action,
+    keys: Sequence[Key],
+    rights: Rights,
+    token: str,
+    error: str = "",
+    answers: Mapping[str, str] | None = None,
 ) -> Dialog:
-    """Return the dialog of an action: objects, cluster, effects and possible losses."""
+    """Return the dialog of an action: objects, cluster, effects and possible losses, also those of its `answers`."""
     state = state_of(cluster)
     entry = registry.check_action(action, state, keys, rights)
     names = names_of(state)
@@ -72,6 +80,9 @@ def dialog(
     text = ACTIONS.get(action.name)
     affected = entry.accepts or keys
     title = action_title(action, titles[keys[0]] if len(keys) == 1 else _count_text(state, affected))
+    raised = raised_risks.of_action(action, state, keys, answers)
+    risk = max(action.risk, raised.risk)
+    effects = dict.fromkeys((*raised.effects, *registry.consequences(action, state, affected)))
     return Dialog(
         title=title,
         subtitle=cluster.name,
@@ -80,14 +91,15 @@ def dialog(
         command_href=command_address(action, cluster.slug, keys[0].kind),
         keys=tuple(key.id for key in keys),
         token=token,
-        effects=tuple(sentence(effect, names) for effect in registry.consequences(action, state, affected)),
+        effects=tuple(sentence(effect, names) for effect in effects),
+        effects_read=raised.digest,
         failure_effects=tuple(sentence(effect, names) for effect in registry.failure_effects(action, state, affected)),
         objects=tuple(DialogObject(titles[key], _reason(entry, key, names)) for key in keys) if len(keys) > 1 else (),
         fields=tuple(
             dialog_field(question, action, state, keys, names, cluster.time_zone) for question in action.questions
         ),
-        risk=int(action.risk),
-        name_to_type=name_to_type(action, cluster, state, keys),
+        risk=int(risk),
+        name_to_type=confirming_text(cluster, state, keys) if risk is Risk.DESTROYS else "",
         button=str(text.button) if text and text.button else title,
         cancel_label=str(text.keep) if text else "",
         error=error or (sentence(entry.refusal, names) if not entry.accepts else ""),
@@ -101,9 +113,12 @@ def dialog(
 
 
 def name_to_type(action: Action, cluster: Cluster, state: State, keys: Sequence[Key]) -> str:
+    """Return what confirms an action that always destroys something, or "". The API asks for no more than this."""
+    return confirming_text(cluster, state, keys) if action.wants_name else ""
+
+
+def confirming_text(cluster: Cluster, state: State, keys: Sequence[Key]) -> str:
     """Return what users must type to confirm a destructive action: the name, or the number of several objects."""
-    if not action.wants_name:
-        return ""
     if keys[0].kind == "cluster":
         return cluster.name
     return name_of(state, keys[0]) if len(keys) == 1 else str(len(keys))

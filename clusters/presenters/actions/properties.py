@@ -23,6 +23,7 @@ from clusters.presenters.actions.fields import Field
 from clusters.presenters.actions.links import PAGES, address, properties_address
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.actions.property_parts import EMPTIED, Part, changed_answers, changed_only, parts
+from clusters.presenters.actions.raised_risks import READ
 from clusters.presenters.actions.refill import prefill
 from clusters.presenters.actions.targets import Option
 from clusters.presenters.current_state import state_of
@@ -82,6 +83,7 @@ class Properties:
     reason: str
     error: str
     wrong: str  # the name of the field that the error is about, or ""
+    effects_read: str  # posted back, as in dialogs
 
     @property
     def notice(self) -> str:
@@ -144,6 +146,7 @@ def present_properties(
         reason=posted.get("reason", ""),
         error=error,
         wrong=wrong,
+        effects_read=posted.get(READ, ""),
     )
 
 

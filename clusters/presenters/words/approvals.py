@@ -1,27 +1,38 @@
 """The texts of requests for approval: their titles, outcomes and levels."""
 
+from contextlib import suppress
+from typing import Any
+
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.domain import codec
+from clusters.domain.actions.origins import action_of
 from clusters.domain.approvals import Level, Outcome, Topic
+from clusters.domain.state import State
 from clusters.models import Approval
-from clusters.presenters.words.actions import operation_label
+from clusters.presenters.words.actions import action_label, operation_label
+from clusters.presenters.words.command_fields import IN_TITLE
 from clusters.presenters.words.states import StateMark
 
 MAX_NAMES = 3  # in a title
+OBJECTS = ("role", "node", "disk", "resource")  # fields of commands
 
 LEVELS = {
     Level.OFF: (lazy("No approval"), lazy("Operators and administrators need no second person.")),
     Level.DESTROYS: (
         lazy("Actions that destroy"),
         lazy(
-            "Actions that ask you to type a name, such as turn off, delete, evict and force quorum. Also removing "
-            "the cluster and switching off delete protection."
+            "Actions that cannot be undone, such as turn off, delete, evict, and applying a checkpoint without "
+            "keeping the present state. Also removing the cluster and switching off delete protection."
         ),
     ),
     Level.INTERRUPTS: (
         lazy("Actions that destroy or interrupt"),
-        lazy("Also actions such as shut down, stop, drain and quick migrate, and patching runs."),
+        lazy(
+            "Also actions such as shut down, drain and quick migrate, taking a disk or a network from a running "
+            "machine, and patching runs."
+        ),
     ),
 }
 """The name of each level, and what it means."""
@@ -55,8 +66,18 @@ def title_of(approval: Approval) -> str:
     if approval.topic in TITLES:
         return str(TITLES[Topic(approval.topic)]) % {"what": what}
     commands = approval.content.get("commands", ())
-    labels = dict.fromkeys(operation_label(command["$"].partition(".")[2], command) for command in commands)
-    return f"{', '.join(labels) or approval.topic}: {what}"
+    # One of each kind: a request can have hundreds of commands that differ only in their object.
+    kinds = {repr([value for field, value in one.items() if field not in OBJECTS]): one for one in commands}
+    return f"{', '.join(dict.fromkeys(map(_label, kinds.values()))) or approval.topic}: {what}"
+
+
+def _label(stored: dict[str, Any]) -> str:
+    """Return the name of the operation, or that of its action if opposite actions share the command."""
+    with suppress(codec.Unreadable):  # of another version
+        command = codec.decode(stored)
+        if type(command) in IN_TITLE and (action := action_of(command, State())) and not action.questions:
+            return action_label(action.name)
+    return operation_label(stored["$"].partition(".")[2], stored)
 
 
 def outcome_mark(approval: Approval, outcome: Outcome) -> StateMark:

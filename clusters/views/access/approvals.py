@@ -17,6 +17,7 @@ from django_htmx.http import HttpResponseClientRefresh
 from clusters.access import permissions, selectors, signin
 from clusters.access.permissions import Denied
 from clusters.approvals import contents, deciders, deciding, levels
+from clusters.approvals.details import present_details
 from clusters.approvals.page import count_for, mark_seen, present_card, present_requests
 from clusters.domain import codec
 from clusters.domain.approvals import Level, Outcome
@@ -110,6 +111,9 @@ def _store_decision(request: UserRequest, approval: Approval, wanted: Decision, 
     if wanted.carries_out:
         if inquiries.is_forecast_outdated(approval.cluster, request.POST.get("foretold", "")):
             return _("The cluster has changed since this forecast. Check the new forecast, then confirm.")
+        digest = present_details(approval, approval.cluster, state_of(approval.cluster)).digest
+        if request.POST.get("details", digest) != digest:
+            return _("The settings or the effects have changed since you opened this. Read them again, then confirm.")
         if signin.is_password_entry_old(request) and (wrong := password_error(request)):
             return wrong
     names = names_of(state_of(approval.cluster))

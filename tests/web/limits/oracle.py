@@ -6,13 +6,13 @@ USE = {"open-screen", "start-role", "shut-down"}
 OPERATE_MACHINES = USE | set(
     "save shut-down-forced stop-machine pause-machine resume-machine cancel-migration live-migrate live-migrate-best "
     "quick-migrate quick-migrate-best move-machine move-machine-best configure-machine set-offline-action set-machine "
-    "set-monitoring refresh-configuration repair-machine reset-monitored remove-machine create-checkpoint "
-    "apply-checkpoint rename-checkpoint delete-checkpoint move-storage set-priority set-preferred-owners set-failover "
+    "set-monitoring refresh-configuration repair-machine reset-monitored create-checkpoint "
+    "apply-checkpoint rename-checkpoint move-storage set-priority set-preferred-owners set-failover "
     "set-anti-affinity set-apart-always set-failures manage unmanage clean-up".split()
 )
 ON_MACHINES = OPERATE_MACHINES | set(
     "turn-off reset-machine delete-saved-state delete-machine bring-online take-offline set-possible-owners "
-    "set-policies set-resource-failures acknowledge".split()
+    "set-policies set-resource-failures acknowledge remove-machine delete-checkpoint".split()
 )
 ON_NODES = ON_MACHINES | set(
     "stop-role move-role move-role-best pause pause-drain resume resume-fail-back start-node stop-node shut-down-node "

@@ -17,7 +17,8 @@ from vms.domain.items import VirtualMachine
 from vms.domain.windows_settings import mac_digits
 from vms.forms.hyperv_options import MAC, SERVICE
 from vms.forms.new_machine import choices_of
-from vms.forms.settings import DETACH, DISK_SIZE, SEEN, SETTINGS, SWITCH, UNPLUG, VLAN, MachineSettingsForm, Setting
+from vms.forms.settings import DETACH, DISK_SIZE, SEEN, SWITCH, UNPLUG, VLAN, MachineSettingsForm
+from vms.presenters.machine_settings import SETTINGS, Setting
 
 Entries = Iterator[tuple[str, Any]]
 """Fields of the form with their values."""

@@ -28,6 +28,16 @@ APPROVALS: Sentences = {
     "approval-requester-denied": lazy("%(user)s no longer has the permission for this action."),
     "approval-token-invalid": lazy("The token with which this was requested is no longer valid."),
     "approval-unreadable": lazy("Another version of the console stored this request. It must be requested again."),
+    "approval-risk-has-risen": lazy(
+        "This would now do more harm than when it was requested, so it must be requested again. %(why)s"
+    ),
+    "approval-same-person": lazy(
+        "Your account and %(user)s, which made this request, have the same name or email address. "
+        "A second person must decide."
+    ),
+    "approval-for-all-clusters": lazy(
+        "All clusters need approval for these actions. Change the setting for all clusters first."
+    ),
     "approval-time-passed": lazy("The planned start of this patching run has passed. It must be requested again."),
     "approval-unfinished-operations": lazy("The cluster has operations that are in progress or have just ended."),
     "approval-needs-two": lazy(

@@ -1,0 +1,20 @@
+"""The field `risk` in the answers to `?check=yes`, and in requests for approval."""
+
+from collections.abc import Iterable
+from typing import Literal
+
+from clusters.domain.actions.command_risks import risk_of
+from clusters.domain.actions.definition import Risk
+from clusters.domain.commands import Command
+from clusters.domain.state import State
+
+RiskName = Literal["harmless", "reversible", "interrupts", "destroys"]
+RISK = (
+    "What the request would do now, by its content and the state. Approval follows it. The scope and `confirm` follow "
+    "the risk that the action declares, which may be lower."
+)
+
+
+def risk_name(commands: Iterable[Command], state: State) -> str:
+    """Return the highest risk of the commands; without any, "harmless"."""
+    return max((risk_of(command, state) for command in commands), default=Risk.HARMLESS).name.lower()

@@ -1,0 +1,120 @@
+"""Describes a command in the words of its dialog: a line for each setting, with the values before and after."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import fields
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from clusters.domain import commands
+from clusters.domain.actions import registry
+from clusters.domain.actions.cluster import BALANCER
+from clusters.domain.actions.cluster_properties import with_questions
+from clusters.domain.actions.definition import Action, Answer, Question
+from clusters.domain.actions.origins import QUESTIONS_OF, action_of
+from clusters.domain.commands import CLUSTER, Command, setting_text
+from clusters.domain.commands.quorum import present_settings
+from clusters.domain.state import State
+from clusters.presenters.actions.current_values import KNOWN, current_text, value_text
+from clusters.presenters.words.actions import question_label
+from clusters.presenters.words.command_fields import EXTRA_FIELDS, IN_TITLE, OTHER_NAMES
+from clusters.presenters.words.names import Names
+
+Line = tuple[str, str]
+"""The label of a setting, and its value or its change."""
+
+OWN_LINES: dict[type, Callable[[Any, State, Names], Iterator[Line]]] = {}
+"""By command: the function for its lines, if its page has other words than the questions of its actions."""
+
+
+def lines_of(command: Command, state: State, names: Names) -> Iterator[Line]:
+    """Yield all that the command says besides its action and its object."""
+    return OWN_LINES.get(type(command), _field_lines)(command, state, names)
+
+
+def change_text(before: str, after: str) -> str:
+    """Return both values, such as "Save → Turn off"; one if they are equal or the former one is not known."""
+    return f"{before} → {after or '–'}" if before and before != after else after or "–"
+
+
+def _field_lines(command: Any, state: State, names: Names) -> Iterator[Line]:
+    rows = _actions(command, state)
+    before = present_settings(state) if isinstance(command, commands.SetWitness) else command.undo(state)
+    for field in (field.name for field in fields(command) if not _is_in_title(command, field.name)):
+        if field == "values":
+            yield from (_setting_line(command, name, text, rows, state, names) for name, text in command.values)
+        elif (value := getattr(command, field)) is not None:  # None: unchanged
+            former = getattr(before, field) if type(before) is type(command) else None
+            yield from _field_line(command, field, value, former, rows, state, names)
+
+
+def _is_in_title(command: Command, field: str) -> bool:
+    return field in (command.subject.kind, "role", "start_set") or field in IN_TITLE.get(type(command), ())
+
+
+def _field_line(
+    command: Command, field: str, value: object, former: object, rows: list[Action], state: State, names: Names
+) -> Iterator[Line]:
+    """Yield the line of a field, unless it is empty and stays so."""
+    if extra := EXTRA_FIELDS.get(type(command), {}).get(field):
+        label, shown = str(extra.label), [extra.text(one, names) if one is not None else "" for one in (former, value)]
+    else:
+        action, question = _question(command, field, rows)
+        label = question_label(question.name)
+        shown = [_answer_text(action, question, one, command, state, names) for one in (former, value)]
+        if question.name == "target":  # "To" needs no arrow
+            owner = state.cluster.current_host if command.subject == CLUSTER else _owner(command, state)
+            yield from [(_("From"), names.get(owner, owner))] if owner else []
+            shown[0] = ""
+    if value not in ("", ()) or former or shown[1] not in ("", "–"):
+        yield label, change_text(*shown)
+
+
+def _owner(command: Command, state: State) -> str:
+    return str(getattr(state.get(command.subject), "owner", ""))
+
+
+def _setting_line(command: Command, name: str, text: str, rows: list[Action], state: State, names: Names) -> Line:
+    """Return the line of one of the command's `values`."""
+    item = state.get(command.subject)
+    if extra := EXTRA_FIELDS.get(type(command), {}).get(name):
+        before = extra.text(getattr(item, name), names) if item else ""
+        return str(extra.label), change_text(before, extra.text(text, names))
+    if isinstance(command, commands.SetCluster) and name not in BALANCER.values():
+        # Properties have the names that the cluster gives them.
+        action = with_questions(registry.ACTIONS["set-cluster"], [name])
+        label, question = name, action.questions[0]
+    else:
+        action, question = _question(command, name, rows)
+        label = question_label(question.name)
+    before = current_text(question, action, state, command.subject, names) if item else ""
+    if name == "possible_owners" and text == "all":  # of an undo
+        text = ",".join(node.id for node in state.nodes())
+    return label, change_text(before, value_text(question, text, names))
+
+
+def _answer_text(
+    action: Action, question: Question, value: object, command: Command, state: State, names: Names
+) -> str:
+    if value is None:
+        return ""
+    text = str(int(value)) if isinstance(value, int) and not isinstance(value, bool) else setting_text(value)
+    known = KNOWN.get((action.name, question.name))
+    labels = dict(known(state, command.subject)) if known else {}
+    if question.answer in (Answer.DISK, Answer.OBJECT) or known:
+        return labels.get(text) or names.get(text, text) or "–"
+    return value_text(question, text, names)
+
+
+def _actions(command: Command, state: State) -> list[Action]:
+    """Return the actions that make such commands, the most likely one first."""
+    own = action_of(command, state)
+    rows = (row for row in registry.ACTIONS.values() if row.command is type(command))
+    return sorted(rows, key=lambda row: (row is not own, not row.applies(state, command.subject)))
+
+
+def _question(command: Command, field: str, rows: list[Action]) -> tuple[Action, Question]:
+    """Return the question for a field. A setting that no dialog has is shown as text, by its name."""
+    wanted = (OTHER_NAMES.get((type(command), field)), field, QUESTIONS_OF.get(field))
+    asked = ((row, question) for row in rows for question in row.questions if question.name in wanted)
+    return next(asked, (rows[0], Question(field, Answer.TEXT)))

@@ -1,0 +1,16 @@
+"""What a command does to running roles, because of its content and the present state."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import Sentences, add
+
+SIDE_EFFECTS: Sentences = {
+    "roles-restart-elsewhere": lazy("%(names)s: may stop and continue on another node. Clients lose the connection."),
+    "roles-must-leave": lazy("%(names)s: may be stopped, or moved to another node."),
+    "running-role-loses-disk": lazy("%(names)s: loses the disk while running."),
+    "roles-lose-address": lazy("%(names)s: an IP address on this network goes offline. Clients lose the connection."),
+    "failure-turns-off": lazy("%(names)s: the failure acts like a power cut. Data can be lost."),
+    "destroying-not-permitted": lazy("Your permissions do not include changes that cannot be undone. %(why)s"),
+}
+
+add(SIDE_EFFECTS)

@@ -1,0 +1,26 @@
+"""What a command takes from a virtual machine. Importing this module adds the sentences."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import Sentences, add
+
+LOSSES: Sentences = {
+    "offline-action-turns-off": lazy("%(names)s: the offline action is Turn off. Data can be lost, as in a power cut."),
+    "offline-action-will-turn-off": lazy(
+        "%(names)s: Take offline and Move then act like a power cut. Data can be lost."
+    ),
+    "stop-action-will-turn-off": lazy(
+        "%(names)s: a shutdown of the host then acts like a power cut. Data can be lost."
+    ),
+    "running-machine-loses-memory": lazy("%(names)s: loses memory while running. Applications can fail."),
+    "running-machine-loses-disk": lazy("%(names)s: loses the disk %(name)s while running. Applications can fail."),
+    "running-machine-loses-network": lazy("%(names)s: loses network connections while running."),
+    "machine-loses-tpm": lazy("%(names)s: without the TPM, a guest with BitLocker starts only with its recovery key."),
+    "present-state-not-kept": lazy(
+        "%(names)s: the present state is not kept. All changes since the checkpoint are lost."
+    ),
+    "checkpoint-not-restorable": lazy("A deleted checkpoint cannot be restored."),
+    "checkpoints-not-restorable": lazy("The checkpoints that continue it are deleted, too, and cannot be restored."),
+}
+
+add(LOSSES)
