@@ -9,6 +9,7 @@ from django.db.models import Q, QuerySet
 from clusters.access import permissions, programs
 from clusters.access.permissions import Audience
 from clusters.approvals.contents import commands_of
+from clusters.approvals.second_accounts import are_one_person
 from clusters.domain import codec
 from clusters.domain.approvals import Topic
 from clusters.domain.messages import NOTHING, Message, say
@@ -31,7 +32,20 @@ def refusal(user: User, audience: Audience, approval: Approval) -> Message:
     """Return why the user may not approve or reject the request, or NOTHING."""
     if reason := as_requester(user, approval):
         return reason
-    return say("approval-by-program") if programs.is_program(user) else missing_right(user, audience, approval)
+    if programs.is_program(user):
+        return say("approval-by-program")
+    return missing_right(user, audience, approval) or _as_second_account(user, approval)
+
+
+def _as_second_account(user: User, approval: Approval) -> Message:
+    """Return that the user is the requester or the creator of the program's token under another account, or NOTHING."""
+    if approval.requested_by is None:
+        return NOTHING
+    if are_one_person(user.pk, approval.requested_by.pk):
+        return say("approval-same-person", user=approval.requested_by_name)
+    creator = approval.token.created_by_id if approval.token else None
+    is_own_program = creator and programs.is_program(approval.requested_by) and are_one_person(user.pk, creator)
+    return say("approval-own-program") if is_own_program else NOTHING
 
 
 def as_requester(user: User, approval: Approval) -> Message:

@@ -1,13 +1,12 @@
 """Changes which actions of a cluster need approval."""
 
-from itertools import islice
-
 from django.contrib.auth.models import User
 from django.db import transaction
 
 from clusters.access import permissions
 from clusters.access.permissions import Denied
 from clusters.approvals import deciders
+from clusters.approvals.second_accounts import are_one_person
 from clusters.audit.recording import record
 from clusters.domain.actions.definition import Risk
 from clusters.domain.approvals import Level, Topic
@@ -37,7 +36,8 @@ def change(cluster: Cluster, level: Level, user: User, reason: str = "") -> None
 def has_two_people(cluster: Cluster) -> bool:
     """Return whether at least two people may operate the whole cluster."""
     operators = (user for user, audience in deciders.people_with_access(cluster) if audience.may_operate(cluster.pk))
-    return len(list(islice(operators, 2))) == 2
+    first = next(operators, None)
+    return first is not None and any(not are_one_person(first.pk, other.pk) for other in operators)
 
 
 def store(cluster: Cluster, level: Level, user: User) -> None:

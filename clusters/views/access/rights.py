@@ -14,6 +14,7 @@ from django.views.decorators.http import require_safe
 from clusters.access import permissions, selectors, view_as
 from clusters.access.holders import key_of
 from clusters.access.rights_overview import Overview
+from clusters.approvals import second_accounts
 from clusters.domain.items import Node, Role
 from clusters.presenters.access.right_effect import abilities_on, find_named
 from clusters.presenters.access.right_lines import ends_soon, matching, right_line, who
@@ -39,7 +40,10 @@ def page(request: UserRequest) -> HttpResponse:
     ending = [held for held in found if ends_soon(held, overview.now)]
     shown = Paginator(ending if request.GET.get("ending") else found, PAGE_SIZE).get_page(request.GET.get("page"))
     people, changing = overview.count_people()
+    doubled = second_accounts.all_groups()
     content = {
+        "second_accounts": doubled[:PAGE_SIZE],
+        "more_second_accounts": len(doubled[PAGE_SIZE:]),
         "lines": [right_line(overview, held, sources) for held in shown],
         "page": shown,
         "people": people,
