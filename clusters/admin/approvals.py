@@ -9,6 +9,7 @@ from clusters.admin.readonly import ReadOnly, SeenBySuperusers
 
 call(models.Approval, lazy("request for approval"), lazy("requests for approval"))
 call(models.ApprovalRule, lazy("cluster with approval"), lazy("clusters with approval"))
+call(models.GeneralApprovalRule, lazy("approval for all clusters"), lazy("approval for all clusters"))
 
 
 @admin.register(models.Approval)
@@ -26,5 +27,14 @@ class ApprovalRuleAdmin(ReadOnly, SeenBySuperusers):
     """Only superusers can see them here."""
 
     list_display = ("cluster",)
+    fields = list_display
+    readonly_fields = fields
+
+
+@admin.register(models.GeneralApprovalRule)
+class GeneralApprovalRuleAdmin(ReadOnly, SeenBySuperusers):
+    """Only superusers can see it here."""
+
+    list_display = ("level",)
     fields = list_display
     readonly_fields = fields

@@ -14,7 +14,7 @@ from clusters.access.permissions import Audience
 from clusters.approvals import contents, deciders, deciding, levels
 from clusters.approvals.details import Details, present_details
 from clusters.domain.actions.definition import Risk
-from clusters.domain.approvals import LIFETIME, Level, Outcome, Topic, outcome_at
+from clusters.domain.approvals import LIFETIME, Level, Outcome, Topic, highest, outcome_at
 from clusters.models import Approval, ApprovalRule, Cluster
 from clusters.operations import approvals
 from clusters.presenters.current_state import state_of
@@ -83,6 +83,7 @@ class Requests:
     more: int
     decided: tuple[Decided, ...]
     levels: tuple[LevelLine, ...]
+    general_level: str
 
     @property
     def version(self) -> str:
@@ -100,8 +101,9 @@ def present_requests(user: User, now: datetime) -> Requests:
     decided.sort(key=lambda line: line.at, reverse=True)
     rules = dict(ApprovalRule.objects.values_list("cluster", "level"))
     clusters = selectors.clusters(audience).order_by("name", "pk")
-    lines = tuple(_level_line(cluster, Level(rules.get(cluster.pk, Level.OFF))) for cluster in clusters)
-    return Requests(cards, waiting.count() - len(cards), tuple(decided), lines)
+    general = approvals.general_level()
+    lines = tuple(_level_line(cluster, Level(rules.get(cluster.pk, Level.OFF)), general) for cluster in clusters)
+    return Requests(cards, waiting.count() - len(cards), tuple(decided), lines, str(LEVELS[general][0]))
 
 
 def present_card(approval: Approval, user: User, audience: Audience, now: datetime) -> Card:
@@ -182,6 +184,7 @@ def _result_href(approval: Approval) -> str:
     return reverse("operations", args=[slug]) if approval.topic == Topic.COMMANDS else ""
 
 
-def _level_line(cluster: Cluster, level: Level) -> LevelLine:
+def _level_line(cluster: Cluster, own: Level, general: Level) -> LevelLine:
+    level = own if cluster.is_copy else highest((own, general))
     lacks_people = level is not Level.OFF and not levels.has_two_people(cluster)
     return LevelLine(cluster.slug, cluster.name, str(LEVELS[level][0]), lacks_people)

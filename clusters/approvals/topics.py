@@ -128,6 +128,10 @@ def _remove_cluster(case: Case) -> Result:
     return {}
 
 
+def _against_lowering(case: Case) -> Message:
+    return levels.against_lowering(case.cluster, Level(case.approval.content["level"]))
+
+
 def _lower_level(case: Case) -> Result:
     level = Level(case.approval.content["level"])
     if level.is_lower_than(approvals.level_of(case.cluster)):  # another request may have lowered it further
@@ -154,6 +158,6 @@ HANDLERS = {
     Topic.PATCHING: Handler(_start_patching, _against_patching),
     Topic.VALIDATION: Handler(_start_validation, _against_validation),
     Topic.REMOVE_CLUSTER: Handler(_remove_cluster, _against_removal),
-    Topic.LOWER_LEVEL: Handler(_lower_level),
+    Topic.LOWER_LEVEL: Handler(_lower_level, _against_lowering),
     Topic.UNPROTECT: Handler(_unprotect),
 }

@@ -1,5 +1,6 @@
 """Which requests need a second person, and how long they wait. The values of the enumerations are stored."""
 
+from collections.abc import Iterable
 from datetime import datetime, timedelta
 from enum import StrEnum
 
@@ -23,6 +24,11 @@ class Level(StrEnum):
     def is_lower_than(self, other: "Level") -> bool:
         """Return whether fewer actions need approval."""
         return list(Level).index(self) < list(Level).index(other)
+
+
+def highest(levels: Iterable[str]) -> Level:
+    """Return the level with which the most actions need approval; without any, OFF."""
+    return max(map(Level, levels), key=list(Level).index, default=Level.OFF)
 
 
 class Topic(StrEnum):

@@ -3,7 +3,7 @@
 from clusters.models.access import Grant, GroupGrant
 from clusters.models.alerting import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
 from clusters.models.api_token import ApiToken
-from clusters.models.approval import Approval, ApprovalRule
+from clusters.models.approval import Approval, ApprovalRule, GeneralApprovalRule
 from clusters.models.audit import AuditChain, AuditEntry, AuditReceiver, RefusalCount
 from clusters.models.change_count import ChangeCount
 from clusters.models.choice import HiddenColumns, SavedQuery
@@ -71,6 +71,7 @@ __all__ = (
     "FactorNotice",
     "FactorRule",
     "Gauge",
+    "GeneralApprovalRule",
     "Grant",
     "GroupGrant",
     "GroupSet",

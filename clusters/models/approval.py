@@ -9,13 +9,22 @@ from clusters.models.cluster import Cluster
 
 
 class ApprovalRule(models.Model):
-    """Which actions of a cluster need approval. A cluster without a row needs none."""
+    """Which actions of a cluster need approval. Without a row, only `GeneralApprovalRule` applies."""
 
     cluster = models.OneToOneField(Cluster, primary_key=True, on_delete=models.CASCADE, related_name="approval_rule")
     level = models.CharField(max_length=20)  # a value of `clusters.domain.approvals.Level`
 
     def __str__(self) -> str:
         return f"{self.cluster}: {self.level}"
+
+
+class GeneralApprovalRule(models.Model):
+    """The one level that all clusters have at least, also new ones. It does not apply to copies."""
+
+    level = models.CharField(max_length=20)  # a value of `clusters.domain.approvals.Level`
+
+    def __str__(self) -> str:
+        return self.level
 
 
 class Approval(models.Model):

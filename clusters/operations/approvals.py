@@ -19,14 +19,14 @@ from clusters.audit.recording import record
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import effects_of, highest_risk, risk_for_tokens, risk_of
 from clusters.domain.actions.definition import Risk
-from clusters.domain.approvals import Level, Outcome, Topic, valid_requests
+from clusters.domain.approvals import Level, Outcome, Topic, highest, valid_requests
 from clusters.domain.audit_events import AuditEvent
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
 from clusters.ledger import ledger, notify, snapshots
-from clusters.models import Approval, ApprovalRule, Cluster, Operation
+from clusters.models import Approval, ApprovalRule, Cluster, GeneralApprovalRule, Operation
 
 MAX_RECORDED_NAMES = 100
 
@@ -59,8 +59,19 @@ class Proposal:
 
 
 def level_of(cluster: Cluster) -> Level:
-    """Return which actions of the cluster need approval now."""
-    return Level(ApprovalRule.objects.filter(cluster=cluster).values_list("level", flat=True).first() or Level.OFF)
+    """Return which actions of the cluster need approval now, with one query."""
+    own = ApprovalRule.objects.filter(cluster=cluster).values_list("level", flat=True)
+    return highest(own if cluster.is_copy else own.union(GeneralApprovalRule.objects.values_list("level", flat=True)))
+
+
+def general_level() -> Level:
+    """Return the level that all clusters except copies have at least."""
+    return highest(GeneralApprovalRule.objects.values_list("level", flat=True))
+
+
+def is_in_use() -> bool:
+    """Return whether any cluster may need approval, with one query."""
+    return ApprovalRule.objects.values("level").union(GeneralApprovalRule.objects.values("level")).exists()
 
 
 def is_needed(cluster: Cluster, risk: Risk) -> bool:

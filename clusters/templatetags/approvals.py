@@ -6,7 +6,7 @@ from django import template
 from django.utils import timezone
 
 from clusters.approvals.page import count_for
-from clusters.models import ApprovalRule
+from clusters.operations import approvals
 
 register = template.Library()
 
@@ -15,7 +15,7 @@ register = template.Library()
 def approval_count(context: template.Context) -> dict[str, Any]:
     """Show the count. In a console without approval, this is one query, and pages ask for nothing."""
     user = context.get("user")
-    if user is None or not user.is_authenticated or not ApprovalRule.objects.exists():
+    if user is None or not user.is_authenticated or not approvals.is_in_use():
         return {}
     to_decide, unseen = count_for(user, timezone.now())
     return {"is_used": True, "to_decide": to_decide, "unseen": unseen}

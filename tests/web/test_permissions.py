@@ -75,6 +75,7 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "add-file": (),
     "add-step": ("name",),
     "approval-level": ("ams",),
+    "approval-general-level": (),
     "access-sign-in": (),
     **dict.fromkeys(("audit-log", "audit-csv", "audit-json", "audit-check", "audit-receiver-add"), ()),
     **dict.fromkeys(("audit-receiver", "audit-send"), (1,)),

@@ -30,9 +30,9 @@ from vms.presenters.machine_settings import OTHER_SETTINGS, SETTINGS, flag_text,
 
 BY_NAME = {setting.name: setting for setting in (*SETTINGS, *OTHER_SETTINGS)}
 SOURCES = {
-    DiskSource.TEMPLATE: lazy("Copy of a template"),
+    DiskSource.TEMPLATE: lazy("Template"),
     DiskSource.EMPTY: lazy("Empty"),
-    DiskSource.EXISTING: lazy("Existing file"),
+    DiskSource.EXISTING: lazy("Existing disk"),
 }
 
 
@@ -92,7 +92,7 @@ EXTRA_FIELDS[commands.CreateMachine] = {
     "image": FieldWords(lazy("File")),
     "volume": FieldWords(lazy("Volume"), as_names),
     "switch": FieldWords(lazy("Virtual switch")),
-    "node": FieldWords(lazy("Owner node"), as_names),
+    "node": FieldWords(lazy("Owner Node"), as_names),
     "offline_action": FieldWords(lazy("Offline action"), as_choice("action")),
     "priority": FieldWords(lazy("Startup priority"), as_choice("priority")),
     "start": FieldWords(lazy("Start"), as_flag),

@@ -88,7 +88,7 @@ EXTRA_FIELDS: dict[type, dict[str, FieldWords]] = {
         "has_storage": FieldWords(lazy("Connected to the storage"), as_flag),
     },
     commands.CreateRole: {
-        "node": FieldWords(lazy("Owner node"), as_names),
+        "node": FieldWords(lazy("Owner Node"), as_names),
         "priority": FieldWords(QUESTIONS["priority"].label, as_choice("priority")),
     },
     commands.AddResource: {

@@ -7,6 +7,7 @@ from clusters.views.access import approvals
 urlpatterns = [
     path("", approvals.page, name="approvals"),
     path("count", approvals.count, name="approval-count"),
+    path("levels/", approvals.level, name="approval-general-level"),
     path("levels/<slug:slug>/", approvals.level, name="approval-level"),
     path("<slug:key>/forecast", approvals.forecast, name="approval-forecast"),
     *(

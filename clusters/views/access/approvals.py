@@ -147,15 +147,15 @@ def forecast(request: UserRequest, key: str) -> HttpResponse:
 @sensitive_post_parameters("password")
 @require_http_methods(["GET", "HEAD", "POST"])
 @manages_access
-def level(request: UserRequest, slug: str) -> HttpResponse:
-    """Show the dialog that chooses which actions of a cluster need approval (GET), or change that (POST)."""
+def level(request: UserRequest, slug: str = "") -> HttpResponse:
+    """Show the dialog that chooses which actions need approval (GET), or change that (POST). No slug: all clusters."""
     try:
-        cluster, error = selectors.cluster(permissions.audience(request.user), slug), ""
+        cluster, error = selectors.cluster(permissions.audience(request.user), slug) if slug else None, ""
     except Cluster.DoesNotExist:
         raise Http404 from None
     if request.method == "POST" and not (error := _change_level(request, cluster)):
         return _show_page(request)
-    present = approvals.level_of(cluster)
+    present = approvals.level_of(cluster) if cluster else approvals.general_level()
     context = {
         "cluster": cluster,
         "levels": [(value.value, *words) for value, words in LEVELS.items()],
@@ -168,14 +168,17 @@ def level(request: UserRequest, slug: str) -> HttpResponse:
     return render(request, "approvals/level.html", context, status=422 if error else 200)
 
 
-def _change_level(request: UserRequest, cluster: Cluster) -> str:
+def _change_level(request: UserRequest, cluster: Cluster | None) -> str:
     """Return why the level was not changed, or "". Raises AwaitsApproval."""
     if request.POST.get("level") not in list(Level):
         return _("Choose which actions need approval.")
     if signin.is_password_entry_old(request) and (wrong := password_error(request)):
         return wrong
     try:
-        levels.change(cluster, Level(request.POST["level"]), request.user, request.POST.get("reason", ""))
+        if cluster:
+            levels.change(cluster, Level(request.POST["level"]), request.user, request.POST.get("reason", ""))
+        else:
+            levels.change_for_all(Level(request.POST["level"]), request.user)
     except Refused as refused:
         return sentence(refused.message)
     return ""
