@@ -1,7 +1,9 @@
 """Keeps Python's garbage collections short, because the whole process waits for them.
 
-A full collection examines all objects of the process. With 100 clusters, that takes half a second. Therefore, objects
-that have survived one are examined again only once an hour. Free memory is then returned to the system, too.
+A full collection examines all objects of the process. With 100 clusters, that takes half a second. Therefore, if very
+many objects survive one, they are frozen: examined again only once an hour. Free memory is then returned to the system,
+too. A few survivors are not frozen, because they are mostly requests in progress: Django leaves each request with its
+response and its database connection in reference cycles, which only a collection can free.
 """
 
 import gc
@@ -11,6 +13,7 @@ from time import monotonic
 from clustermgr.memory_arenas import return_free_memory
 
 EXAMINE_ALL_SECONDS = 3600
+MAX_SURVIVORS = 50_000  # so many objects are examined in about 15 milliseconds
 FULL = 2  # the generation of a full collection
 USUAL_THRESHOLD = gc.get_threshold()[0]
 LOADING_THRESHOLD = 500_000  # new objects between two collections; loading the console creates fewer
@@ -25,11 +28,12 @@ class ShortCollections:
         self._examines_all = False
 
     def __call__(self, phase: str, info: Mapping[str, int]) -> None:
-        """Leave the survivors of a full collection out of the next ones, except once an hour."""
+        """Leave the survivors of a full collection out of the next ones if they are many, except once an hour."""
         if info["generation"] != FULL:
             return
         if phase == "stop":
-            gc.freeze()
+            if len(gc.get_objects(FULL)) > MAX_SURVIVORS:
+                gc.freeze()
             if self._examines_all:
                 self._examines_all = False
                 return_free_memory()

@@ -6,7 +6,7 @@ from weakref import ref
 
 import pytest
 
-from clustermgr.garbage_collection import EXAMINE_ALL_SECONDS, ShortCollections
+from clustermgr.garbage_collection import EXAMINE_ALL_SECONDS, MAX_SURVIVORS, ShortCollections
 
 
 class Clock:
@@ -29,14 +29,29 @@ class Ring:
 def clock() -> Iterator[Clock]:
     clock = Clock()
     callback = ShortCollections(clock)
+    gc.freeze()
     gc.callbacks.append(callback)
     yield clock
     gc.callbacks.remove(callback)
     gc.unfreeze()
 
 
-def test_a_full_collection_leaves_out_what_survived_the_last_one(clock: Clock) -> None:
-    old = Ring()
+def many_objects() -> list[list[int]]:
+    return [[] for _ in range(MAX_SURVIVORS)]
+
+
+def test_a_request_that_is_in_progress_during_a_collection_is_freed_by_the_next(clock: Clock) -> None:
+    for _ in range(3):
+        request = Ring()
+        freed = ref(request)
+        gc.collect()
+        del request
+        gc.collect()
+        assert freed() is None
+
+
+def test_a_full_collection_leaves_out_the_many_objects_that_survived_the_last_one(clock: Clock) -> None:
+    old = many_objects()
     gc.collect()
     new = Ring()
     examined = gc.get_objects()
@@ -45,7 +60,7 @@ def test_a_full_collection_leaves_out_what_survived_the_last_one(clock: Clock) -
 
 
 def test_new_garbage_is_freed_at_once_and_old_garbage_after_an_hour(clock: Clock) -> None:
-    old = Ring()
+    old, _clusters = Ring(), many_objects()
     gc.collect()
     new = Ring()
     freed = ref(old), ref(new)

@@ -5,6 +5,7 @@ Daphne stores a complete request before Django checks the user, so that anybody 
 
 from functools import partial
 from typing import Any
+from weakref import proxy
 
 from daphne.http_protocol import WebRequest
 from daphne.server import Server
@@ -68,7 +69,8 @@ def limit_requests(server: Server) -> None:
         protocol = build(address)
         protocol.requestFactory = LimitedRequest
         # By default, Twisted ends the connection without a response if a line is too long.
-        protocol._channel.lineLengthExceeded = partial(_refuse_address, protocol._channel)
+        # A strong reference to the channel would keep each closed connection until a garbage collection.
+        protocol._channel.lineLengthExceeded = partial(_refuse_address, proxy(protocol._channel))
         return protocol
 
     server.http_factory.buildProtocol = channel
