@@ -8,6 +8,8 @@ from enum import StrEnum
 
 from clusters.domain.messages import NOTHING, Message
 
+RECORDED_AS = "download-logs"
+"""The action of its operation. The process that sends the file ends it, not the controller."""
 MAX_MINUTES = 30 * 24 * 60
 MAX_NAME = 100
 DEVICES = re.compile(r"(con|prn|aux|nul|com\d|lpt\d)(\.|$)", re.IGNORECASE)  # Windows has no files with these names

@@ -18,7 +18,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from clusters.backends.base import Observation
-from clusters.domain import codec, narration, operations
+from clusters.domain import codec, log_downloads, narration, operations
 from clusters.domain.changes import Change, apply, diff
 from clusters.domain.identities import roles_in_question
 from clusters.domain.keys import Key
@@ -200,9 +200,9 @@ def reset(cluster_id: int) -> int:
 
 
 def open_operations(cluster_id: int) -> tuple[operations.Operation, ...]:
-    """Return the operations that have not ended, oldest first. Those that this version cannot read end as failed."""
+    """Return the operations with a command that have not ended, oldest first. Unreadable ones end as failed."""
     readable = []
-    for row in _open(cluster_id):
+    for row in (row for row in _open(cluster_id) if row.action != log_downloads.RECORDED_AS):
         try:
             readable.append(operation_of(row))
         except codec.Unreadable:

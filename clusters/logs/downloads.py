@@ -3,24 +3,29 @@
 import json
 from dataclasses import asdict, replace
 from datetime import datetime, timedelta
+from functools import partial
 from uuid import uuid4
 
 from django.contrib.auth.models import User
 from django.db import transaction
+from django.db.models import Exists, OuterRef, QuerySet
 
 from clusters.access import permissions
-from clusters.domain import pauses
+from clusters.domain import codec, pauses
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import Node
-from clusters.domain.log_downloads import MAX_MINUTES, LogDownload, NodeLogs, Stage
+from clusters.domain.log_downloads import MAX_MINUTES, RECORDED_AS, LogDownload, NodeLogs, Stage
 from clusters.domain.messages import NOTHING, Message, from_parameter, say, to_parameter
-from clusters.models import Blob, Cluster
+from clusters.domain.operations import Status
+from clusters.ledger import ledger, notify
+from clusters.ledger.endings import end_operations
+from clusters.models import Blob, Cluster, Operation
 from clusters.operations import services
 from clusters.operations.services import Refused
 from clusters.presenters.current_state import state_of
 
 NAME = "log-download"
-RECORDED_AS = "download-logs"
+CANCELLATIONS = frozenset({"logs-cancelled", "logs-browser-gone", "cancelled-by-user"})
 SEEN_FOR = timedelta(seconds=30)
 """A download whose process has not stored its progress for so long has ended with that process."""
 
@@ -35,9 +40,11 @@ def begin(cluster: Cluster, minutes: int, user: User, now: datetime) -> LogDownl
         raise Refused(say("logs-no-nodes"))
     download = LogDownload(uuid4().hex, minutes, user.pk, user.get_username(), now, tuple(map(NodeLogs, names)))
     with transaction.atomic():
-        services.record(cluster, CLUSTER, RECORDED_AS, user)  # first, because its lock also covers the next lines
+        number = ledger.next_seq(cluster.pk)  # first, because its lock also covers the next lines
         if (other := _locked(cluster, now)) and not other.has_ended:
             raise Refused(say("logs-in-progress", user=other.user_name))
+        _end_operation(cluster, other, number, now)
+        services.record(cluster, CLUSTER, RECORDED_AS, user, has_ended=False)
         _store(cluster, download, now)
     return download
 
@@ -52,6 +59,7 @@ def cancel(cluster: Cluster, token: str, user: User, now: datetime) -> None:
     with transaction.atomic():
         if (download := _locked(cluster, now)) and download.token == token and not download.has_ended:
             _store(cluster, replace(download, failure=say("logs-cancelled", user=user.get_username())), now)
+    _end_operation_if_over(cluster, now)
 
 
 def report(cluster: Cluster, download: LogDownload, now: datetime) -> Message:
@@ -62,10 +70,42 @@ def report(cluster: Cluster, download: LogDownload, now: datetime) -> Message:
             return say("logs-console-stopped")
         failure = NOTHING if download.is_sent else stored.failure or download.failure or _refusal(cluster, download)
         _store(cluster, replace(download, failure=failure), now)
+    if failure or download.is_sent:
+        _end_operation_if_over(cluster, now)
     return failure
 
 
+def end_abandoned(now: datetime) -> None:
+    """End the operations of all downloads that are over, but whose process could not say so."""
+    for cluster in Cluster.objects.filter(Exists(_running(OuterRef("pk")))):
+        _end_operation_if_over(cluster, now)
+
+
+def _end_operation_if_over(cluster: Cluster, now: datetime) -> None:
+    if (download := latest(cluster, now)) and not download.has_ended:
+        return
+    # In a transaction of its own, because each must lock the ledger first, and progress needs no new number.
+    with transaction.atomic():
+        number = ledger.next_seq(cluster.pk)
+        if (download := _locked(cluster, now)) is None or download.has_ended:
+            _end_operation(cluster, download, number, now)
+
+
+def _end_operation(cluster: Cluster, ended: LogDownload | None, number: int, now: datetime) -> None:
+    failure = ended.failure if ended else say("logs-console-stopped")
+    status = Status.CANCELLED if failure.code in CANCELLATIONS else Status.FAILED if failure else Status.SUCCEEDED
+    message = codec.encode(failure) if failure else {}
+    end_operations(_running(cluster.pk), status=status, message=message, ended_at=now, seq=number)
+    transaction.on_commit(partial(notify.position_changed_from_thread, cluster.pk, number))
+
+
+def _running(cluster_id: int | OuterRef) -> QuerySet[Operation]:
+    return Operation.objects.filter(cluster_id=cluster_id, status=Status.RUNNING, action=RECORDED_AS)
+
+
 def _refusal(cluster: Cluster, download: LogDownload) -> Message:
+    if _running(cluster.pk).filter(cancel_requested=True).exists():
+        return say("cancelled-by-user")
     user = User.objects.filter(pk=download.user_id).first()
     is_enabled = Cluster.objects.filter(pk=cluster.pk, enabled=True).exists()
     is_allowed = user and is_enabled and not permissions.refusal(user, cluster)

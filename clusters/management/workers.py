@@ -9,6 +9,7 @@ from clusters.audit.worker import AuditWorker
 from clusters.connecting.self_test_worker import SelfTestWorker
 from clusters.forwarding.worker import ForwardingWorker
 from clusters.incidents.worker import IncidentWorker
+from clusters.logs.worker import DownloadWorker
 from clusters.operations.retention import are_ages_right
 from clusters.operations.supervisor import Supervisor
 from clusters.people.directory.worker import DirectoryWorker
@@ -30,3 +31,4 @@ async def run_workers() -> None:
         group.create_task(RevocationWorker().run())
         group.create_task(AuditWorker(are_ages_right).run())
         group.create_task(ForwardingWorker().run())
+        group.create_task(DownloadWorker().run())

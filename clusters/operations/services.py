@@ -102,9 +102,9 @@ def expected_refusal(cluster: Cluster, command: Command, state: State) -> Messag
     return next((Busy(claim.operation, Key(claim.kind, claim.key)).message for claim in conflicts), NOTHING)
 
 
-def record(cluster: Cluster, subject: Key, action: str, user: User) -> None:
+def record(cluster: Cluster, subject: Key, action: str, user: User, *, has_ended: bool = True) -> None:
     """Store what a user has done without a command to the cluster, such as looking at a screen, so that the list of
-    operations shows who did it, and when."""
+    operations shows who did it, and when. If it has not ended, the caller must end it."""
     now = timezone.now()
     with transaction.atomic():
         number = ledger.next_seq(cluster.pk)
@@ -116,12 +116,12 @@ def record(cluster: Cluster, subject: Key, action: str, user: User) -> None:
             subject_name=name_of(snapshots.current(cluster.pk).state, subject),
             action=action,
             command={},
-            status=Status.SUCCEEDED,
+            status=Status.SUCCEEDED if has_ended else Status.RUNNING,
             requested_by_id=user.pk,
             requested_by_name=user.get_username(),
             token_name=permissions.token_name(user),
             requested_at=now,
-            ended_at=now,
+            ended_at=now if has_ended else None,
             token=uuid4().hex,
             seq=number,
         )

@@ -10,12 +10,14 @@ from datetime import timedelta
 import pytest
 from asgiref.sync import sync_to_async
 from django.contrib.auth.models import User
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.backends.base import Unreachable
 from clusters.backends.log_sources import LogPart
 from clusters.domain.log_downloads import Stage, file_name
 from clusters.domain.messages import say
+from clusters.ledger import ledger
 from clusters.logs import collector, downloads, sending
 from clusters.models import Blob, Grant, LogEntry, Operation
 from clusters.presenters.current_state import snapshot_of
@@ -69,6 +71,10 @@ def text_of(client):
     return client.get(PAGE).content.decode()
 
 
+def results():
+    return [(row.status, row.message.get("code")) for row in Operation.objects.order_by("pk")]
+
+
 async def files_of(chunks):
     with zipfile.ZipFile(io.BytesIO(b"".join([chunk async for chunk in chunks]))) as archive:
         return {name: archive.read(name) for name in archive.namelist()}
@@ -90,6 +96,7 @@ async def test_a_simulated_cluster_gives_the_events_of_the_period(alice, cluster
     assert b"old event" not in files["AMS-HV01/cluster.log"]
     assert b"recent event" not in files["AMS-HV02/cluster.log"]
     assert (await Operation.objects.aget(action="download-logs")).requested_by_name == "alice"
+    assert await sync_to_async(results)() == [("succeeded", None)]
     assert "The zip file was sent." in await text_of(alice)
 
 
@@ -125,16 +132,21 @@ async def test_nodes_wait_for_a_slow_browser_and_stop_when_it_has_gone(alice, cl
     await chunks.aclose()
     assert (nodes.reading, nodes.is_closed) == (set(), True)
     assert "cancelled in the browser" in await text_of(alice)
+    assert await sync_to_async(results)() == [("cancelled", "logs-browser-gone")]
 
 
 @in_threads
-@pytest.mark.parametrize("code", ["logs-cancelled", "logs-permission-ended", "logs-browser-stalled"])
+@pytest.mark.parametrize(
+    "code", ["logs-cancelled", "cancelled-by-user", "logs-permission-ended", "logs-browser-stalled"]
+)
 async def test_a_download_ends_although_the_browser_does_not_read(alice, cluster, nodes, code, monkeypatch):
     download = await begin(cluster)
     chunks = sending.chunks(cluster, download, "en")
     await anext(chunks), await anext(chunks)
     if code == "logs-cancelled":
         await sync_to_async(alice.post)(CANCEL, {"download": download.token})
+    elif code == "cancelled-by-user":
+        await sync_to_async(alice.post)(reverse("cancel", args=["ams", (await Operation.objects.aget()).key]))
     elif code == "logs-permission-ended":
         await Grant.objects.aupdate(tier=Grant.Tier.READER)
     else:
@@ -144,6 +156,7 @@ async def test_a_download_ends_although_the_browser_does_not_read(alice, cluster
     with pytest.raises(sending.Interrupted, match=code):
         await files_of(chunks)
     assert ((await latest(cluster)).failure.code, nodes.reading) == (code, set())
+    assert await sync_to_async(results)() == [("cancelled" if "cancelled" in code else "failed", code)]
 
 
 @in_threads
@@ -170,6 +183,25 @@ def test_a_second_download_waits_until_the_first_has_ended_with_its_console(alic
     Blob.objects.update(at=timezone.now() - downloads.SEEN_FOR)
     assert b"The console stopped during the download." in alice.get(PAGE).content
     assert alice.post(PAGE, {"minutes": "60"}).streaming
+    assert results() == [("failed", "logs-console-stopped"), ("running", None)]
+
+
+def test_the_operation_runs_without_the_controller_until_the_download_is_abandoned(alice, cluster):
+    now = timezone.now()
+    downloads.begin(cluster, 60, User.objects.get(username="alice"), now)
+    downloads.end_abandoned(now + downloads.SEEN_FOR / 2)
+    assert (ledger.open_operations(cluster.pk), results()) == ((), [("running", None)])
+    assert "Request cluster logs" in alice.get("/clusters/ams/operations/").content.decode()
+    downloads.end_abandoned(now + downloads.SEEN_FOR)
+    assert results() == [("failed", "logs-console-stopped")]
+    assert "The console stopped during the download." in alice.get("/clusters/ams/operations/").content.decode()
+
+
+def test_an_operation_ends_if_its_download_is_no_longer_stored(alice, cluster):
+    downloads.begin(cluster, 60, User.objects.get(username="alice"), timezone.now())
+    Blob.objects.filter(name=downloads.NAME).delete()
+    downloads.end_abandoned(timezone.now())
+    assert results() == [("failed", "logs-console-stopped")]
 
 
 def test_wrong_periods_and_readers_get_no_logs(alice, bob, cluster):
