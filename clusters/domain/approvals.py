@@ -50,7 +50,7 @@ class Outcome(StrEnum):
     SKIPPED = "skipped"  # in an emergency, without a second person
     REJECTED = "rejected"
     WITHDRAWN = "withdrawn"  # without a person: one of its roles was deleted, or another one has its name
-    EXPIRED = "expired"  # never stored
+    EXPIRED = "expired"  # only a restore stores it
 
 
 def valid_requests(now: datetime) -> tuple[datetime, datetime]:

@@ -1,7 +1,7 @@
 """Starts patching runs, stores the decisions of their users, and continues them."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -33,6 +33,7 @@ from clusters.ledger import clocks, notify, snapshots
 from clusters.models import Cluster, Operation, PatchingRun
 from clusters.operations import approvals, connections, services
 from clusters.operations.services import Refused
+from clusters.runs import requesters
 from clusters.runs.stored import StoredRuns
 
 CLOCK_TOLERANCE = timedelta(minutes=1)  # between the clocks of several computers
@@ -112,9 +113,14 @@ def _against_nodes(state: State, run: Run) -> Message:
 
 
 def _against_other_updates(cluster: Cluster, state: State, run: Run, now: datetime) -> Message:
-    starting = Operation.objects.filter(cluster=cluster, action=StartUpdating.name, status__in=list(OPEN))
     # A run for a later time checks again before its first node.
-    if (state.cluster.is_updating or starting.exists()) and _begins_now(cluster, run, now):
+    return against_other_updates(cluster, state, lambda: _begins_now(cluster, run, now))
+
+
+def against_other_updates(cluster: Cluster, state: State, begins_now: Callable[[], bool] = lambda: True) -> Message:
+    """Return that Cluster-Aware Updating or a node is known to be installing updates, or NOTHING."""
+    starting = Operation.objects.filter(cluster=cluster, action=StartUpdating.name, status__in=list(OPEN))
+    if (state.cluster.is_updating or starting.exists()) and begins_now():
         return say("patching-during-updating")
     return services.unfinished_updates(cluster) if Trait.WINDOWS in state.cluster.traits else NOTHING
 
@@ -143,13 +149,8 @@ def decide(row: PatchingRun, decision: str, node: str, user: User, at: datetime)
         return changed.with_decision(Decided(decision, node, by, at))
 
     RUNS.change(row, decided)
-    if not _may_continue(row):
+    if not requesters.may_continue(row):
         PatchingRun.objects.filter(pk=row.pk).update(requested_by=user.pk)
-
-
-def _may_continue(row: PatchingRun) -> bool:
-    """Return whether the user in whose name operations are requested still exists and may operate the cluster."""
-    return row.requested_by is not None and not permissions.refusal(row.requested_by, row.cluster)
 
 
 def step(row: PatchingRun) -> None:
@@ -167,8 +168,23 @@ def step(row: PatchingRun) -> None:
     run = RUNS.change(row, lambda run: continue_run(run, state, results, at))
     if not run.has_ended and at >= run.begins_at:
         _request(row, run, results)
+    elif not run.has_ended:
+        _follow_sign_in(row, run)
     if needs_check(run):
         async_to_sync(connections.check_updating)(row.cluster_id)
+
+
+def _follow_sign_in(row: PatchingRun, run: Run) -> None:
+    """Pause a run before its time while its user is not confirmed, so that somebody can still do something about it."""
+    why = requesters.not_confirmed(row)
+    if why and not run.paused:
+        RUNS.change(row, lambda stored: stored if stored.paused else _paused_for(stored, why))
+    elif run.message.code == requesters.NOT_CONFIRMED and requesters.may_continue(row):
+        RUNS.change(row, lambda stored: replace(run, paused=False, message=NOTHING) if stored == run else stored)
+
+
+def _paused_for(run: Run, why: Message) -> Run:
+    return replace(run, paused=True, message=why)
 
 
 def _correct_beginning(row: PatchingRun, snapshot: snapshots.Snapshot, now: datetime) -> None:
@@ -191,8 +207,7 @@ def _request(row: PatchingRun, run: Run, results: Mapping[str, Result]) -> None:
             RUNS.request(row, request.command, request.token)
             RUNS.change(row, partial(_with_message, node=request.node, message=NOTHING))
         except Denied:
-            why = say("patching-needs-operator", user=row.requested_by_name)
-            RUNS.change(row, partial(replace, paused=True, message=why))
+            RUNS.change(row, partial(_paused_for, why=requesters.why_not(row)))
             return
         except Refused as refused:
             # Another operation uses the node. The next step tries again.

@@ -18,6 +18,7 @@ from clusters.presenters.pages.patching_plan import AT_TIME, DELAYS, RETURN_MINU
 from clusters.presenters.pages.updating import present_updating
 from clusters.presenters.words.sentences import sentence
 from clusters.runs import patching as runs
+from clusters.runs import requesters
 from clusters.views.action_menus import selected_ids
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
@@ -42,6 +43,7 @@ def plan(request: UserRequest, visit: Visit) -> HttpResponse:
         "plan": planned,
         "updating": present_updating(visit.cluster),
         "error": error,
+        "sign_in_warning": sentence(requesters.warning(visit.user), visit.names),
         "entered": entered,
         "how": "wait" if entered.get("how") == "command" and planned.against_command else entered.get("how", "wait"),
         "delays": DELAYS,

@@ -6,6 +6,8 @@
 # patch_command  a program that installs the updates; it runs on each node, over SSH
 # patch_restart  restart each node through the console (simulated clusters and Windows)
 # patch_reason   for the list of operations
+# patch_force    do not make the checks of the console's patching run; the cluster may then stop
+# patch_ignore_refusals  the codes of single checks to leave out, separated by commas
 - name: Check the inventory # in a play of its own, because Ansible skips a play without hosts and reports success
   hosts: localhost
   gather_facts: false
@@ -25,6 +27,9 @@
   module_defaults:
     group/clustermgr.console.all:
       cluster: "{{ patch_cluster }}"
+    clustermgr.console.node_drained:
+      force: "{{ patch_force | default(false) }}"
+      ignore_refusals: "{{ patch_ignore_refusals | default([]) }}"
   vars:
     reason: "{{ patch_reason | default('Patching') }}"
   tasks:
@@ -37,7 +42,7 @@
         msg: Set patch_command, patch_restart, or both.
       when: patch_command is undefined and not patch_restart | default(false) | bool
 
-    - name: Drain the node
+    - name: Drain the node, if the cluster can do without it
       clustermgr.console.node_drained:
         name: "{{ console_id }}"
         reason: "{{ reason }}"
@@ -48,6 +53,14 @@
     - name: Install the updates
       ansible.builtin.command: "{{ patch_command }}"
       when: patch_command is defined
+
+    - name: Check again that the cluster can do without the node
+      clustermgr.console.node_drained:
+        name: "{{ console_id }}"
+        reason: "{{ reason }}"
+      delegate_to: localhost
+      become: false
+      when: patch_restart | default(false) | bool
 
     - name: Restart the node
       clustermgr.console.action:

@@ -31,6 +31,7 @@ from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.pages.patching_plan import RETURN_MINUTES, can_restart, usual_order, usual_return_minutes
 from clusters.presenters.words.names import names_of
 from clusters.runs import patching as runs
+from clusters.runs import requesters
 
 
 class NewPatchingRun(Input):
@@ -72,6 +73,7 @@ class PatchingPlan(Output):
     nodes: list[PlannedNode]
     risk: RiskName
     needs_approval: bool = Field(description="The run would wait for the approval of a second person.")
+    warning: MessageOut | None = Field(description="What can pause the run although nothing is wrong with the cluster.")
 
 
 @route(
@@ -94,7 +96,7 @@ def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, chec
         raise Problem(409, reason, names=names_of(snapshot.state))
     plan = {"begins_at": run.begins_at, "method": body.method, "nodes": _planned(snapshot.state, run)}
     risk = {"risk": Risk.INTERRUPTS.name.lower(), "needs_approval": approvals.is_needed(found, Risk.INTERRUPTS)}
-    return json_response(plan | risk)
+    return json_response(plan | risk | {"warning": message_or_null(requesters.warning(request.caller.user), {})})
 
 
 def _run(cluster: Cluster, snapshot: Snapshot, body: NewPatchingRun, now: datetime) -> Run:

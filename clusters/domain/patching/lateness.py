@@ -19,7 +19,9 @@ def is_late(run: Run, now: datetime, speed: float) -> bool:
 
 
 def held_for_delay(run: Run) -> Run:
-    """Return the run that waits for a person because it is late."""
+    """Return the run that waits for a person because it is late. One that was paused for a cause keeps that."""
+    if run.message:
+        return hold(run, run.message)
     has_begun = any(step.at >= run.begins_at for work in run.nodes for step in work.reached)
     late = say("patching-late", minutes=MAX_DELAY_MINUTES)
     return hold(run, say("patching-held-up", minutes=MAX_DELAY_MINUTES) if has_begun else late)

@@ -14,10 +14,11 @@ class ClusterApi:
     token: str
     id: str
 
-    def send(self, path: str, body: dict | None = None) -> dict:
+    def send(self, path: str, body: dict | None = None, method: str | None = None) -> dict:
         headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"}
         address = f"{self.url}/api/v1/clusters/{self.id}/{path}".rstrip("/")
-        request = Request(address, None if body is None else json.dumps(body).encode(), headers)  # noqa: S310
+        data = None if body is None else json.dumps(body).encode()
+        request = Request(address, data, headers, method=method)  # noqa: S310
         with build_opener(ProxyHandler({})).open(request, timeout=MAX_SECONDS) as answer:
             return json.load(answer)
 

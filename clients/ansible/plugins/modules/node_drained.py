@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ..module_utils.api import Failure, Json
+from ..module_utils.api import Failure, Json, sentence
 from ..module_utils.task import Task, run
 
 DOCUMENTATION = """
@@ -10,7 +10,10 @@ module: node_drained
 short_description: Drain the roles of a node, or resume it
 description:
   - Pauses a node and waits until all its roles have left, or resumes it.
-  - The task fails if a role stays on the node, so the next task can restart the node safely.
+  - Before and after the drain, the console makes the checks of its own patching run. The task fails if the cluster
+    would lose its quorum without the node, if its roles do not fit elsewhere, if Cluster-Aware Updating is in progress,
+    or if a role stays on the node. So the next task can restart the node.
+  - For a node that is drained already, the task only checks. Repeat it before a restart, and drain one node at a time.
   - If somebody else is draining the node, the task waits for that and is not C(changed).
   - Before a node is resumed, the task waits until it has joined the cluster, as after a restart.
 extends_documentation_fragment: clustermgr.console.connection
@@ -31,6 +34,15 @@ options:
     description: With O(state=resumed), move the drained roles back.
     type: bool
     default: true
+  force:
+    description: Drain the node without the checks of a patching run. A restart may then stop the cluster.
+    type: bool
+    default: false
+  ignore_refusals:
+    description: The codes of single checks that must not fail the task, such as V(patching-updating-unknown).
+    type: list
+    elements: str
+    default: []
   reason:
     description: Why it is done. The list of operations shows it.
     type: str
@@ -76,6 +88,8 @@ ARGUMENTS = {
     "state": {"choices": ["drained", "resumed"], "default": "drained"},
     "target": {},
     "fail_back": {"type": "bool", "default": True},
+    "force": {"type": "bool", "default": False},
+    "ignore_refusals": {"type": "list", "elements": "str", "default": []},
     "reason": {},
 }
 MEMBER = ("up", "paused")
@@ -94,14 +108,30 @@ def drain(task: Task, node: Json) -> Json:
         return node
     node = after_drain(task, node)
     if not is_drained(node):
+        require_ready(task, node)
         task.act("pause-drain", [node["id"]], **task.values("target"))
         if task.is_check:
             return node
         node = after_drain(task, task.get("nodes", node["id"]))
     if not is_drained(node):
         raise Failure(f"{node['name']} is not drained. Its page says which roles stay, and why.", code="not-drained")
+    require_ready(task, node)
     require_empty(task, node)
     return node
+
+
+def require_ready(task: Task, node: Json) -> None:
+    """Fail if the console's own patching run would not take the node out of service now."""
+    ignored = {code.strip() for code in task.params["ignore_refusals"]}
+    while not task.params["force"]:
+        answer = task.get("patching-check", node["id"])
+        refusals = [refusal for refusal in answer["refusals"] if refusal["code"] not in ignored]
+        if not refusals:
+            return
+        why = f"{node['name']} must stay in service. {' '.join(map(sentence, refusals))}"
+        if not answer["ask_again"]:
+            raise Failure(why, code=refusals[0]["code"])
+        task.pause(why)
 
 
 def after_drain(task: Task, node: Json) -> Json:

@@ -20,6 +20,17 @@ PATCHING = {
     "patching-needs-operator": lazy(
         "The run is paused, because %(user)s may no longer operate this cluster. Resume it to continue in your name."
     ),
+    "patching-user-not-confirmed": lazy(
+        "The run is paused, because %(provider)s no longer confirms %(user)s. The sign-in has expired, or the account "
+        "has lost its access. Sign in again and resume the run, or let another operator resume it."
+    ),
+    "patching-needs-sign-in": lazy(
+        "The run continues only while your sign-in at %(provider)s is valid. If the sign-in expires, the run is paused "
+        "and sends an alert. For a run at night, sign in again shortly before, or start it with the token of a program."
+    ),
+    "patching-without-current-data": lazy(
+        "The console has no current data of this cluster, so it cannot check the node. Check the Connection page."
+    ),
     "patching-late": lazy(
         "The run is paused, because it could not begin within %(minutes)s minutes of its start time. Resume it to "
         "patch the nodes now, or stop it."

@@ -34,6 +34,12 @@ UPDATING = {
 }
 PATCHING = {
     "patching-checks-updating": lazy("The console first checks that Cluster-Aware Updating is not in progress."),
+    "patching-checks-updating-again": lazy(
+        "The console could not read whether Cluster-Aware Updating is in progress, and tries again."
+    ),
+    "patching-updating-unknown": lazy(
+        "The console cannot read whether Cluster-Aware Updating is in progress. Check with Get-CauRun on a node."
+    ),
     "patching-during-updating": lazy("Cluster-Aware Updating is in progress. Start patching when it has ended."),
     "patching-node-still-installs": lazy(
         "A node is still installing updates, and may restart. Wait until its operation has ended."

@@ -1,0 +1,85 @@
+"""The playbook and `node_drained` refuse where the console's own patching run refuses."""
+
+import json
+import sys
+import time
+from functools import partial
+
+import pytest
+
+from tests.clients.ansible_collection.cluster_api import MAX_SECONDS, ClusterApi
+from tests.source_code import ROOT
+
+pytestmark = pytest.mark.clients
+
+BREAK_POWER = """
+import os, sys
+from tests.clients.ansible_collection.cluster_api import ClusterApi
+from tests.clients.ansible_collection.test_refusals import lose_node
+lose_node(ClusterApi(os.environ["CCON_URL"], os.environ["CCON_TOKEN"], sys.argv[1]))
+"""
+
+
+@pytest.fixture
+def three(served, add_cluster):
+    """Three nodes with fixed votes and no witness: the cluster needs two of them."""
+    size = {"sample": "sized", "profile": "2022", "nodes": 3, "machines": 4, "AutoBalancerMode": "0"}
+    slug = add_cluster(**size, node_names="HV01,HV02,HV03", began="2026-01-05T08:00+00:00")
+    api = ClusterApi(served.url, served.token, slug)
+    api.wait_until_observed()
+    api.set_clock(100)
+    for operation in api.send("quorum", {"witness": "none", "dynamic": False}, "PATCH")["operations"]:
+        assert api.send(f"operations/{operation['id']}?wait=60")["status"] == "succeeded"
+    yield api
+    api.set_clock(0)
+
+
+def lose_node(cluster):
+    cluster.send("actions/break-power", {"objects": ["HV03"]})
+    end = time.monotonic() + MAX_SECONDS
+    while cluster.send("nodes/HV03")["state"] != "down":
+        assert time.monotonic() < end, "the node did not fail"
+        time.sleep(0.1)
+
+
+def patch(ansible, cluster, *arguments, **variables):
+    variables = json.dumps({"patch_cluster": cluster.id, "patch_restart": True, **variables})
+    inventory = ansible.inventory(cluster.id, nodes=True)
+    return ansible.run(
+        "ansible-playbook", "-i", inventory, "clustermgr.console.patch_nodes", "-e", variables, *arguments
+    )
+
+
+def by_playbook(cluster):
+    return [one["action"] for one in reversed(cluster.items("operations")) if one["reason"] == "Patching"]
+
+
+def test_the_playbook_touches_no_node_that_the_quorum_needs_unless_it_is_forced(ansible, three):
+    lose_node(three)
+    done = patch(ansible, three)
+    assert done.returncode != 0
+    assert "Without HV01, the cluster would lose its quorum." in done.stdout
+    assert by_playbook(three) == []
+    assert patch(ansible, three, "--limit", "localhost,HV01", patch_force="true").returncode == 0
+    assert by_playbook(three) == ["pause-drain", "restart-node", "resume-fail-back"]
+
+
+def test_the_playbook_does_not_restart_a_node_if_another_one_fails_during_its_updates(ansible, three, tmp_path):
+    (tmp_path / "updates.py").write_text(BREAK_POWER)
+    command = f"env PYTHONPATH={ROOT} {sys.executable} {tmp_path / 'updates.py'} {three.id}"
+    on_this_computer = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    done = patch(ansible, three, patch_command=command, **on_this_computer)
+    assert done.returncode != 0
+    assert "Without HV01, the cluster would lose its quorum." in done.stdout
+    assert by_playbook(three) == ["pause-drain"]
+
+
+def test_the_module_refuses_unless_the_task_says_otherwise(ansible, three, served):
+    lose_node(three)
+    drain = partial(ansible.module, "node_drained", cluster=three.id, name="HV01")
+    for refused in (drain(check=True, token=served.read_token), drain(), drain(ignore_refusals=["another-code"])):
+        assert (refused["failed"], refused["changed"], refused["code"]) == (True, False, "patching-costs-quorum")
+    assert drain(ignore_refusals=["patching-costs-quorum"])["node"]["drain"] == "drained"
+    assert drain()["code"] == "patching-costs-quorum"
+    assert "failed" not in drain(force=True)
+    assert drain(state="resumed")["node"]["paused"] is False
