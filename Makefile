@@ -41,6 +41,7 @@ full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, rea
 	KILLS=50 $(BIN)/pytest -q -m kill
 	$(BIN)/pytest -q -rs -m servers tests/powershell
 	EXAMPLES=30 .ci/powershell $(BIN)/pytest -q -rs -m clients tests/clients
+	.ci/powershell $(BIN)/pytest -q -rs -m thorough tests/released
 	.ci/servers $(BIN)/pytest -q -m servers --ignore tests/powershell
 	.ci/servers $(BIN)/pytest -q -n auto --dist worksteal tests/web tests/live tests/ledger tests/api tests/audit tests/approvals \
 		tests/factors tests/openid

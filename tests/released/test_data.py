@@ -1,18 +1,16 @@
 """A database of a released version is migrated completely (make_data.py created it)."""
 
 import lzma
-import re
-import sqlite3
 
 import pytest
 
 from tests.console_process import Console, Visitor
 from tests.migrated_database import with_database
 from tests.released.make_data import SAMPLE_KEY
+from tests.released.sqlite_files import lost_rows, rows_of, structure_of
 from tests.source_code import ROOT
 
 UNUSED = {"django_session", "django_admin_log"}
-CHANGED_BY_MIGRATE = {"django_migrations", "sqlite_sequence"}
 
 
 @pytest.fixture(scope="module")
@@ -26,14 +24,11 @@ def console(tmp_path_factory):
 
 
 def test_a_released_database_keeps_all_its_data(console, tmp_path):
-    before = _rows(console)
+    before = rows_of(console.folder)
     assert {table for table, rows in before.items() if not rows} == UNUSED
     console.manage("migrate", "--verbosity", "0")
-    after = _rows(console)
-    for table in before.keys() - CHANGED_BY_MIGRATE:
-        for key, row in before[table].items():
-            assert row.items() <= after[table][key].items(), f"{table} {key}"
-    assert _structure(console.folder) == _structure(with_database(tmp_path)), "a new database has other tables"
+    assert lost_rows(before, rows_of(console.folder)) == []
+    assert structure_of(console.folder) == structure_of(with_database(tmp_path)), "a new database has other tables"
     _shows_what_was_stored(console)
 
 
@@ -51,25 +46,3 @@ def _shows_what_was_stored(console):
     assert "AMS-HV04" in operations
     assert "ticket 4711" in operations
     assert "AMS-CLUSTER01" in Visitor(console, "reader", "only-a-sample").get("/")
-
-
-def _rows(console):
-    """Return the rows of every table by their primary key, each as names and values."""
-    with sqlite3.connect(console.folder / "console.sqlite3") as database:
-        database.row_factory = sqlite3.Row
-        tables = [name for (name,) in database.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
-        return {
-            table: {
-                row["key_of_row"]: dict(row)
-                for row in database.execute(f'SELECT rowid AS key_of_row, * FROM "{table}"')  # noqa: S608
-            }
-            for table in tables
-        }
-
-
-def _structure(folder):
-    """Return the migrations, and the definitions of all tables and indexes. The order of columns does not count."""
-    with sqlite3.connect(folder / "console.sqlite3") as database:
-        definitions = database.execute("SELECT name, sql FROM sqlite_master WHERE sql IS NOT NULL")
-        parts = {name: sorted(re.split(r", | \(|\)$", sql)) if " TABLE " in sql else sql for name, sql in definitions}
-        return parts, set(database.execute("SELECT app, name FROM django_migrations"))

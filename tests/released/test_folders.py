@@ -1,0 +1,52 @@
+"""The folder `var/` of each released version is migrated without a loss, and its pages show what was stored."""
+
+import tarfile
+from pathlib import Path
+
+import pytest
+
+from tests.collected_files import add_static_files
+from tests.console_process import Console
+from tests.migrated_database import with_database
+from tests.released.sqlite_files import lost_rows, rows_of, structure_of
+
+OLDER, NEWEST = "e4b3dc7e", "a0be2a18"
+LAST_SEAL = "153:625282a4.d43a8f95777e15c1b9bc718db58cc0dd456b83f2b7443b87054fc70e8b6e6c26"
+COMMANDS = {
+    OLDER: [["rotatekeys"]],
+    NEWEST: [["rotatekeys"], ["checkaudit", "--seal", LAST_SEAL], ["copycluster", "essen"]],
+}
+"""They must succeed. `rotatekeys` fails if it cannot decrypt a stored key, password or address."""
+
+
+def unpacked(commit, folder):
+    """Return the console of that version, which is not migrated yet."""
+    with tarfile.open(Path(__file__).with_name(f"{commit}.tar.xz")) as archive:
+        (folder / "var").mkdir(mode=0o700, parents=True)
+        for member in filter(tarfile.TarInfo.isfile, archive):
+            (folder / member.name).write_bytes(archive.extractfile(member).read())
+            (folder / member.name).chmod(0o600)
+    return Console(folder / "var", DATABASE_URL="", REDIS_URL="")
+
+
+@pytest.mark.parametrize("commit", [pytest.param(OLDER, marks=pytest.mark.thorough), NEWEST])
+def test_the_migrations_keep_every_value(commit, tmp_path):
+    console = unpacked(commit, tmp_path / "released")
+    before = rows_of(console.folder)
+    assert before["clusters_change"]
+    console.manage("migrate", "--verbosity", "0")
+    assert lost_rows(before, rows_of(console.folder)) == []
+    assert structure_of(console.folder) == structure_of(with_database(tmp_path / "new"))
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("commit", [OLDER, NEWEST])
+def test_the_pages_show_what_was_stored(commit, tmp_path):
+    console = unpacked(commit, tmp_path)
+    console.manage("migrate", "--verbosity", "0")
+    add_static_files(console.folder)
+    for command in COMMANDS[commit]:
+        console.manage(*command)
+    script = f"from tests.released.stored_pages import print_missing; print_missing({commit!r}, {str(tmp_path)!r})"
+    missing = console.manage("shell", "--no-imports", "--command", script)
+    assert not missing, missing
