@@ -107,6 +107,68 @@ REFUSALS = {
     "cancelled-in-cluster": lazy("The operation was cancelled in the cluster."),
 }
 
+KEPT_FILES = {
+    "file-is-needed": lazy("%(file)s was not deleted, because it is needed by: %(machines)s."),
+    "files-kept-for-nodes": lazy(
+        "These files were not deleted: %(files)s. Other virtual machines may need them, and these nodes did not "
+        "report theirs in time: %(hosts)s. Check that no virtual machine there needs the files, and then delete them "
+        "manually."
+    ),
+    "files-kept-for-machines": lazy(
+        "These files were not deleted: %(files)s. The console could not read the definitions or disks of these "
+        "virtual machines, which may need them: %(names)s. Check that, and then delete the files manually."
+    ),
+    "disks-kept": lazy(
+        "These disks were not deleted: %(files)s. The console does not delete templates, shared or read-only disks, "
+        "links, devices, or disks on a server, in an unknown pool or on another node's own drive."
+    ),
+    "remarks": lazy("%(why)s"),
+}
+
+FOREIGN_PARTS = {
+    "disk-without-path": lazy(
+        "The console cannot open the disk %(disk)s. The disk is on a server, or in a storage pool that is missing or "
+        "differs between the nodes."
+    ),
+    "disk-cannot-move": lazy(
+        "The disk %(disk)s cannot be moved. The console moves only files that are not shared, read-only or encrypted, "
+        "and whose storage pool is the same on all nodes."
+    ),
+    "disk-with-base-and-checkpoints": lazy(
+        "%(file)s is based on another file, and cannot be moved with its checkpoints. Delete the checkpoints first."
+    ),
+    "checkpoint-of-needed-disk": lazy(
+        "The checkpoint was not applied, because that would also change %(file)s for: %(machines)s. Give these "
+        "virtual machines disks of their own first."
+    ),
+    "definition-refused": lazy(
+        "The settings were not stored, because libvirt would not start the virtual machine with them: %(reason)s"
+    ),
+    "fewer-processors-than-cells": lazy(
+        "The virtual machine has %(cells)s NUMA nodes, and each needs a processor. Choose more processors."
+    ),
+    "memory-above-hard-limit": lazy(
+        "The definition limits the virtual machine to %(limit_mb)s MB on its node, and QEMU needs 1 GB of that. "
+        "Choose less memory, or raise hard_limit in the definition."
+    ),
+    "memory-below-parts": lazy(
+        "The NUMA nodes, memory modules and huge pages of the virtual machine need at least %(least_mb)s MB. Choose "
+        "more memory."
+    ),
+    "memory-not-in-pages": lazy(
+        "The virtual machine uses huge pages. Choose a multiple of %(page_mb)s MB for its memory."
+    ),
+    "adapter-of-the-host": lazy(
+        "The network adapter %(adapter)s is a device of the node, and has no virtual switch. Add another network "
+        "adapter instead."
+    ),
+    "vlans-removed": lazy(
+        "These network adapters have no VLAN any more, because their new virtual switch does not use Open vSwitch: "
+        "%(adapters)s."
+    ),
+}
+"""About parts of definitions that other tools have written."""
+
 PARTS = {"folder": lazy("folder"), "disk": lazy("disk"), "definition": lazy("settings"), "role": lazy("role")}
 
 
@@ -115,7 +177,7 @@ def parts(names: str) -> str:
     return ", ".join(str(PARTS.get(name, name)) for name in names.split(","))
 
 
-add({**STEPS, **DISK_CHECKS, **REFUSALS}, {
+add({**STEPS, **DISK_CHECKS, **REFUSALS, **KEPT_FILES, **FOREIGN_PARTS}, {
     **{(code, "why"): reasons for code in DISK_CHECKS if code.startswith("check-disk-not")},
     ("machine-incomplete", "why"): reasons,
     ("machine-incomplete", "exists"): parts,

@@ -24,6 +24,8 @@ from clusters.domain.operations import Phase, Task
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskUse
 from tests.backends.pacemaker.recordings import recorded_view
+from vms.backends.libvirt.definition_check import TEST_DRIVER
+from vms.backends.libvirt.definitions import machines_of
 from vms.backends.libvirt.domain_xml import Domain, read_domain
 from vms.backends.libvirt.job_table import WORK
 from vms.backends.libvirt.jobs import Jobs
@@ -88,6 +90,8 @@ class Host(Local):
         self._bench.ran.append((self.node, tuple(argv)))
         if self.node in self._bench.silent:
             raise TimedOut(self.node)
+        if tuple(argv) == TEST_DRIVER:
+            return await super().run(argv, deadline_s, stdin) if self._bench.has_test_driver else Finished(0, "", "")
         if argv[0] == "virsh":
             return self._bench.virsh(self.node, tuple(argv), stdin)
         if self.node in self._bench.unmounted:
@@ -123,10 +127,14 @@ class LibvirtSimulation:
         self.unmounted: set[str] = set()  # the nodes without the volumes
         self.silent: set[str] = set()  # the nodes that do not respond
         self.releases_devices = True  # whether guests release removed devices
+        self.has_test_driver = False  # whether the real `virsh` judges definitions
         self.items: list[Item] = []
         self.transports: Mapping[str, Host] = {node: Host(node, self) for node in ("node1", "node2")}
         nodes = [node for node in self.view.monitor.nodes if node.name in self.transports]
         self.view = replace(self.view, monitor=replace(self.view.monitor, nodes=tuple(nodes)))
+        for role in machines_of(self.view):  # those of the recording
+            (folder / f"{role.id}.xml").write_text(f"<domain><name>{role.id}</name></domain>")
+            self._set_parameter(role.id, "config", str(folder / f"{role.id}.xml"))
         offers = Offers(self.transports, lambda: datetime.now(UTC))
         offers.nodes = {node: NodeOffer(Capabilities(("pc-q35-7.2",)), ("default",)) for node in self.transports}
         offers.volumes = {
@@ -226,7 +234,7 @@ class LibvirtSimulation:
     def configuration(self, path: str) -> Domain | None:
         return read_domain(Path(path).read_text()) if Path(path).exists() else None
 
-    def forget(self, path: str) -> None:
+    def forget(self, path: str, text: str = "") -> None:
         pass
 
     # What the jobs use of the backend for Pacemaker

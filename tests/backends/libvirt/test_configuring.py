@@ -41,8 +41,8 @@ def definition(simulation: LibvirtSimulation) -> Domain:
 
 def live(simulation: LibvirtSimulation) -> list[str]:
     """Return the changes of running machines."""
-    lines = (f"{node} {' '.join(argv[3:])}" for node, argv in simulation.ran if argv[0] == "virsh")
-    return [line for line in lines if not {"dumpxml", "capabilities"} & {*line.split()}]
+    lines = (f"{node} {' '.join(argv[3:])}" for node, argv in simulation.ran if "qemu:///system" in argv)
+    return [line for line in lines if not {"dumpxml", "capabilities", "domxml-to-native"} & {*line.split()}]
 
 
 async def test_settings_of_a_machine_that_is_off_are_in_its_definition(simulation: LibvirtSimulation) -> None:

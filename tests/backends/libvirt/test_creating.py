@@ -68,6 +68,7 @@ async def test_an_existing_disk_is_used_where_it_is_and_stays_when_the_machine_i
     assert simulation.files() == ["one/data.qcow2"]
     simulation.items.append(StoredFile(str(disk), "data.qcow2", FileType.DISK))
     simulation.answers["list --all --persistent"] = Finished(0, "web\n", "")  # another machine of that name
+    simulation.answers["dumpxml"] = Finished(0, "<domain><name>web</name></domain>", "")
     task = await simulation.do(command, "op-2")
     assert (task.message.code, dict(task.message.params)["exists"]) == ("machine-incomplete", "folder,definition")
     assert (await simulation.do(DiscardMachine("web"), "op-3")).phase is Phase.SUCCEEDED

@@ -14,7 +14,7 @@ from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read, r
 from vms.backends.libvirt import power
 from vms.backends.libvirt.jobs import Jobs
 from vms.domain.commands import DeleteMachine, DeleteSavedState, PauseMachine, ResetMachine, ResumeMachine
-from vms.domain.items import Power, VirtualMachine
+from vms.domain.items import Power
 
 
 @pytest.fixture
@@ -86,10 +86,13 @@ def with_silent_node(simulation: LibvirtSimulation, unclean: bool) -> None:
     simulation.view = replace(simulation.view, monitor=replace(monitor, nodes=tuple(nodes)))
 
 
-async def test_a_machine_is_deleted_while_a_node_is_off(simulation: LibvirtSimulation) -> None:
+async def test_the_files_of_a_deleted_machine_stay_while_a_node_is_off(simulation: LibvirtSimulation) -> None:
     simulation.add_machine("web")
     with_silent_node(simulation, unclean=False)
-    assert (await simulation.do(DeleteMachine("web"))).phase is Phase.SUCCEEDED
+    task = await simulation.do(DeleteMachine("web"))
+    assert (task.phase, "web" in simulation.view.cib.definitions) == (Phase.SUCCEEDED, False)
+    assert (task.message.code, dict(task.message.params)["hosts"]) == ("files-kept-for-nodes", "node2")
+    assert simulation.files() == ["one/web/web.qcow2", "one/web/web.xml"]  # a machine of that node may need them
 
 
 async def test_nothing_is_deleted_while_a_node_may_still_run_the_machine(simulation: LibvirtSimulation) -> None:
@@ -111,12 +114,10 @@ async def test_nothing_is_deleted_while_the_machine_runs_somewhere(simulation: L
 
 async def test_nothing_is_deleted_while_the_disks_of_another_machine_are_unknown(simulation: LibvirtSimulation) -> None:
     simulation.add_machine("web")
-    simulation.items.append(VirtualMachine("db", "db", "db"))
-    deleting = asyncio.create_task(simulation.do(DeleteMachine("web")))
-    await until(lambda: simulation.message("op-1") == "disks-unknown")
+    simulation.add_role("db", 'name="config" value="/not/mounted/db.xml"')
+    message = (await simulation.do(DeleteMachine("web"))).message
+    assert (message.code, dict(message.params)["names"]) == ("files-kept-for-machines", "db")
     assert simulation.files() == ["one/web/web.qcow2", "one/web/web.xml"]
-    deleting.cancel()
-    await simulation.jobs.close()
 
 
 @pytest.mark.parametrize(("command", "word"), [

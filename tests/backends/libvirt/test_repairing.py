@@ -90,7 +90,7 @@ async def test_a_machine_that_is_off_gets_the_places_of_its_next_start(simulatio
     assert places(top) == places(read_definition(running))
     assert needed(Situation(read_domain(read(path)), {})) == ()
     assert re.findall(r'mac address="(52:54:00:.*?)"', read(path))
-    words = [argv[3] for _, argv in simulation.ran if argv[0] == "virsh" and argv[3] in ("define", "undefine")]
+    words = [argv[3] for _, argv in simulation.ran if "qemu:///system" in argv and argv[3] in ("define", "undefine")]
     assert words == ["define", "undefine"]
     assert f"<name>{top.findtext('name')}</name>" in read(path)
 

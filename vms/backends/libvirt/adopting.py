@@ -5,8 +5,7 @@ from pathlib import PurePosixPath
 from clusters.backends.base import Refused
 from clusters.domain.messages import say
 from vms.backends.libvirt import definition_edits, hosts
-from vms.backends.libvirt.definition_files import parsed
-from vms.backends.libvirt.hardware import read_hardware
+from vms.backends.libvirt.definition_files import parsed, read_disks
 from vms.backends.libvirt.managed_cluster import ManagedCluster
 from vms.backends.libvirt.offered_items import volume_of
 from vms.backends.libvirt.shared_files import text_of
@@ -25,7 +24,7 @@ async def shared_definition(config: str, cluster: ManagedCluster) -> str:
     argv = (*hosts.VIRSH, "dumpxml", "--inactive", "--security-info", "--domain", name)
     text = await hosts.output_of(cluster.transports[node], argv)
     top = parsed(text, config)
-    disks = [disk.path for disk in read_hardware(top).disks]
+    disks = [disk.label for disk in (await read_disks(top, cluster)).disks]
     if local := next((path for path in disks if not volume_of(path, cluster.volumes)), "" if disks else "-"):
         raise Refused(say("disk-not-shared", file=local, node=node))
     path, host = f"{PurePosixPath(disks[0]).parent}/{name}.xml", cluster.host(disks[0])

@@ -19,14 +19,16 @@ from clusters.domain.commands import StartRole
 from clusters.domain.messages import NOTHING, Message, say
 from vms.backends.libvirt import actions, hosts
 from vms.backends.libvirt import definition_edits as edits
-from vms.backends.libvirt.definition_files import parsed, read_definition, write_definition
+from vms.backends.libvirt.all_definitions import Described
+from vms.backends.libvirt.definition_files import parsed, read_definition, read_disks, require_paths, write_definition
 from vms.backends.libvirt.disk_formats import info_command
-from vms.backends.libvirt.hardware import DiskFile, Hardware, read_hardware
+from vms.backends.libvirt.file_deletion import as_result, delete_unneeded, find_users
+from vms.backends.libvirt.hardware import DiskFile, Hardware, read_hardware, source_path
 from vms.backends.libvirt.jobs import Job
 from vms.backends.libvirt.managed_cluster import Machine, ManagedCluster
 from vms.backends.libvirt.monitoring_pause import MonitoringPause
 from vms.backends.libvirt.offer_parsing import read_image
-from vms.backends.libvirt.shared_files import delete_files, exists, text_of
+from vms.backends.libvirt.shared_files import exists, text_of
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
 from vms.domain.hardware import Checkpoint, Firmware
 from vms.domain.items import Power
@@ -47,6 +49,7 @@ async def apply(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -> 
     if read_hardware(await read_definition(machine, cluster)).applied == mark:
         return NOTHING  # the guest may have continued since
     _find(machine, command.checkpoint)
+    await _require_own_disks(machine, cluster)
     if command.keep_as:
         await _create(command.role, command.keep_as, f"{job.key}-kept", cluster, job)
     checkpoint = _find(machine, command.checkpoint)
@@ -60,7 +63,7 @@ async def apply(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -> 
             turn_off = TurnOffMachine(command.role)
             await job.in_cluster("off", partial(actions.submit, command=turn_off, cluster=cluster.pacemaker))
         top = await read_definition(machine, cluster)
-        await _change_images(read_hardware(top), "-a", checkpoint.id, _image_host(machine, cluster))
+        await _change_images(await read_disks(top, cluster), "-a", checkpoint.id, cluster)
     edits.set_own(top, "applied-by", [mark])
     edits.set_checkpoints(top, read_hardware(top).checkpoints, checkpoint.id)
     await write_definition(machine, top, cluster)
@@ -71,7 +74,7 @@ async def delete(command: DeleteCheckpoint, cluster: ManagedCluster, job: Job) -
     """Delete a checkpoint, and later ones if requested. Others then continue its parent."""
     machine = cluster.machine(command.role)
     top = await read_definition(machine, cluster)
-    hardware = read_hardware(top)
+    hardware = await read_disks(top, cluster)
     deleted = next((checkpoint for checkpoint in hardware.checkpoints if checkpoint.id == command.checkpoint), None)
     if deleted is None:
         return NOTHING  # a repeated command
@@ -79,12 +82,12 @@ async def delete(command: DeleteCheckpoint, cluster: ManagedCluster, job: Job) -
     job.report(say("deleting-checkpoint", checkpoint=deleted.name))
     for identity in gone:
         await _delete_snapshot(machine, hardware, identity, cluster)
-    await delete_files([description_file(machine, identity) for identity in gone], cluster)
+    kept = await delete_unneeded([description_file(machine, identity) for identity in gone], cluster)
     left = [replace(checkpoint, parent=deleted.parent) if checkpoint.parent in gone else checkpoint
             for checkpoint in hardware.checkpoints if checkpoint.id not in gone]  # fmt: skip
     edits.set_checkpoints(top, left, deleted.parent if hardware.checkpoint in gone else hardware.checkpoint)
     await write_definition(machine, top, cluster)
-    return NOTHING
+    return as_result(kept.messages())
 
 
 async def rename(command: RenameCheckpoint, cluster: ManagedCluster, job: Job) -> Message:
@@ -104,13 +107,14 @@ async def rename(command: RenameCheckpoint, cluster: ManagedCluster, job: Job) -
 async def _create(role: str, label: str, key: str, cluster: ManagedCluster, job: Job) -> None:
     machine, identity = cluster.machine(role), _identity(key)
     top = await read_definition(machine, cluster)
-    hardware = read_hardware(top)
+    hardware = await read_disks(top, cluster)
     if any(checkpoint.id == identity for checkpoint in hardware.checkpoints):
         return
     if machine.vm.power is Power.SAVED:
         raise Refused(say("checkpoint-of-saved-memory"))
     if raw := next((disk for disk in hardware.disks if disk.format != "qcow2"), None):
-        raise Refused(say("checkpoint-needs-qcow2", file=raw.path))
+        raise Refused(say("checkpoint-needs-qcow2", file=raw.label))
+    require_paths(hardware.disks)
     if machine.host and hardware.firmware is Firmware.UEFI:
         raise Refused(say("checkpoint-of-running-uefi"))
     at = datetime.now(UTC)
@@ -119,10 +123,22 @@ async def _create(role: str, label: str, key: str, cluster: ManagedCluster, job:
     if machine.host:
         await _snapshot_running(machine, machine.host, identity, cluster)
     else:
-        await _change_images(hardware, "-c", identity, _image_host(machine, cluster))
+        await _change_images(hardware, "-c", identity, cluster)
     created = Checkpoint(identity, name, hardware.checkpoint, at, has_memory=machine.host is not None)
     edits.set_checkpoints(top, (*hardware.checkpoints, created), identity)
     await write_definition(machine, top, cluster)
+
+
+async def _require_own_disks(machine: Machine, cluster: ManagedCluster) -> None:
+    """Raise Refused if another machine has one of the disks, or a disk that is based on one: it would go back too."""
+    hardware = await read_disks(await read_definition(machine, cluster), cluster)
+
+    def is_own(other: Described) -> bool:
+        return other.file == machine.config or (other.name == machine.name and not other.role)
+
+    files = [disk.path for disk in _with_snapshots(hardware) if disk.is_file]
+    for file, users in (await find_users(files, cluster, is_own)).users.items():
+        raise Refused(say("checkpoint-of-needed-disk", file=file, machines=", ".join(users)))
 
 
 async def _snapshot_running(machine: Machine, host: Transport, identity: str, cluster: ManagedCluster) -> None:
@@ -148,7 +164,7 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
     host = machine.running_host()
     top = await read_definition(machine, cluster)
     async with MonitoringPause(command.role, cluster, job):
-        await _redefine(machine, host, command.checkpoint, read_hardware(top), cluster)
+        await _redefine(machine, host, command.checkpoint, await read_disks(top, cluster), cluster)
         revert = (*hosts.VIRSH, "snapshot-revert", machine.name, command.checkpoint, "--running", "--force")
         try:
             await hosts.output_of(host, revert, deadline_s=MEMORY_S)
@@ -164,9 +180,9 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
 async def _delete_snapshot(machine: Machine, hardware: Hardware, identity: str, cluster: ManagedCluster) -> None:
     """Delete a snapshot from the disk images. One that is already gone is no error."""
     if machine.host is None:
-        await _change_images(hardware, "-d", identity, _image_host(machine, cluster))
+        await _change_images(hardware, "-d", identity, cluster)
         return
-    image_host = _image_host(machine, cluster)
+    image_host = _image_host(hardware, cluster)
     if not any([await _is_in_image(disk.path, identity, image_host) for disk in _with_snapshots(hardware)]):
         return
     await _redefine(machine, machine.host, identity, hardware, cluster)
@@ -189,12 +205,12 @@ async def _redefine(
         raise Refused(say("no-domain-there", file=file, reason=unreadable)) from unreadable
     for parent in top.findall("parent"):  # libvirt does not know it
         top.remove(parent)
-    places = {disk.target: disk.path for disk in hardware.disks}
+    places = {disk.target: disk.path for disk in hardware.disks if disk.is_file and not disk.pool}
     for domain in (*top.findall("domain"), *top.findall("inactiveDomain")):
         for target, path in places.items():
             disk = edits.find_disk(domain, target)
-            if disk is not None and (source := disk.find("source")) is not None:
-                source.set("file", path)
+            if disk is not None and source_path(disk) != path:
+                edits.set_file(disk, path)
     argv = (*hosts.VIRSH, "snapshot-create", machine.name, "/dev/stdin", "--redefine")
     await hosts.output_of(host, argv, tostring(top, encoding="unicode"))
 
@@ -204,8 +220,9 @@ async def _forget(machine: Machine, host: Transport, identity: str) -> None:
     await hosts.output_of(host, (*hosts.VIRSH, "snapshot-delete", machine.name, identity, "--metadata"))
 
 
-async def _change_images(hardware: Hardware, option: str, identity: str, host: Transport) -> None:
+async def _change_images(hardware: Hardware, option: str, identity: str, cluster: ManagedCluster) -> None:
     """Create (-c), apply (-a) or delete (-d) a snapshot in the disk images of a machine that is off."""
+    host = _image_host(hardware, cluster)
     for disk in _with_snapshots(hardware):
         if await _is_in_image(disk.path, identity, host) is not (option == "-c"):
             await hosts.output_of(host, ("qemu-img", "snapshot", option, identity, disk.path), deadline_s=MEMORY_S)
@@ -221,9 +238,10 @@ async def _is_in_image(path: str, identity: str, host: Transport) -> bool:
     return image is not None and identity in image.snapshots
 
 
-def _image_host(machine: Machine, cluster: ManagedCluster) -> Transport:
-    """Return a node on which all volumes with disks of the machine are mounted."""
-    return cluster.host(*(disk.path for disk in machine.vm.disks))
+def _image_host(hardware: Hardware, cluster: ManagedCluster) -> Transport:
+    """Return a node on which all volumes with disks of the machine are mounted. Raises Refused or Unreachable."""
+    require_paths(_with_snapshots(hardware))
+    return cluster.host(*(disk.path for disk in hardware.disks))
 
 
 def _find(machine: Machine, identity: str) -> Checkpoint:

@@ -1,42 +1,55 @@
 """Changes the settings, disks and adapters of virtual machines.
 
 The definition on shared storage always gets the change, so that the next start and a failover keep it. A running
-machine gets it immediately where libvirt can do that.
+machine gets it immediately where libvirt can do that. libvirt judges the definition before each step.
 """
 
 import asyncio
 from collections import Counter
 from collections.abc import Callable, Iterable
+from copy import deepcopy
 from functools import partial
 from typing import Any
 from xml.etree.ElementTree import Element, tostring
 
 from clusters.backends.base import Refused, Unreachable
+from clusters.backends.pacemaker.parsing.document import Unreadable, parse_xml
 from clusters.backends.ssh.transport import Transport
 from clusters.domain.commands import SetRole
 from clusters.domain.messages import NOTHING, Message, say
-from vms.backends.libvirt import actions, hosts
+from vms.backends.libvirt import actions, adapter_edits, hosts
 from vms.backends.libvirt import definition_edits as edits
-from vms.backends.libvirt.definition_files import read_definition, read_running, write_definition
+from vms.backends.libvirt.definition_files import (
+    accepted_text,
+    read_definition,
+    read_disks,
+    read_running,
+    require_paths,
+    write_definition,
+)
 from vms.backends.libvirt.disk_formats import format_of_unused, info_command
 from vms.backends.libvirt.disk_permissions import keep_owner, share_with_qemu
-from vms.backends.libvirt.hardware import configured_format, read_hardware, source_path
+from vms.backends.libvirt.hardware import read_hardware, source_path
 from vms.backends.libvirt.jobs import Job
 from vms.backends.libvirt.mac_addresses import fixed_mac
 from vms.backends.libvirt.managed_cluster import Machine, ManagedCluster
+from vms.backends.libvirt.memory_edits import set_memory
 from vms.backends.libvirt.new_definition import adapter_element, disk_element
 from vms.backends.libvirt.offer_parsing import read_image
 from vms.backends.libvirt.pci_places import keep_ports_free, put_in_free_place
 from vms.backends.libvirt.running_devices import take_macs, take_places
 from vms.backends.libvirt.shared_files import exists
-from vms.backends.libvirt.uefi_files import choose_files
+from vms.backends.libvirt.uefi_files import choose_files, files_of, set_uefi
 from vms.backends.libvirt.volume_ties import update_ties
 from vms.domain.commands import SetMachine, SetOfflineAction
-from vms.domain.hardware import NetworkAdapter, NewDisk
+from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk
 from vms.domain.settings import READERS
+from vms.domain.vlans import OPEN_VSWITCH
 
 LIVE = frozenset({"notes", "tags", "dvd", "memory_min_mb"})
 """Settings that need no restart. Dynamic memory does not either, within the maximum of the present run."""
+MEMORY = ("memory_max_mb", "memory_mb")
+IN_DEFINITION = (*MEMORY, *edits.SETTERS)
 IN_CLUSTER = ("priority", "offline_action")
 RELEASE_CHECKS, RELEASE_CHECK_S = 10, 1.0
 ALREADY_REQUESTED = "in the process of unplug"
@@ -47,6 +60,8 @@ async def configure(command: SetMachine, cluster: ManagedCluster, job: Job) -> M
     wanted = _wanted(command)
     machine = cluster.machine(command.role)
     change = _Change(machine, cluster, await read_definition(machine, cluster), await read_running(machine))
+    if wanted.keys() & {*IN_DEFINITION}:  # they come last, and must not fail after the devices have changed
+        await accepted_text(machine, change.with_values(wanted), cluster)
     try:
         await _change_hardware(command, change)
         await change.set_values(wanted)
@@ -59,7 +74,7 @@ async def configure(command: SetMachine, cluster: ManagedCluster, job: Job) -> M
         await update_ties(machine, cluster, job)
     await _change_role(command, wanted, cluster, job)
     cluster.offers.expire(*(disk.path for disk in machine.vm.disks))
-    return NOTHING
+    return say("vlans-removed", adapters=", ".join(change.without_vlan)) if change.without_vlan else NOTHING
 
 
 async def _change_hardware(command: SetMachine, change: "_Change") -> None:
@@ -77,7 +92,7 @@ async def _change_hardware(command: SetMachine, change: "_Change") -> None:
     for identity, switch in command.switches:
         await change.connect(identity, switch)
     for identity, vlan in command.vlans:
-        await change.edit_adapter(identity, partial(edits.set_vlan, number=int(vlan)))
+        await change.edit_adapter(identity, partial(adapter_edits.set_vlan, number=int(vlan)))
     for identity in command.removed_adapters:
         await change.remove(edits.find_adapter, identity)
         await change.store()
@@ -87,7 +102,7 @@ def _wanted(command: SetMachine) -> dict[str, Any]:
     """Return the values of settings. Raises Refused for one that Pacemaker and libvirt do not have."""
     if command.needs_windows:
         raise Refused(say("setting-only-on-windows"))
-    if unknown := next((name for name, _ in command.values if name not in (*edits.SETTERS, *IN_CLUSTER)), ""):
+    if unknown := next((name for name, _ in command.values if name not in (*IN_DEFINITION, *IN_CLUSTER)), ""):
         raise Refused(say("setting-not-with-pacemaker", name=unknown))
     try:
         return {name: READERS[name](text) for name, text in command.values}
@@ -111,23 +126,34 @@ class _Change:
         self._machine, self._cluster = machine, cluster
         self._top, self._running = top, running
         self._before = edits.write_definition(top)
+        self.without_vlan: list[str] = []  # adapters whose new switch cannot keep theirs
         if running is not None:  # otherwise a new device would change the places of the others at the next start
             take_macs(top, running)
             take_places(top, running)
 
+    def with_values(self, wanted: dict[str, Any]) -> Element:
+        """Return a copy of the definition with these settings. Raises Refused."""
+        top = deepcopy(self._top)
+        if wanted.keys() & {*MEMORY}:
+            set_memory(top, wanted.get("memory_mb"), wanted.get("memory_max_mb"))
+        for name in [name for name in edits.SETTERS if name in wanted]:
+            edits.SETTERS[name](top, wanted[name])
+        if wanted.get("firmware") is Firmware.UEFI:
+            if not read_hardware(top).nvram:  # no disk has a path
+                set_uefi(top, f"{self._machine.folder}/{self._machine.name}.nvram", files_of(top))
+            choose_files(top, (node.capabilities.uefi for node in self._cluster.offers.nodes.values()))
+        return top
+
     async def set_values(self, wanted: dict[str, Any]) -> None:
         """Change settings. Those that a running machine cannot change are marked as pending."""
-        later = []
-        for name in [name for name in edits.SETTERS if name in wanted]:
-            edits.SETTERS[name](self._top, wanted[name])
-            if name == "firmware":
-                choose_files(self._top, (node.capabilities.uefi for node in self._cluster.offers.nodes.values()))
-            if self._running is not None and name not in LIVE and not await self._changed_memory(name, wanted[name]):
-                later.append(name)
+        top = self.with_values(wanted)
+        names = [name for name in IN_DEFINITION if name in wanted and name not in LIVE and self._running is not None]
+        later = [name for name in names if not await self._changed_memory(top, name, wanted[name])]
         if self._running is not None and "dvd" in wanted:
             await self._change_medium(wanted["dvd"])
+        self._top = top
         pending = read_hardware(self._top).pending if self._running is not None else ()
-        edits.set_own(self._top, "pending", [" ".join(names)] if (names := dict.fromkeys((*pending, *later))) else [])
+        edits.set_own(self._top, "pending", [" ".join(dict.fromkeys((*pending, *later)))] if pending or later else [])
 
     async def store(self) -> None:
         """Write the definition, also on nodes that have a copy of their own."""
@@ -138,7 +164,7 @@ class _Change:
     async def add_disk(self, disk: NewDisk) -> None:
         path = disk.path or await self._create_disk(disk)
         self._cluster.volume_of(path)
-        if any(source_path(device) == path for device in self._top.iterfind("devices/disk")):
+        if any(disk.path == path for disk in (await read_disks(self._top, self._cluster)).disks):
             return
         present = [self._top] if self._running is None else [self._top, self._running]
         kind = await format_of_unused(path, self._cluster.host(path))
@@ -168,17 +194,19 @@ class _Change:
         return path
 
     async def grow_disk(self, identity: str, size_mb: int) -> None:
-        disk = edits.find_disk(self._top, identity)
+        disks = (await read_disks(self._top, self._cluster)).disks
+        disk = next((disk for disk in disks if disk.target == identity), None)
         if disk is None:
             raise Refused(say("no-such-disk", disk=identity))
-        path, kind = source_path(disk), configured_format(disk)
+        require_paths([disk])
+        path, kind = disk.path, disk.format
         image = read_image(await hosts.output_of(self._cluster.host(path), info_command(path, kind)))
         if image is None:  # libvirt would also make the disk smaller
             raise Refused(say("image-incomplete", file=path))
         if image.size_mb >= size_mb:
             return
         if self._machine.host:
-            argv = (*hosts.VIRSH, "blockresize", self._machine.name, path, f"{size_mb}M")
+            argv = (*hosts.VIRSH, "blockresize", self._machine.name, identity, f"{size_mb}M")
             await hosts.output_of(self._machine.host, argv)
         else:
             argv = ("qemu-img", "resize", "-q", "-f", kind, path, f"{size_mb}M")
@@ -191,35 +219,44 @@ class _Change:
         switch = new.switch or self._any_switch()
         element = adapter_element(new.id, switch, self._is_bridge(switch), mac, edits.adapter_model(self._top))
         if not new.switch:
-            edits.disconnect(element)
+            adapter_edits.disconnect(element)
         await self._attach(element, lambda device: _mac(device) == mac)
 
     async def connect(self, identity: str, switch: str) -> None:
         """Connect an adapter to another virtual switch, or disconnect it if `switch` is ""."""
-        if switch:
-            is_bridge = self._is_bridge(switch)
-            await self.edit_adapter(identity, lambda adapter: edits.connect(adapter, switch, is_bridge))
-        else:
-            await self.edit_adapter(identity, edits.disconnect)
+        if not switch:
+            await self.edit_adapter(identity, adapter_edits.disconnect)
+            return
+        is_bridge, had_vlan = self._is_bridge(switch), self._has_vlan(identity)
+        target = adapter_edits.Switch(switch, is_bridge, not is_bridge and await self._is_open_vswitch(switch))
+        await self.edit_adapter(identity, partial(adapter_edits.connect, switch=target))
+        if had_vlan and not self._has_vlan(identity):
+            self.without_vlan.append(identity)
 
     async def edit_adapter(self, identity: str, edit: Callable[[Element], None]) -> None:
         """Change an adapter in the definition, and in the running machine."""
-        old = edits.find_adapter(self._top, identity)
+        top = deepcopy(self._top)
+        old = edits.find_adapter(top, identity)
         if old is None:
             raise Refused(say("no-such-adapter", adapter=identity))
         present = None if self._running is None else edits.find_adapter(self._running, identity)
         for element in [element for element in (old, present) if element is not None]:
             edit(element)
         if present is not None:
+            await accepted_text(self._machine, top, self._cluster)
             await self._virsh("update-device", present)
+        self._top = top
 
     async def remove(self, find: Any, identity: str) -> None:
         """Remove a disk or adapter, and keep the file of a disk."""
         present = None if self._running is None else find(self._running, identity)
+        top = deepcopy(self._top)
+        if (element := find(top, identity)) is not None:
+            edits.remove_device(top, element)
         if present is not None:
+            await accepted_text(self._machine, top, self._cluster)
             await self._detach(present, find, identity)
-        if (element := find(self._top, identity)) is not None:
-            edits.remove_device(self._top, element)
+        self._top = top
 
     async def _detach(self, device: Element, find: Any, identity: str) -> None:
         """Remove a device from the running machine. Raises Refused if the guest does not release it."""
@@ -240,20 +277,23 @@ class _Change:
         is_attached = any(map(is_same, devices))  # by an earlier attempt
         if not is_attached:
             put_in_free_place(element, *(top for top in (self._top, self._running) if top is not None))
-            if self._running is not None:
-                await self._virsh("attach-device", element)
-        edits.add_device(self._top, element)
+        changed = deepcopy(self._top)
+        edits.add_device(changed, element)
         if is_attached and self._running is not None:
-            take_places(self._top, self._running)
-        keep_ports_free(self._top)
+            take_places(changed, self._running)
+        keep_ports_free(changed)
+        if not is_attached and self._running is not None:
+            await accepted_text(self._machine, changed, self._cluster)
+            await self._virsh("attach-device", element)
+        self._top = changed
 
     async def _virsh(self, word: str, device: Element) -> None:
         argv = (*hosts.VIRSH, word, self._machine.name, "/dev/stdin", "--live")
         await hosts.output_of(self._host(), argv, tostring(device, encoding="unicode"))
 
-    async def _changed_memory(self, name: str, value: int) -> bool:
+    async def _changed_memory(self, top: Element, name: str, value: int) -> bool:
         """Change the memory of a running machine, if it is dynamic and was started with a sufficient maximum."""
-        if name != "memory_mb" or self._running is None or not read_hardware(self._top).memory_max_mb:
+        if name != "memory_mb" or self._running is None or not read_hardware(top).memory_max_mb:
             return False
         if value > read_hardware(self._running).maximum_mb:
             return False
@@ -280,6 +320,23 @@ class _Change:
         if not counts:
             raise Refused(say("no-such-switch", switch="-"))
         return counts.most_common(1)[0][0]
+
+    def _has_vlan(self, identity: str) -> bool:
+        interface = edits.find_adapter(self._top, identity)
+        return interface is not None and interface.find("vlan") is not None
+
+    async def _is_open_vswitch(self, network: str) -> bool:
+        """Return whether a network of libvirt uses Open vSwitch. Only adapters with a port or VLAN depend on that."""
+        if all(self._top.find(f"devices/interface/{part}") is None for part in adapter_edits.OF_THE_PORT):
+            return False
+        nodes = [node for node, offer in self._cluster.offers.nodes.items() if network in offer.networks]
+        host = self._cluster.host()
+        host = host if host.node in nodes else self._cluster.transports[nodes[0]]
+        text = await hosts.output_of(host, (*hosts.VIRSH_READ, "net-dumpxml", "--network", network))
+        try:
+            return parse_xml(text, "network").find(f".//virtualport[@type='{OPEN_VSWITCH}']") is not None
+        except Unreadable as unreadable:
+            raise Refused(unreadable.message) from unreadable
 
     def _is_bridge(self, switch: str) -> bool:
         """Return whether the switch is a bridge and not a network of libvirt. Raises Refused if no node has it."""

@@ -11,9 +11,11 @@ from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.states import Priority
 from vms.backends.libvirt import actions, definitions, hosts, membership
 from vms.backends.libvirt.copying import clean_up, copy_image
+from vms.backends.libvirt.definition_check import require_accepted
 from vms.backends.libvirt.definition_edits import read_definition, write_definition
 from vms.backends.libvirt.disk_formats import format_of_unused, info_command
 from vms.backends.libvirt.disk_permissions import keep_owner, share_with_qemu
+from vms.backends.libvirt.file_deletion import as_result
 from vms.backends.libvirt.hardware import source_path
 from vms.backends.libvirt.jobs import Job
 from vms.backends.libvirt.machine_folder import MachineFolder, discard, open_folder
@@ -54,10 +56,9 @@ async def discard_machine(command: commands.DiscardMachine, cluster: ManagedClus
         await _remove_role(command.machine, cluster, job)
     if incomplete and (running_on := await cluster.nodes_running(command.machine)):
         raise Refused(say("machine-runs-outside", machine=command.machine, node=running_on[0]))
-    for folder in incomplete:
-        await discard(cluster.host(folder.path), folder)
+    kept = [await discard(folder, cluster) for folder in incomplete]  # a repeated command finds nothing more
     cluster.offers.expire()
-    return NOTHING  # also if a repeated command finds nothing more
+    return as_result(message for files in kept for message in files.messages())
 
 
 async def _remove_role(name: str, cluster: ManagedCluster, job: Job) -> None:
@@ -86,7 +87,7 @@ async def _create(command: commands.CreateMachine, cluster: ManagedCluster, job:
             raise Refused(say("name-used-in-cluster", name=name))
     await _require_files(command, cluster, host)
     platform = await choose_platform(command, cluster)
-    if not await open_folder(host, folder, [command.source, command.image, command.size_mb]):
+    if not await open_folder(host, folder, [command.source, command.image, command.size_mb], cluster):
         raise Refused(say("folder-exists", folder=folder.path))
     existing.append("folder")
     await share_with_qemu(folder.path, host)
@@ -105,7 +106,8 @@ async def _create(command: commands.CreateMachine, cluster: ManagedCluster, job:
         is_shared = await share_with_qemu(disk[0], host)
         for device in [device for device in top.iterfind("devices/disk") if source_path(device) == disk[0]]:
             keep_owner(device, is_shared)
-        await hosts.write_file(host, folder.definition, write_definition(top))
+        await require_accepted(text := write_definition(top), host)
+        await hosts.write_file(host, folder.definition, text)
     existing.append("definition")
     await _make_role(command, folder, disk[0], cluster, job, existing)
     await hosts.output_of(host, ("rm", "-f", "--", folder.mark))

@@ -1,14 +1,21 @@
 """Changes settings in the definition of a virtual machine. Pure. What the console does not know stays as it is."""
 
 from collections.abc import Callable, Iterable, Mapping
-from math import prod
 from pathlib import PurePosixPath
 from typing import Any
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
-from clusters.backends.pacemaker.parsing.document import parse_number, parse_xml
-from vms.backends.libvirt.hardware import BOOT_DEVICES, NAMESPACE, adapter, read_hardware, source_path
+from clusters.backends.pacemaker.parsing.document import parse_xml
+from vms.backends.libvirt.hardware import (
+    BOOT_DEVICES,
+    NAMESPACE,
+    adapter,
+    boot_device,
+    numbered_boot_devices,
+    read_hardware,
+)
 from vms.backends.libvirt.new_definition import DISK_NAMES, medium_element
+from vms.backends.libvirt.processor_edits import set_processors
 from vms.backends.libvirt.uefi_files import files_of, remove_uefi, set_uefi
 from vms.domain.hardware import BootDevice, Checkpoint, Firmware
 
@@ -111,30 +118,15 @@ def remove_device(top: Element, device: Element) -> None:
         devices.remove(device)
 
 
-def connect(interface: Element, switch: str, is_bridge: bool) -> None:
-    """Connect a network adapter to a bridge or a network of libvirt."""
-    kind = "bridge" if is_bridge else "network"
-    interface.set("type", kind)
-    _remove_parts(interface, "source", "target", "link")
-    SubElement(interface, "source", {kind: switch})
-
-
-def disconnect(interface: Element) -> None:
-    """Disconnect the cable of a network adapter."""
-    _remove_parts(interface, "link")
-    SubElement(interface, "link", {"state": "down"})
-
-
-def set_vlan(interface: Element, number: int) -> None:
-    """Put a network adapter into a VLAN, or into none with 0."""
-    _remove_parts(interface, "vlan")
-    if number:
-        SubElement(SubElement(interface, "vlan"), "tag", {"id": str(number)})
-
-
-def _remove_parts(element: Element, *tags: str) -> None:
-    for part in [part for part in element if part.tag in tags]:
-        element.remove(part)
+def set_file(disk: Element, path: str) -> None:
+    """Let a disk use this file, which needs no other, however its former one was named."""
+    disk.set("type", "file")
+    for base in disk.findall("backingStore"):
+        disk.remove(base)
+    for source in disk.iterfind("source"):
+        for name in ("pool", "volume", "mode"):
+            source.attrib.pop(name, None)
+        source.set("file", path)
 
 
 def _target(disk: Element) -> str:
@@ -142,44 +134,24 @@ def _target(disk: Element) -> str:
     return "" if target is None else target.get("dev", "")
 
 
-def _set_text(top: Element, tag: str, text: str, **attributes: str) -> None:
+def _set_text(top: Element, tag: str, text: str) -> None:
     element = top.find(tag)
     if element is None:
         element = SubElement(top, tag)
     element.text = text
-    element.attrib.update(attributes)
-
-
-def _set_memory(top: Element, value: int) -> None:
-    """Set the memory at the start. With dynamic memory, the maximum stays."""
-    if not read_hardware(top).memory_max_mb:
-        _set_text(top, "memory", str(value), unit="MiB")
-    _set_text(top, "currentMemory", str(value), unit="MiB")
-
-
-def _set_maximum(top: Element, value: int) -> None:
-    """Make the memory dynamic up to that size, or static with 0."""
-    startup_mb = read_hardware(top).startup_mb
-    _set_text(top, "memory", str(max(value, startup_mb)), unit="MiB")
-    _set_text(top, "currentMemory", str(startup_mb), unit="MiB")
-
-
-def _set_processors(top: Element, value: int) -> None:
-    _set_text(top, "vcpu", str(value))
-    for vcpu in top.iterfind("vcpu"):
-        vcpu.attrib.pop("current", None)
-    for single in top.findall("vcpus"):
-        top.remove(single)
-    for cpu in top.iterfind("cpu"):
-        for topology in cpu.findall("topology"):  # must have as many processors
-            if prod(parse_number(count) or 1 for count in topology.attrib.values()) != value:
-                cpu.remove(topology)
 
 
 def _set_boot_order(top: Element, value: Iterable[BootDevice]) -> None:
-    for device in [*top.iterfind("devices/disk"), *top.iterfind("devices/interface")]:
-        for boot in device.findall("boot"):
-            device.remove(boot)
+    """Set the boot order. Single devices keep their own places, because the guest may start from its second disk."""
+    if numbered := numbered_boot_devices(top):
+        devices = [*top.iterfind("devices/disk"), *top.iterfind("devices/interface")]
+        ordered = [device for kind in value for device in _of_kind(numbered, kind) or _of_kind(devices, kind)[:1]]
+        for device in numbered:
+            for boot in device.findall("boot"):
+                device.remove(boot)
+        for place, device in enumerate(ordered, 1):
+            SubElement(device, "boot", {"order": str(place)})
+        return
     names = {device: name for name, device in BOOT_DEVICES.items()}
     for system in top.iterfind("os"):
         for boot in system.findall("boot"):
@@ -188,14 +160,19 @@ def _set_boot_order(top: Element, value: Iterable[BootDevice]) -> None:
             SubElement(system, "boot", {"dev": names[choice]})
 
 
+def _of_kind(devices: Iterable[Element], kind: BootDevice) -> list[Element]:
+    return [device for device in devices if boot_device(device) is kind]
+
+
 def _set_firmware(top: Element, value: Firmware) -> None:
     """Choose the firmware. The settings of UEFI are beside the first disk, so that all nodes have them."""
-    if value is Firmware.UEFI:
-        first = next(map(source_path, top.iterfind("devices/disk[@device='disk']")), "")
-        beside = str(PurePosixPath(first).with_name(f"{top.findtext('name', '')}.nvram")) if first else ""
-        set_uefi(top, top.findtext("os/nvram", "").strip() or beside, files_of(top))
-    else:
+    hardware = read_hardware(top)
+    if value is not Firmware.UEFI:
         remove_uefi(top)
+    elif hardware.firmware is not Firmware.UEFI or not hardware.nvram:
+        first = next((disk.path for disk in hardware.disks if disk.is_file), "")
+        beside = str(PurePosixPath(first).with_name(f"{top.findtext('name', '')}.nvram")) if first else ""
+        set_uefi(top, hardware.nvram or beside, files_of(top))
 
 
 def _set_dvd(top: Element, value: str) -> None:
@@ -203,24 +180,24 @@ def _set_dvd(top: Element, value: str) -> None:
     if drive is None:
         system = top.find("os/type")
         bus = "sata" if system is not None and "q35" in system.get("machine", "") else "ide"
-        drive = medium_element("", "sda" if bus == "sata" else "hda", bus)
+        drive = medium_element("", free_target(top, bus=bus), bus)
         add_device(top, drive)
-    for source in drive.findall("source"):
-        drive.remove(source)
+    for part in [part for part in drive if part.tag in ("source", "auth", "encryption", "backingStore")]:
+        drive.remove(part)
+    drive.set("type", "file")
+    for driver in drive.iterfind("driver[@type]"):
+        driver.set("type", "raw")
     if value:
-        drive.set("type", "file")
         SubElement(drive, "source", {"file": value, "startupPolicy": "optional"})
 
 
 SETTERS: Mapping[str, Callable[[Element, Any], None]] = {
-    "memory_max_mb": _set_maximum,
-    "memory_mb": _set_memory,
     "memory_min_mb": lambda top, value: set_own(top, "memory-min-mb", [str(value)] if value else []),
-    "cpus": _set_processors,
+    "cpus": set_processors,
+    "dvd": _set_dvd,
     "boot_order": _set_boot_order,
     "firmware": _set_firmware,
-    "dvd": _set_dvd,
     "notes": lambda top, value: _set_text(top, "description", value),
     "tags": lambda top, value: set_own(top, "tag", value),
 }
-"""Change a setting, by the field of `VirtualMachine`. They must be applied in this order."""
+"""Change a setting, by the field of `VirtualMachine`. They must be applied in this order, and may raise Refused."""

@@ -1,24 +1,29 @@
-"""Deletes virtual machines with their disks. Files that another machine uses stay."""
+"""Deletes virtual machines with their disks. Files that another machine needs, or may need, stay."""
 
-from collections.abc import Iterable
+import contextlib
+from dataclasses import replace
 from functools import partial
 from pathlib import PurePosixPath
+from xml.etree.ElementTree import Element
 
 from clusters.backends.base import Refused, Unreachable
 from clusters.backends.pacemaker.state.overrides import KEEP_PREFIX, labels
 from clusters.domain.commands import StopRole
 from clusters.domain.messages import NOTHING, Message, say
 from vms.backends.libvirt import hosts, membership
+from vms.backends.libvirt.all_definitions import Described
 from vms.backends.libvirt.checkpoints import description_file
-from vms.backends.libvirt.definition_files import read_definition
-from vms.backends.libvirt.hardware import Hardware, read_hardware
+from vms.backends.libvirt.definition_files import parsed, read_disks
+from vms.backends.libvirt.file_deletion import Kept, as_result, find_unneeded, is_machine, remove_folders
+from vms.backends.libvirt.hardware import DiskFile
 from vms.backends.libvirt.jobs import Job
 from vms.backends.libvirt.managed_cluster import Machine, ManagedCluster, require
 from vms.backends.libvirt.offer_parsing import INCOMPLETE_MARK, FoundFile
-from vms.backends.libvirt.offered_items import place_name
-from vms.backends.libvirt.shared_files import delete_files, exists
+from vms.backends.libvirt.offered_items import volume_of
+from vms.backends.libvirt.offline import definition_of, state_file
+from vms.backends.libvirt.shared_files import delete_files, text_of
 from vms.domain.commands import DeleteMachine, RemoveMachine
-from vms.domain.items import FileType, UnclusteredMachine, VirtualMachine
+from vms.domain.items import FileType
 
 REMOVE = "remove"
 
@@ -34,53 +39,59 @@ async def delete(command: DeleteMachine, cluster: ManagedCluster, job: Job) -> M
         raise Refused(say("role-unknown", role=command.role))
     require(membership.against_removing(command.role, cluster.pacemaker))
     machine = cluster.machine(command.role)
+    text = await text_of(machine.config, cluster)  # None: an earlier attempt has deleted all
+    top = None if text is None else parsed(text, machine.config)
+    if top is not None:  # the last observation may not have read it
+        machine = replace(machine, name=top.findtext("name", "").strip() or machine.name)
     if machine.host is not None or await cluster.nodes_running(machine.name):
         raise Refused(say("turn-off-first"))
     # The cluster must not start it any more.
     await job.in_cluster("stop", partial(cluster.pacemaker.submit, command=StopRole(command.role)))
     job.report(say("deleting-files"))
-    files = []
-    if await exists(machine.config, cluster):  # otherwise an earlier attempt deleted all
-        hardware = read_hardware(await read_definition(machine, cluster))
-        files = own_files(machine, hardware, cluster)
-        await delete_files([*files, f"{machine.folder}/{INCOMPLETE_MARK}"], cluster)
-        await _remove_folders(files, cluster)
-        await delete_files([f"{machine.config}.console-new", machine.config], cluster)
-    await _remove_folders([machine.config], cluster)
+    kept = Kept() if top is None else await _delete_files(machine, top, cluster)
+    await remove_folders([machine.config], cluster)
     remove = RemoveMachine(command.role)
     await job.in_cluster(REMOVE, partial(membership.remove, command=remove, cluster=cluster.pacemaker))
-    cluster.offers.expire(*files)
-    return NOTHING
+    cluster.offers.expire()
+    return as_result(kept.messages())
 
 
-async def _remove_folders(files: Iterable[str], cluster: ManagedCluster) -> None:
-    """Delete the folders of deleted files, unless they contain others."""
-    for folder in dict.fromkeys(str(PurePosixPath(file).parent) for file in files):
-        if folder not in cluster.volumes.values():
-            await hosts.run(cluster.host(folder), ("rmdir", "--", folder))
+async def _delete_files(machine: Machine, top: Element, cluster: ManagedCluster) -> Kept:
+    """Delete the files of the machine, and its definition last. Return those that stay."""
+    hardware, uuid = await read_disks(top, cluster), top.findtext("uuid", "").strip().lower()
+    resource = definition_of(machine.vm.id, cluster.view())
 
+    def is_own(other: Described) -> bool:
+        return (resource is not None and other.role == resource.id) or is_machine(machine.name, uuid, other)
 
-def own_files(machine: Machine, hardware: Hardware, cluster: ManagedCluster, *former: str) -> list[str]:
-    """Return the files that only this machine uses, also of its `former` disks.
-
-    Raises Unreachable while the disks of another machine are unknown.
-    """
-    state = cluster.state()
-    others = [vm for vm in state.all(VirtualMachine) if vm.id != machine.vm.id]
-    require_disks(others)
-    outside = (vm.machine for vm in state.all(UnclusteredMachine) if vm.machine.uuid != machine.vm.uuid)
-    used = {disk.path for other in (*others, *outside) for disk in other.disks}
-    used |= {image.backing for image in cluster.offers.images.values()}
-    names = {place_name(path) for path in used}
-    disks = (disk.path for disk in hardware.disks if FoundFile(disk.path, 0, 0, "").type is FileType.DISK)
+    disks = [disk.path for disk in hardware.disks if _is_own_disk(disk)]
+    saved = state_file(resource, machine.name)
     descriptions = (description_file(machine, checkpoint.id) for checkpoint in hardware.checkpoints)
     # Administrators may attach a file of that name to many machines. The console's one is in the machine's folder.
     seed = hardware.seed if PurePosixPath(hardware.seed).parent.name == machine.name else ""
-    files = (*disks, seed, hardware.nvram, machine.saved, *descriptions, *former)
-    return [path for path in files if path.startswith("/") and place_name(path) not in names]
+    settings = (f"{machine.folder}/{INCOMPLETE_MARK}", f"{machine.config}{hosts.NEW}", machine.config)
+    files = [path for path in (*disks, seed, hardware.nvram, saved, *descriptions) if path.startswith("/")]
+    unneeded, kept = await find_unneeded([*files, *settings], cluster, is_own)
+    await delete_files([path for path in unneeded if path not in settings], cluster)
+    await remove_folders(files, cluster)
+    await delete_files([path for path in unneeded if path in settings], cluster)
+    cluster.offers.expire(*unneeded)
+    local = [path for path in disks if not volume_of(path, cluster.volumes) and path not in kept.files]
+    others = [disk.label for disk in hardware.disks if not _is_own_disk(disk)]
+    others += [path for path in local if await _is_on_a_node(path, cluster)]
+    return replace(kept, foreign=(*kept.foreign, *others))
 
 
-def require_disks(machines: Iterable[VirtualMachine]) -> None:
-    """Raise Unreachable if the definition of a machine was not read yet, so that the job tries again later."""
-    if unknown := next((vm for vm in machines if not (vm.is_hardware_known and vm.uuid)), None):
-        raise Unreachable(say("disks-unknown", role=unknown.id))
+def _is_own_disk(disk: DiskFile) -> bool:
+    """Return whether the disk is a file that may be deleted: no template or installation medium, and not shared."""
+    kind = FoundFile(disk.path, 0, 0, "").type
+    return disk.is_file and not disk.is_shared and kind not in (FileType.TEMPLATE, FileType.ISO)
+
+
+async def _is_on_a_node(path: str, cluster: ManagedCluster) -> bool:
+    """Return whether a node that responds still has a file outside the shared volumes."""
+    for host in cluster.transports.values():
+        with contextlib.suppress(Unreachable):
+            if (await hosts.run(host, ("test", "-e", path))).code == 0:
+                return True
+    return False

@@ -17,8 +17,8 @@ IMAGE_INFO = ("qemu-img", "info", "--force-share", "--output=json")
 
 
 def configured_formats(domains: Iterable[Domain | None]) -> Mapping[str, str]:
-    """Return the formats of the disks of these machines, by path."""
-    return {disk.path: disk.format for domain in domains if domain for disk in domain.hardware.disks}
+    """Return the formats of the disks of these machines, by path, or by the name of their volume in a pool."""
+    return {disk.path or disk.volume: disk.format for domain in domains if domain for disk in domain.hardware.disks}
 
 
 def info_command(path: str, kind: str) -> tuple[str, ...]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from clusters.backends.pacemaker.parsing.document import Element, parse_number, parse_xml
 from vms.backends.libvirt.definition_gaps import Gap, find_gaps
-from vms.backends.libvirt.hardware import Hardware, read_hardware, size_mb
+from vms.backends.libvirt.hardware import Hardware, read_hardware, total_kib
 
 SOURCE_ATTRIBUTES = ("file", "dev", "name", "volume", "network", "bridge")
 """First the configured name, then the one that results from it."""
@@ -46,8 +46,8 @@ def read_domain(text: str) -> Domain:
     return Domain(
         name=_text(top, "name"),
         uuid=_text(top, "uuid").lower(),
-        memory_mb=size_mb(top.find("memory")),
-        cpus=_cpus(top),
+        memory_mb=total_kib(top) // 1024,
+        cpus=processors_at_start(top),
         disks=tuple(sorted(_disks(top))),
         networks=tuple(sorted(_network(interface) for interface in top.iterfind("devices/interface"))),
         guest_os=_text(top, "title"),
@@ -73,7 +73,7 @@ def _text(top: Element, path: str) -> str:
     return (top.findtext(path) or "").strip()
 
 
-def _cpus(top: Element) -> int:
+def processors_at_start(top: Element) -> int:
     """Return the number of processors at the start, which may be less than the maximum."""
     vcpu = top.find("vcpu")
     return 0 if vcpu is None else parse_number(vcpu.get("current")) or parse_number((vcpu.text or "").strip()) or 0

@@ -3,8 +3,8 @@
 What libvirt has no place for is in an element of the console's own in `<metadata>`, which libvirt keeps.
 """
 
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
 from datetime import datetime
 from xml.etree.ElementTree import register_namespace
 
@@ -18,7 +18,8 @@ SEED_FILE = "cloud-init.iso"
 BOOT_DEVICES = {"hd": BootDevice.DISK, "cdrom": BootDevice.DVD, "network": BootDevice.NETWORK}
 ALIAS_PREFIX = "ua-"  # libvirt accepts only such names for devices
 UNITS_KIB = {"b": 1 / 1024, "bytes": 1 / 1024, "kb": 1000 / 1024, "k": 1, "kib": 1, "mb": 1000**2 / 1024, "m": 1024,
-             "mib": 1024, "gb": 1000**3 / 1024, "g": 1024**2, "gib": 1024**2, "tib": 1024**3}  # fmt: skip
+             "mib": 1024, "gb": 1000**3 / 1024, "g": 1024**2, "gib": 1024**2, "tb": 1000**4 / 1024, "t": 1024**3,
+             "tib": 1024**3}  # fmt: skip
 
 # Written definitions keep these prefixes.
 for prefix, uri in {
@@ -31,11 +32,27 @@ for prefix, uri in {
 
 @dataclass(frozen=True, slots=True)
 class DiskFile:
-    """A disk of a machine. `target` is its name in the guest, such as vda."""
+    """A disk of a machine. `target` is its name in the guest, such as vda.
+
+    A disk on a server has no `path`. One that is named by `pool` and `volume` gets it from `with_pools`.
+    """
 
     target: str
     path: str
     format: str = "raw"
+    pool: str = ""
+    volume: str = ""
+    is_shared: bool = False  # read-only, or meant for several machines
+    is_plain: bool = True  # not encrypted, and not a part of its file
+
+    @property
+    def is_file(self) -> bool:
+        return self.path.startswith("/") and not self.path.startswith("/dev/")
+
+    @property
+    def label(self) -> str:
+        """The name for messages."""
+        return self.path or "/".join(filter(None, (self.pool, self.volume))) or self.target
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,10 +81,18 @@ class Hardware:
     applied: str = ""  # the operation that last returned to a checkpoint
     pending: tuple[str, ...] = ()  # settings that the console changed while the machine was running
 
+    def with_pools(self, pools: Mapping[str, str]) -> "Hardware":
+        """Return the hardware with the paths of the disks in these pools, which are given as folders by name."""
+        disks = (
+            replace(disk, path=f"{pools[disk.pool]}/{disk.volume}") if pools.get(disk.pool) else disk
+            for disk in self.disks
+        )
+        return replace(self, disks=tuple(disks)) if any(disk.pool for disk in self.disks) else self
+
 
 def read_hardware(top: Element) -> Hardware:
     """Read the hardware from the definition."""
-    startup_mb, maximum_mb = size_mb(top.find("currentMemory")), size_mb(top.find("memory"))
+    startup_mb, maximum_mb = size_mb(top.find("currentMemory")), total_kib(top) // 1024
     is_dynamic = 0 < startup_mb < maximum_mb
     media = [source_path(disk) for disk in top.iterfind("devices/disk")]
     interfaces = enumerate(top.iterfind("devices/interface"))
@@ -115,9 +140,55 @@ def adapter(interface: Element, number: int) -> NetworkAdapter:
 
 def size_mb(amount: Element | None) -> int:
     """Return an amount of memory in MiB, or 0."""
+    return size_kib(amount) // 1024
+
+
+def size_kib(amount: Element | None, attribute: str = "") -> int:
+    """Return an amount of memory in KiB, or 0. The number is the text of the element, or this attribute."""
     if amount is None:
         return 0
-    return int((parse_number(amount.text) or 0) * UNITS_KIB.get(amount.get("unit", "KiB").lower(), 1) / 1024)
+    number = parse_number(((amount.get(attribute) if attribute else amount.text) or "").strip()) or 0
+    return int(number * UNITS_KIB.get(amount.get("unit", "KiB").lower(), 1))
+
+
+def total_kib(top: Element) -> int:
+    """Return all memory of the machine. If it has NUMA cells, libvirt counts these and ignores `<memory>`."""
+    in_cells = sum(size_kib(cell, "memory") for cell in top.iterfind("cpu/numa/cell"))
+    return in_cells + modules_kib(top) if in_cells else size_kib(top.find("memory"))
+
+
+def modules_kib(top: Element) -> int:
+    """Return the memory that is plugged in as devices."""
+    return sum(map(size_kib, top.iterfind("devices/memory/target/size")))
+
+
+def boot_device(device: Element) -> BootDevice:
+    """Return the kind of a device in the boot order. A device of the host counts as a disk."""
+    if device.tag == "interface":
+        return BootDevice.NETWORK
+    return BootDevice.DVD if device.get("device") == "cdrom" else BootDevice.DISK
+
+
+def numbered_boot_devices(top: Element) -> list[Element]:
+    """Return the devices that have their own place in the boot order, in that order."""
+    places = ((device, device.find("boot")) for device in top.iterfind("devices/*"))
+    numbers = {device: parse_number(boot.get("order")) or 0 for device, boot in places if boot is not None}
+    return sorted(numbers, key=numbers.__getitem__)
+
+
+def disk_file(disk: Element) -> DiskFile:
+    """Return what the definition says about a disk."""
+    target, source = disk.find("target"), disk.find("source")
+    names = {} if source is None else source.attrib
+    return DiskFile(
+        target="" if target is None else target.get("dev", ""),
+        path=source_path(disk),
+        format=configured_format(disk),
+        pool=names.get("pool", ""),
+        volume=names.get("volume", ""),
+        is_shared=any(disk.find(part) is not None for part in ("shareable", "readonly")),
+        is_plain=all(disk.find(part) is None for part in ("encryption", "source/encryption", "source/slices")),
+    )
 
 
 def source_path(disk: Element) -> str:
@@ -149,7 +220,7 @@ def _disks(top: Element) -> Iterator[DiskFile]:
         target = disk.find("target")
         is_disk = disk.get("device", "disk") == "disk" and not _is_seed(source_path(disk))
         if is_disk and target is not None:
-            yield DiskFile(target.get("dev", ""), source_path(disk), configured_format(disk))
+            yield disk_file(disk)
 
 
 def _other_files(top: Element) -> Iterator[str]:
@@ -173,14 +244,7 @@ def _firmware(top: Element) -> Firmware:
 
 def _boot_order(top: Element) -> tuple[BootDevice, ...]:
     named = [BOOT_DEVICES[dev] for boot in top.iterfind("os/boot") if (dev := boot.get("dev", "")) in BOOT_DEVICES]
-    numbered: list[tuple[int, BootDevice]] = []
-    for device in [*top.iterfind("devices/disk"), *top.iterfind("devices/interface")]:
-        boot = device.find("boot")
-        if boot is not None and (order := parse_number(boot.get("order"))):
-            is_dvd = device.get("device") == "cdrom"
-            kind = BootDevice.NETWORK if device.tag == "interface" else BootDevice.DVD if is_dvd else BootDevice.DISK
-            numbered.append((order, kind))
-    devices = named or [kind for _, kind in sorted(numbered, key=lambda entry: entry[0])]
+    devices = named or [boot_device(device) for device in numbered_boot_devices(top)]
     return tuple(dict.fromkeys(devices)) or (BootDevice.DISK,)
 
 

@@ -25,7 +25,11 @@ PART = "-part-"  # separates the key of an operation from the name of a part
 
 
 class Cancelled(Exception):
-    """The work has ended because a user cancelled it."""
+    """The work has ended because a user cancelled it. `message` says what could not be undone."""
+
+    def __init__(self, message: Message = NOTHING) -> None:
+        super().__init__()
+        self.message = message
 
 
 class Job:
@@ -122,8 +126,8 @@ class Jobs:
         while job.task.phase not in ENDED:
             try:
                 job.task = Task(Phase.SUCCEEDED, 1.0, await work(job))
-            except Cancelled:
-                job.task = Task(Phase.CANCELLED)
+            except Cancelled as cancelled:
+                job.task = Task(Phase.CANCELLED, message=cancelled.message)
             except Refused as refused:
                 job.task = Task(Phase.FAILED, message=refused.message)
             except (Unreachable, TransportError) as error:  # try again: every step recognizes that it is done

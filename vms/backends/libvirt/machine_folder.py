@@ -11,8 +11,11 @@ from clusters.backends.base import Refused
 from clusters.backends.ssh.transport import Transport
 from clusters.domain.messages import say
 from vms.backends.libvirt import hosts
+from vms.backends.libvirt.file_deletion import Kept, as_result, delete_unneeded
 from vms.backends.libvirt.hardware import SEED_FILE
+from vms.backends.libvirt.managed_cluster import ManagedCluster, require
 from vms.backends.libvirt.offer_parsing import INCOMPLETE_MARK
+from vms.backends.libvirt.shared_files import exists, text_of
 
 COPY_ENDINGS = ("", ".part", ".lock", ".log", ".cancel")
 WRITE_ENDINGS = ("", ".console-new")
@@ -48,29 +51,33 @@ class MachineFolder:
         yield from (f"{path}{ending}" for path in (self.seed, self.definition, self.mark) for ending in WRITE_ENDINGS)
 
 
-async def open_folder(host: Transport, folder: MachineFolder, disk: object) -> bool:
+async def open_folder(host: Transport, folder: MachineFolder, disk: object, cluster: ManagedCluster) -> bool:
     """Create the folder, or continue with it. Return False if the machine is complete, or the folder is not ours.
 
-    `disk` describes the disk to create. If an earlier attempt created another one, its files are deleted.
+    `disk` describes the disk to create. If an earlier attempt created another one, its files are deleted. Raises
+    Refused if they must stay.
     """
     wanted = json.dumps(disk)
     created = await hosts.run(host, ("mkdir", "--", folder.path))
     if created.code == 0 or not (await hosts.output_of(host, ("ls", "-A", "--", folder.path))).strip():
         await hosts.write_file(host, folder.mark, wanted)
         return True
-    marked = await hosts.run(host, ("cat", "--", folder.mark))
-    if marked.code != 0:
+    marked = await text_of(folder.mark, cluster)
+    if marked is None:
         return False
-    if marked.out != wanted:
-        await discard(host, folder)
-        return await open_folder(host, folder, disk)
+    if marked != wanted:
+        require(as_result((await discard(folder, cluster)).messages()))
+        return await open_folder(host, folder, disk, cluster)
     return True
 
 
-async def discard(host: Transport, folder: MachineFolder) -> None:
-    """Delete the files of an incomplete machine, and the folder if it is then empty. Raises Refused if the folder is
-    not marked as incomplete."""
-    if (await hosts.run(host, ("test", "-e", folder.mark))).code != 0:
+async def discard(folder: MachineFolder, cluster: ManagedCluster) -> Kept:
+    """Delete the files of an incomplete machine, and the folder if it is then empty. Return the files that stay.
+
+    Raises Refused if the folder is not marked as incomplete.
+    """
+    if not await exists(folder.mark, cluster):
         raise Refused(say("nothing-to-discard", machine=folder.machine))
-    await hosts.output_of(host, ("rm", "-f", "--", *folder.created_files()))
-    await hosts.run(host, ("rmdir", "--", folder.path))
+    kept = await delete_unneeded(folder.created_files(), cluster)
+    await hosts.run(cluster.host(folder.path), ("rmdir", "--", folder.path))
+    return kept

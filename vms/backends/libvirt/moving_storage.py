@@ -6,6 +6,7 @@ new file may be replaced after an interruption, whether a copy is up to date, an
 
 import asyncio
 from dataclasses import dataclass
+from functools import partial
 from pathlib import PurePosixPath
 from xml.etree.ElementTree import Element, SubElement, tostring
 
@@ -15,26 +16,27 @@ from clusters.domain.messages import NOTHING, Message, say
 from vms.backends.libvirt import definition_edits as edits
 from vms.backends.libvirt import hosts
 from vms.backends.libvirt.copying import clean_up, copy_image, run_detached
-from vms.backends.libvirt.definition_files import read_definition, write_definition
-from vms.backends.libvirt.deleting import own_files, require_disks
+from vms.backends.libvirt.definition_files import accepted_text, read_definition, read_disks, write_definition
 from vms.backends.libvirt.disk_formats import info_command
 from vms.backends.libvirt.disk_permissions import keep_owner, share_with_qemu
-from vms.backends.libvirt.hardware import DiskFile, read_hardware
+from vms.backends.libvirt.file_deletion import as_result, delete_unneeded, is_machine, remove_folders
+from vms.backends.libvirt.hardware import DiskFile
 from vms.backends.libvirt.jobs import Cancelled, Job
 from vms.backends.libvirt.managed_cluster import Machine, ManagedCluster, require
 from vms.backends.libvirt.offer_parsing import read_image
-from vms.backends.libvirt.shared_files import delete_files, exists, text_of
+from vms.backends.libvirt.shared_files import exists, text_of
 from vms.backends.libvirt.volume_ties import update_ties
 from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.items import VirtualMachine
 from vms.domain.storage_plans import evacuation_plan
+from vms.domain.volumes import unread_machines
 
 POLL_S = 1.0
 SOURCE_ENDING = ".moved-from"
-DISCARD_COPY = """
+STOP_COPY = """
 touch -- "$1.cancel"
 flock "$1.lock" true
-rm -f -- "$1.cancel" "$1.part" "$1.lock" "$1.log" "$1"
+rm -f -- "$1.cancel" "$1.part" "$1.lock" "$1.log"
 """
 # Not two programs of the console: if it stopped between them, the next start would use the old disk.
 PIVOT = """
@@ -57,8 +59,7 @@ class _Move:
 
 async def move(command: MoveStorage, cluster: ManagedCluster, job: Job) -> Message:
     """Move the disks of a machine, one after the other."""
-    await _move_machine(command.role, command.volume, command.disks, cluster, job)
-    return NOTHING
+    return as_result(await _move_machine(command.role, command.volume, command.disks, cluster, job))
 
 
 async def evacuate(command: EvacuateVolume, cluster: ManagedCluster, job: Job) -> Message:
@@ -68,57 +69,90 @@ async def evacuate(command: EvacuateVolume, cluster: ManagedCluster, job: Job) -
     if folder is None:
         raise Refused(say("volume-not-online", disk=command.disk))
     machines = sorted(cluster.state().all(VirtualMachine), key=lambda vm: vm.id)
-    require_disks(machines)
+    if unread := unread_machines(cluster.state()):  # the job tries again later
+        if job.is_cancelled.is_set():
+            raise Cancelled
+        job.report(cancellable=True)
+        raise Unreachable(say("disks-unknown", role=unread[0].id))
     search = ("find", *cluster.volumes.values(), "-maxdepth", "2", "-name", f"*{SOURCE_ENDING}")
     marks = (await hosts.run(cluster.host(), search)).out.splitlines()
+    remarks = []
     for vm in machines:
         for disk in [disk for disk in vm.disks if f"{disk.path}{SOURCE_ENDING}" in marks]:  # before an interruption
-            await _delete_old(_Move(cluster.machine(vm.id), DiskFile(disk.id, disk.path), disk.path), cluster)
+            moved = _Move(cluster.machine(vm.id), DiskFile(disk.id, disk.path), disk.path)
+            remarks += await _delete_old(moved, cluster)
     failed = []
     for planned in evacuation_plan(cluster.state(), command.disk, command.target):
         try:
             require(planned.refusal)
-            await _move_machine(planned.machine.id, planned.target, planned.disks, cluster, job)
+            remarks += await _move_machine(planned.machine.id, planned.target, planned.disks, cluster, job)
         except Refused:  # the others can still leave
             failed.append(planned.machine.id)
         if job.is_cancelled.is_set():
             raise Cancelled
     if failed:
-        raise Refused(say("evacuation-incomplete", roles=", ".join(failed)))
+        raise Refused(as_result([say("evacuation-incomplete", roles=", ".join(failed)), *remarks]))
     configured = (
         (definition.id, definition.params.get("config", "")) for definition in cluster.view().cib.definitions.values()
     )
     defined = [role for role, path in configured if PurePosixPath(path).is_relative_to(folder)]
-    return say("definitions-stay", disk=command.disk, roles=", ".join(sorted(defined))) if defined else NOTHING
+    staying = say("definitions-stay", disk=command.disk, roles=", ".join(sorted(defined))) if defined else NOTHING
+    return as_result([staying, *remarks])
 
 
-async def _move_machine(role: str, volume: str, disks: tuple[str, ...], cluster: ManagedCluster, job: Job) -> None:
+async def _move_machine(
+    role: str, volume: str, only: tuple[str, ...], cluster: ManagedCluster, job: Job
+) -> list[Message]:
+    """Move the disks, and return which old files stay."""
     machine = cluster.machine(role)
-    hardware = read_hardware(await read_definition(machine, cluster))
+    hardware = await read_disks(await read_definition(machine, cluster), cluster)
     folder = cluster.folder(volume, machine.name)
     if hardware.checkpoints and machine.host:
         raise Refused(say("storage-with-checkpoints"))
-    for disk in [disk for disk in hardware.disks if not disks or disk.target in disks]:
-        if PurePosixPath(disk.path).is_relative_to(cluster.volumes[volume]):
-            await _delete_old(_Move(machine, disk, disk.path), cluster)
-            continue
-        planned = _Move(machine, disk, f"{folder}/{PurePosixPath(disk.path).name}")
-        changed = await _prepare(planned, cluster)
-        try:
-            if machine.host:
-                await _copy_running(planned, machine.host, cluster, job)
-            else:
-                host = cluster.host(planned.new, disk.path)
-                await _copy_stopped(planned, bool(hardware.checkpoints), host, job)
-        except Cancelled:
-            await hosts.output_of(cluster.host(planned.new), ("rm", "-f", "--", planned.new, planned.mark))
-            raise
-        if machine.host is None and await _last_change(disk.path, cluster.host(disk.path)) != changed:
-            raise Unreachable(say("started-meanwhile", role=role))  # the copy is old: begin again
-        await write_definition(planned.machine, await _changed_definition(planned, cluster), cluster)
-        await _delete_old(planned, cluster)
+    disks = [disk for disk in hardware.disks if not only or disk.target in only]
+    leaving = [disk for disk in disks if not PurePosixPath(disk.path).is_relative_to(cluster.volumes[volume])]
+    moves = [_Move(machine, disk, f"{folder}/{PurePosixPath(disk.path).name}") for disk in leaving]
+    for planned in moves:
+        await _require_possible(planned, bool(hardware.checkpoints), cluster)
+    remarks = []
+    for disk in [disk for disk in disks if disk not in leaving]:  # moved before an interruption
+        remarks += await _delete_old(_Move(machine, disk, disk.path), cluster)
+    for planned in moves:
+        await _copy(planned, bool(hardware.checkpoints), cluster, job)
+        await write_definition(machine, await _changed_definition(planned, cluster), cluster)
+        remarks += await _delete_old(planned, cluster)
     await update_ties(machine, cluster, job)
     cluster.offers.expire()
+    return remarks
+
+
+async def _require_possible(planned: _Move, has_checkpoints: bool, cluster: ManagedCluster) -> None:
+    """Raise Refused if the copy would not be the same disk for the guest, or libvirt refuses it."""
+    disk = planned.disk
+    if not disk.is_file or disk.is_shared or not disk.is_plain:
+        raise Refused(say("disk-cannot-move", disk=disk.label))
+    if has_checkpoints:  # the file is copied as it is, and might not find its base from the new folder
+        image = read_image(await hosts.output_of(cluster.host(disk.path), info_command(disk.path, disk.format)))
+        if image is None or image.backing:
+            raise Refused(say("disk-with-base-and-checkpoints", file=disk.path))
+    await accepted_text(planned.machine, await _changed_definition(planned, cluster), cluster)
+
+
+async def _copy(planned: _Move, has_checkpoints: bool, cluster: ManagedCluster, job: Job) -> None:
+    machine, source = planned.machine, planned.disk.path
+    changed = await _prepare(planned, cluster)
+    try:
+        if machine.host:
+            await _copy_running(planned, machine.host, cluster, job)
+        else:
+            await _copy_stopped(planned, has_checkpoints, cluster.host(planned.new, source), job)
+    except Cancelled:
+        kept = await delete_unneeded([planned.new], cluster)
+        if not kept.doubtful:  # otherwise the next move replaces the copy
+            await hosts.output_of(cluster.host(planned.new), ("rm", "-f", "--", planned.mark))
+        raise Cancelled(as_result(kept.messages())) from None
+    if machine.host is None and await _last_change(source, cluster.host(source)) != changed:
+        raise Unreachable(say("started-meanwhile", role=machine.vm.id))  # the copy is old: begin again
 
 
 async def _prepare(planned: _Move, cluster: ManagedCluster) -> str:
@@ -130,7 +164,8 @@ async def _prepare(planned: _Move, cluster: ManagedCluster) -> str:
     if former[:1] == [source] and (former[1:] == [changed] or planned.machine.host):
         return changed  # a running machine changes its disk, and may use the copy already
     if former[:1] == [source]:
-        await hosts.output_of(host, ("sh", "-c", DISCARD_COPY, "discard", planned.new))
+        await hosts.output_of(host, ("sh", "-c", STOP_COPY, "stop", planned.new))
+        await _delete_copy(planned, cluster)
     elif await exists(planned.new, cluster):
         raise Refused(say("file-exists", file=planned.new))
     folder = str(PurePosixPath(planned.new).parent)
@@ -140,8 +175,13 @@ async def _prepare(planned: _Move, cluster: ManagedCluster) -> str:
     return changed
 
 
+async def _delete_copy(planned: _Move, cluster: ManagedCluster) -> None:
+    """Delete the copy of an earlier attempt. Raises Refused if a machine may have got it as a disk meanwhile."""
+    require(as_result((await delete_unneeded([planned.new], cluster)).messages()))
+
+
 async def _last_change(path: str, host: Transport) -> str:
-    return (await hosts.output_of(host, ("stat", "--format=%y", "--", path))).strip()
+    return (await hosts.output_of(host, ("stat", "--dereference", "--format=%y", "--", path))).strip()
 
 
 async def _copy_stopped(planned: _Move, has_checkpoints: bool, host: Transport, job: Job) -> None:
@@ -160,7 +200,7 @@ async def _copy_running(planned: _Move, host: Transport, cluster: ManagedCluster
     if any(line.split(maxsplit=1) == [target, planned.new] for line in map(str.strip, present.splitlines())):
         return  # interrupted after the switch
     if not await _copied(host, name, target):
-        await hosts.output_of(cluster.host(planned.new), ("rm", "-f", "--", planned.new))
+        await _delete_copy(planned, cluster)
         copy = await _empty_copy(planned, cluster)
         start = (*hosts.VIRSH, "blockcopy", name, target, "--xml", "/dev/stdin", "--reuse-external", "--transient-job")
         await hosts.output_of(host, start, tostring(copy, encoding="unicode"))
@@ -171,7 +211,7 @@ async def _copy_running(planned: _Move, host: Transport, cluster: ManagedCluster
             raise Cancelled
         if total and copied == total:
             config = planned.machine.config
-            text = edits.write_definition(await _changed_definition(planned, cluster))
+            text = await accepted_text(planned.machine, await _changed_definition(planned, cluster), cluster)
             await hosts.prepare_replacement(cluster.host(config), config, text)
             # Refused while the copy is not quite complete.
             if (await hosts.run(host, ("sh", "-c", PIVOT, "pivot", name, target, config))).code == 0:
@@ -208,23 +248,20 @@ async def _changed_definition(planned: _Move, cluster: ManagedCluster) -> Elemen
     """Return the definition with the new path."""
     top = await read_definition(planned.machine, cluster)
     disk = edits.find_disk(top, planned.disk.target)
-    if disk is not None and (source := disk.find("source")) is not None:
-        source.set("file", planned.new)
+    if disk is not None:
+        edits.set_file(disk, planned.new)
         keep_owner(disk, await share_with_qemu(planned.new, cluster.host(planned.new)))
     return top
 
 
-async def _delete_old(planned: _Move, cluster: ManagedCluster) -> None:
-    """Delete the old file of a disk that has moved, unless another machine uses it."""
-    if not await exists(planned.mark, cluster):
-        return
-    host = cluster.host(planned.mark)
-    source = (await hosts.output_of(host, ("cat", "--", planned.mark))).partition("\n")[0]
-    hardware = read_hardware(await read_definition(planned.machine, cluster))
-    is_used = any(disk.path == source for disk in hardware.disks)
-    if not is_used and source in own_files(planned.machine, hardware, cluster, source):
-        await delete_files([source], cluster)
-        folder = str(PurePosixPath(source).parent)
-        await hosts.run(cluster.host(source), ("rmdir", "--", folder))  # fails if it is not empty
+async def _delete_old(planned: _Move, cluster: ManagedCluster) -> list[Message]:
+    """Delete the old file of a disk that has moved, or return why it stays."""
+    mark = await text_of(planned.mark, cluster)
+    if mark is None:
+        return []
+    source, machine, host = mark.partition("\n")[0], planned.machine, cluster.host(planned.mark)
+    kept = await delete_unneeded([source], cluster, partial(is_machine, machine.name, machine.vm.uuid))
+    await remove_folders([source], cluster)
     await clean_up(host, planned.new)
     await hosts.output_of(host, ("rm", "-f", "--", planned.mark))
+    return kept.messages()

@@ -62,11 +62,12 @@ def with_hardware(
             vm, is_hardware_known=False, memory_mb=vm.memory_mb or None, cpus=vm.cpus or None, boot_order=None,
             dvd=None, secure_boot=None,
         )  # fmt: skip
-    hardware = domain.hardware
+    pools = offers.pools if any(disk.pool for disk in domain.hardware.disks) else {}
+    hardware = domain.hardware.with_pools(pools)
     disks = tuple(
         VirtualDisk(
             id=disk.target,
-            name=disk_name(disk.path) or disk.target,
+            name=disk_name(disk.path or disk.volume) or disk.target,
             volume=volume_of(disk.path, volumes),
             size_mb=offers.images[disk.path].size_mb if disk.path in offers.images else 0,
             used_mb=offers.used_mb.get(disk.path),
@@ -76,7 +77,7 @@ def with_hardware(
     )
     return replace(
         vm,
-        is_hardware_known=True,
+        is_hardware_known=all(disk.pool in pools for disk in hardware.disks if disk.pool),
         disk=disks[0].volume if disks else "",
         disks=disks,
         adapters=hardware.adapters,
@@ -162,12 +163,17 @@ def _files(offers: Offers, definitions: list[Domain | None], running: list[Domai
     machines = [machine for machine in (*definitions, *running, *defined, *described) if machine]
     used = {path for machine in machines for _, path in machine.disks}
     used |= {image.backing for image in offers.images.values()}
+    pools = offers.pools
+    in_pools = [disk for machine in machines for disk in machine.hardware.with_pools(pools).disks if disk.pool]
+    used |= {disk.path for disk in in_pools}
+    anywhere = {disk.volume for disk in in_pools if not disk.path}  # their pool is unknown
     names = {place_name(path) for path in used}
     for disk, volume in offers.volumes.items():
         incomplete = {str(PurePosixPath(file.path).parent) for file in volume.files if file.incomplete_machine}
         for file in volume.files:
             image = offers.images.get(file.path)
-            if file.type is FileType.DISK and (place_name(file.path) in names or not all(definitions)):
+            is_used = place_name(file.path) in names or PurePosixPath(file.path).name in anywhere
+            if file.type is FileType.DISK and (is_used or not all(definitions)):
                 continue
             if file.type is FileType.ISO or (file.type and image and not image.backing):
                 is_new = file.type is FileType.DISK and str(PurePosixPath(file.path).parent) in incomplete

@@ -8,7 +8,9 @@ import contextlib
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from pathlib import PurePosixPath
 
+from clusters.backends.base import Refused, Unreachable
 from clusters.backends.pacemaker.parsing.document import Unreadable
 from clusters.backends.ssh.errors import ProgramMissing, TransportError
 from clusters.backends.ssh.transport import Transport
@@ -29,6 +31,7 @@ from vms.backends.libvirt.offer_parsing import (
     read_image,
     read_space,
 )
+from vms.backends.libvirt.pools import Pools, common_pools, read_pools
 from vms.backends.libvirt.storage import LONG_AGO, domain_in, read_machine
 from vms.backends.libvirt.uefi_files import DESCRIPTIONS
 from vms.domain.items import FileType
@@ -51,6 +54,7 @@ class NodeOffer:
     networks: tuple[str, ...] = ()
     bridges: tuple[str, ...] = ()
     machines: Mapping[str, Domain] = field(default_factory=dict)
+    pools: Pools = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +85,11 @@ class Offers:
         self._now = now
         self._read_at = LONG_AGO
         self._task: asyncio.Task[None] | None = None
+
+    @property
+    def pools(self) -> Pools:
+        """The storage pools that are the same on all nodes that have them."""
+        return common_pools(node.pools for node in self.nodes.values())
 
     def expire(self, *images: str) -> None:
         """Read everything again at the next observation, because an operation has changed it."""
@@ -144,7 +153,14 @@ class Offers:
                 tuple(name for name in networks.split("\n") if name),
                 read_bridges(bridges),
                 machines,
+                await self._read_pools(host),
             )
+
+    async def _read_pools(self, host: Transport) -> Pools:
+        try:
+            return await read_pools(host)
+        except (Refused, Unreachable):
+            return self.nodes.get(host.node, NodeOffer()).pools
 
     async def _read_machines(self, host: Transport) -> Mapping[str, Domain]:
         """Return the machines that libvirt defines on the host. One that cannot be read keeps its last definition."""
@@ -208,7 +224,8 @@ class Offers:
         for file in [file for file in files if file.type and file.type is not FileType.ISO]:
             # The content shows the format of a template: cloud images have all kinds of names.
             named = "" if file.type is FileType.TEMPLATE else named_format(file.path)
-            kind, former = formats.get(file.path, named), self.images.get(file.path)
+            kind = formats.get(file.path) or formats.get(PurePosixPath(file.path).name, named)
+            former = self.images.get(file.path)
             if not kind and file.type is FileType.DISK and self._formats is None:
                 continue  # perhaps a machine uses it, and has written its content
             if former is None or kind not in ("", former.format):

@@ -24,8 +24,14 @@ exec "$@"
 async def exists(path: str, cluster: ManagedCluster) -> bool:
     """Return whether the file exists. Raises Unreachable while its volume is not mounted, and Refused if its folder
     cannot be read."""
-    argv = ("stat", "--format=%n", "--", path)
-    return hosts.is_found(cluster.host(path), argv, await _run(argv, volume_of(path, cluster.volumes), cluster))
+    return bool(await kind_of(path, cluster))
+
+
+async def kind_of(path: str, cluster: ManagedCluster) -> str:
+    """Return what `stat` calls the file, such as "symbolic link", or "" if there is none. Raises like `exists`."""
+    argv = ("stat", "--format=%F", "--", path)
+    finished = await _run(argv, volume_of(path, cluster.volumes), cluster)
+    return finished.out.strip() if hosts.is_found(cluster.host(path), argv, finished) else ""
 
 
 async def text_of(path: str, cluster: ManagedCluster) -> str | None:

@@ -77,9 +77,9 @@ class Storage:
         """Return whether the folder is known to be on a disk of the node itself."""
         return self._local.get(folder, (LONG_AGO, False))[1]
 
-    def forget(self, path: str) -> None:
-        """Read that configuration again, because it was replaced."""
-        self._domains.pop(path, None)
+    def forget(self, path: str, text: str = "") -> None:
+        """Read that configuration again, because it was replaced. Until then it is `text`, or unknown."""
+        self._domains[path] = LONG_AGO, domain_in(text)
         self._changed[path] = self._now()
 
     async def read(

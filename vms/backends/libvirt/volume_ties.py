@@ -5,8 +5,7 @@ from functools import partial
 
 from clusters.domain.operations import Phase, Task
 from vms.backends.libvirt import volume_constraints
-from vms.backends.libvirt.definition_files import read_definition
-from vms.backends.libvirt.hardware import read_hardware
+from vms.backends.libvirt.definition_files import read_definition, read_disks
 from vms.backends.libvirt.jobs import Job
 from vms.backends.libvirt.managed_cluster import Machine, ManagedCluster
 from vms.backends.libvirt.offered_items import volume_of
@@ -23,6 +22,6 @@ async def tie_to_volumes(role: str, volumes: Iterable[str], cluster: ManagedClus
 async def update_ties(machine: Machine, cluster: ManagedCluster, job: Job) -> None:
     """Do the same after disks were added or moved. Machines that an administrator added have no such constraints."""
     if volume_constraints.are_written(machine.vm.id, cluster.view().cib):
-        hardware = read_hardware(await read_definition(machine, cluster))
+        hardware = await read_disks(await read_definition(machine, cluster), cluster)
         paths = (machine.config, *(disk.path for disk in hardware.disks), *hardware.files)
         await tie_to_volumes(machine.vm.id, {volume_of(path, cluster.volumes) for path in paths}, cluster, job)

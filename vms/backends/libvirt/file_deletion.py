@@ -1,0 +1,134 @@
+"""Deletes files of virtual machines, unless another machine needs them or the console cannot tell.
+
+Every step that deletes a disk does it here. All nodes are queried each time, and `harm_gate` decides.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
+from itertools import groupby
+from pathlib import PurePosixPath
+
+from clusters.backends.base import Refused
+from clusters.backends.pacemaker.parsing.document import Unreadable
+from clusters.domain import harm_gate
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from vms.backends.libvirt import hosts
+from vms.backends.libvirt.all_definitions import AllDefinitions, Described
+from vms.backends.libvirt.file_queries import examine
+from vms.backends.libvirt.managed_cluster import ManagedCluster
+from vms.backends.libvirt.named_files import FileFacts, NamedFile
+from vms.backends.libvirt.needed_files import Need, NeededFiles
+from vms.backends.libvirt.pools import pools_of
+from vms.backends.libvirt.shared_files import delete_files, kind_of
+
+IsOwn = Callable[[Described], bool]
+"""Returns whether a definition does not count, because it is of the machine that gives the files up."""
+
+
+@dataclass(frozen=True, slots=True)
+class Kept:
+    """Files that stay. `users` has the machines that need a file. None is known to need the `doubtful` ones, but the
+    console could not ask some `nodes`, or read the disks of some `machines`. `foreign` ones are never deleted."""
+
+    users: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    doubtful: tuple[str, ...] = ()
+    nodes: tuple[str, ...] = ()
+    machines: tuple[str, ...] = ()
+    foreign: tuple[str, ...] = ()
+
+    @property
+    def files(self) -> set[str]:
+        return {*self.users, *self.doubtful, *self.foreign}
+
+    def messages(self) -> list[Message]:
+        """Return why the files stay."""
+        told = [say("file-is-needed", file=file, machines=", ".join(users)) for file, users in self.users.items()]
+        if self.doubtful and self.nodes:
+            told.append(say("files-kept-for-nodes", files=", ".join(self.doubtful), hosts=", ".join(self.nodes)))
+        elif self.doubtful:
+            told.append(say("files-kept-for-machines", files=", ".join(self.doubtful), names=", ".join(self.machines)))
+        return [*told, say("disks-kept", files=", ".join(self.foreign))] if self.foreign else told
+
+
+def as_result(messages: Iterable[Message]) -> Message:
+    """Return remarks as the one message of an operation."""
+    remarks = [*dict.fromkeys(filter(None, messages))]
+    return say("remarks", why=to_parameter(remarks)) if len(remarks) > 1 else next(iter(remarks), NOTHING)
+
+
+def is_machine(name: str, uuid: str, other: Described) -> bool:
+    """Return whether a definition that is no role and does not run is one more of this machine, such as a backup."""
+    identity = other.top.findtext("uuid", "").strip().lower()
+    is_same = other.name == name and identity == uuid and bool(uuid)
+    return is_same and not other.role and not other.is_running
+
+
+async def delete_unneeded(paths: Iterable[str], cluster: ManagedCluster, is_own: IsOwn = lambda other: False) -> Kept:
+    """Delete the files that no machine needs, and return the others. Raises Refused or Unreachable."""
+    unneeded, kept = await find_unneeded(paths, cluster, is_own)
+    await delete_files(unneeded, cluster)
+    return kept
+
+
+async def find_unneeded(paths: Iterable[str], cluster: ManagedCluster, is_own: IsOwn) -> tuple[list[str], Kept]:
+    """Return the files that may be deleted now, and those that stay. Raises Refused or Unreachable."""
+    kinds = {path: await kind_of(path, cluster) for path in paths}
+    files = [path for path, kind in kinds.items() if kind.startswith("regular")]
+    kept = await find_users(files, cluster, is_own)
+    foreign = tuple(path for path, kind in kinds.items() if kind and path not in files)
+    return [path for path in files if path not in kept.files], replace(kept, foreign=foreign)
+
+
+async def remove_folders(files: Iterable[str], cluster: ManagedCluster) -> None:
+    """Delete the folders of deleted files, unless they contain others, or are volumes or storage pools."""
+    pools = {folder for pools in await pools_of(cluster.transports.values()) for folder in pools.values()}
+    for folder in {str(PurePosixPath(file).parent) for file in files} - pools - {*cluster.volumes.values()}:
+        await hosts.run(cluster.host(folder), ("rmdir", "--", folder))
+
+
+async def find_users(paths: Collection[str], cluster: ManagedCluster, is_own: IsOwn) -> Kept:
+    """Return those of the files that must not be deleted or replaced. Raises Refused or Unreachable."""
+    if not paths:
+        return Kept()
+    asked_at, definitions = datetime.now(UTC), AllDefinitions(cluster)
+    await definitions.read()
+    others = [other for other in definitions.machines if not is_own(other) and (other.role or other.file not in paths)]
+    needed = NeededFiles(definitions)
+    await needed.follow(others, _unused_images(cluster, paths))
+    facts = await _facts(paths, cluster)
+    for volume, node in definitions.holders.items():  # otherwise all its files have seemed to be missing
+        with definitions.asking(node) as host:
+            await hosts.output_of(host, ("mountpoint", "--quiet", "--", cluster.volumes[volume]))
+    users, doubtful, unanswered = {}, [], set[str]()
+    for path, file in facts.items():
+        by_node = {node: needed.users(node, path, file) for node in definitions.nodes}
+        answers = {node: by_node[node] | definitions.unread for node in definitions.nodes - definitions.unanswered}
+        proofs = (harm_gate.Proof(node, answers.get(node), asked_at) for node in definitions.nodes)
+        closed = harm_gate.check(definitions.nodes, proofs, datetime.now(UTC))
+        if closed and (known := frozenset[str]().union(*by_node.values())):
+            users[path] = tuple(sorted(known))
+        elif closed:
+            doubtful.append(path)
+            unanswered.update(closed.unanswered)
+    return Kept(users, tuple(doubtful), tuple(sorted(unanswered)), tuple(sorted(definitions.unread)))
+
+
+def _unused_images(cluster: ManagedCluster, without: Collection[str]) -> list[Need]:
+    """Return the images on the shared volumes that had a base when they were last read. They need it without a
+    machine, too."""
+    images = {path: image for path, image in cluster.offers.images.items() if image.backing and path not in without}
+    return [Need(path, NamedFile(path, format=image.format), is_certain=False) for path, image in images.items()]
+
+
+async def _facts(paths: Collection[str], cluster: ManagedCluster) -> dict[str, FileFacts]:
+    """Return the facts of the files. Raises Refused if one cannot be examined."""
+    facts: dict[str, FileFacts] = {}
+    for host, files in groupby(paths, cluster.host):
+        try:
+            facts |= (await examine(host, [*files])).found
+        except Unreadable as unreadable:
+            raise Refused(unreadable.message) from unreadable
+    if lost := next((path for path in paths if path not in facts), ""):
+        raise Refused(say("no-such-file", file=lost))
+    return facts
