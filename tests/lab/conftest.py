@@ -185,11 +185,16 @@ def console(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Console]:
 @pytest.fixture(scope="session")
 def managing(lab: Lab, machines: dict[str, str], console: Console) -> Console:
     """The console, after an administrator has added the lab."""
+    add_lab(lab, console)
+    return console
+
+
+def add_lab(lab: Lab, console: Console) -> None:
+    """Add the lab to a console, with actions allowed."""
     options = lab.options()
     nodes = [word for name, option in options["nodes"].items() for word in ("--node", f"{name}={option['host']}")]
     files = ("--key-file", options["key_file"], "--known-hosts-file", options["known_hosts_file"])
     console.manage("addcluster", "lab", "--acts", "--name", "Lab", *files, *nodes)
-    return console
 
 
 @pytest.fixture

@@ -1,0 +1,1 @@
+"""The parts of the storm in `tests/lab/test_storm.py`."""

@@ -1,0 +1,148 @@
+"""A storm on the real cluster: seeded sequences of what the pages offer, while live migrations fail, probes are slow,
+and a colleague types commands. After each step, libvirt on the nodes says what is true.
+
+STORM_SEEDS (such as 3,7) and STORM_STEPS select other sequences. STORM_CHECKOUT names the folder of another version of
+the console, which then takes the same storm.
+"""
+
+import os
+import random
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.console_process import Console
+from tests.lab.conftest import add_lab
+from tests.lab.lab_cluster import PAUSE_S, Lab
+from tests.lab.storm import rules, weather, world
+from tests.lab.storm.pages import Pages
+from tests.lab.storm.steps import Step, Steps
+from tests.lab.storm.truth import Truth, read_truth
+
+pytestmark = [pytest.mark.lab, pytest.mark.thorough, pytest.mark.timeout(3600)]
+
+SEEDS = [int(seed) for seed in os.environ.get("STORM_SEEDS", "1,2,3,4,5,6,7,8").split(",")]
+STEPS = int(os.environ.get("STORM_STEPS", "25"))
+QUIET_S = 3  # the console acts within this time after a change of the cluster, if it does
+CATCHES_UP_S = 30
+
+
+@pytest.fixture
+def check_configuration() -> None:
+    """Replace the check after each test: the storm removes its machines only at its end, where `lab` checks."""
+
+
+@pytest.fixture(scope="module")
+def pages(lab: Lab, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pages]:
+    with Console(tmp_path_factory.mktemp("storm")) as console, weather.changeable(lab):
+        if checkout := os.environ.get("STORM_CHECKOUT"):
+            console.tree = Path(checkout)
+            for command in (("migrate", "--verbosity", "0"), ("collectstatic", "--no-input"), ("firststart",)):
+                console.manage(*command)
+        else:
+            console.prepare()
+        try:
+            world.build(lab)
+            add_lab(lab, console.serve())
+            made = Pages(console)
+            world.protect(lab, made)
+            yield made
+            world.heal(lab, made)
+        finally:
+            world.remove(lab)
+
+
+class Storm:
+    """Takes steps, and collects the violations with the step after which they were seen."""
+
+    def __init__(self, lab: Lab, pages: Pages) -> None:
+        self._lab, self._pages = lab, pages
+        self.truth = self._quiet_truth()
+        self.violations: list[str] = []
+        self._count, self._shown = 0, set()
+
+    def take(self, step_of: Callable[[Truth], Step | None]) -> None:
+        before, began = self.truth, time.monotonic()
+        if (step := step_of(before)) is None:
+            return
+        self.truth, self._count = self._quiet_truth(), self._count + 1
+        print(f"{self._count:3} {step.text} ({time.monotonic() - began:.0f} s) {self.truth.nodes}", flush=True)
+        shown = self._wrongly_shown()
+        for violation in (*rules.harm(step, before, self.truth), *sorted(shown - self._shown)):
+            print(f"    VIOLATION {violation}", flush=True)
+            self.violations.append(f"step {self._count} ({step.text}): {violation}")
+        self._shown = shown
+
+    def _quiet_truth(self) -> Truth:
+        """Wait until neither Pacemaker nor the console has changed anything for some seconds."""
+        last, since = "", time.monotonic()
+        while time.monotonic() - since < QUIET_S:
+            node = next(node["name"] for node in self._pages.items("nodes") if node["current_vote"])
+            quiet = "crm_resource --wait -T 200 >/dev/null 2>&1; cibadmin --query --no-children"
+            if (version := self._lab.run("exec", node, "sh", "-c", quiet, exit_codes=(0, 102))) != last:
+                last, since = version, time.monotonic()
+            time.sleep(1)
+        return read_truth(self._lab, world.VOLUMES)
+
+    def _wrongly_shown(self) -> set[str]:
+        """Return what the console still shows wrongly after it has had time to catch up."""
+        end = time.monotonic() + CATCHES_UP_S
+        while True:
+            machines = self._pages.items("machines")
+            wrong = set(rules.wrong_states(machines, self.truth))
+            if wrong <= self._shown or time.monotonic() > end:
+                return wrong | set(rules.lost_disks(machines))
+            time.sleep(PAUSE_S)
+
+
+def begin(lab: Lab, pages: Pages, seed: int) -> tuple[Storm, Steps]:
+    world.heal(lab, pages)
+    lab.wait_until(lambda: not any(rules.lost_disks(pages.items("machines"))))
+    return Storm(lab, pages), Steps(lab, pages, random.Random(seed))
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_no_step_does_harm_that_it_has_not_announced(lab: Lab, pages: Pages, seed: int) -> None:
+    print(f"\nseed {seed}")
+    storm, steps = begin(lab, pages, seed)
+    steps.set_weather(weather.FAILING_MIGRATIONS, on=seed % 2 == 1)
+    steps.set_weather(weather.SLOW_PROBES, on=seed % 3 != 0)
+    for _ in range(STEPS):
+        storm.take(steps.take)
+    assert not storm.violations, "\n".join(storm.violations)
+
+
+def test_a_clean_up_with_a_slow_probe_spares_the_machine_that_stopped_a_drain(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    (node,) = storm.truth.nodes["web"]
+    for kind in (weather.FAILING_MIGRATIONS, weather.SLOW_PROBES):
+        steps.set_weather(kind, on=True)
+    storm.take(lambda _: steps.request("pause-drain", "node", node))
+    for machine in [name for name, nodes in storm.truth.nodes.items() if node in nodes]:
+        storm.take(lambda _, machine=machine: steps.request("clean-up", "vm", machine))
+    assert not storm.violations, "\n".join(storm.violations)
+    assert storm.truth.nodes["web"] == (node,)
+    steps.set_weather(weather.FAILING_MIGRATIONS, on=False)
+    storm.take(lambda _: steps.request("pause-drain", "node", node))
+    assert not storm.violations, "\n".join(storm.violations)
+    assert pages.call(f"nodes/{node}")["drain"] == "drained"
+
+
+def test_a_blocked_machine_that_ends_is_a_critical_incident(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    steps.set_weather(weather.FAILING_MIGRATIONS, on=True)
+    storm.take(lambda _: steps.request("live-migrate-best", "vm", "web"))
+    storm.take(lambda truth: steps.crash("web", truth))
+    assert not storm.violations, "\n".join(storm.violations)
+    assert ("web", "critical") in [(found["name"], found["level"]) for found in pages.items("incidents?state=open")]
+
+
+def test_the_cluster_service_keeps_running_for_a_machine_without_another_node(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    (node,) = storm.truth.nodes["db"]
+    storm.take(lambda _: steps.request("set-possible-owners", "resource", "db", possible_owners=[node]))
+    storm.take(lambda _: steps.request("stop-node", "node", node))
+    assert not storm.violations, "\n".join(storm.violations)
+    assert pages.items("operations")[0]["code"] == "drain-would-stop"
