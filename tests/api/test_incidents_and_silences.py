@@ -37,6 +37,11 @@ def test_incidents_are_listed_newest_first_in_pages_and_by_filters(reader, ids):
     assert reader.get(f"{INCIDENTS}/{'9' * 30}").status_code == 404
 
 
+def test_an_incident_whose_problem_has_returned_is_listed_by_that_time(reader, ids):
+    Incident.objects.filter(pk=ids[0]).update(began_at=NOON + timedelta(hours=1))
+    assert (listed(reader), listed(reader, after=ids[0]), listed(reader, after=ids[1])) == (ids, [ids[1]], [])
+
+
 def test_an_operator_acknowledges_once(api, reader, ids):
     path = f"{INCIDENTS}/{ids[1]}/acknowledge"
     assert reader.post(path).status_code == 403

@@ -13,7 +13,7 @@ from clusters.api.reading.moments import moment_of
 from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.tasks.incident_values import Incident, describe_incident
-from clusters.api.tasks.stored_rows import newest_first, row_of
+from clusters.api.tasks.stored_rows import last_begun_first, row_of
 from clusters.domain.scopes import Scope
 from clusters.incidents import acknowledging
 from clusters.models import Incident as Row
@@ -49,7 +49,7 @@ class AcknowledgedIncidents(Output):
 
 @route("GET", "clusters/{cluster}/incidents", Scope.READ, response=IncidentList, tag=TAG)
 def list_incidents(request: ApiRequest, cluster: str, query: Query[IncidentFilters]) -> HttpResponse:
-    """List the incidents, newest first."""
+    """List the incidents, newest first. One whose problem has returned counts from that time."""
     found = request.caller.cluster(cluster)
     refuse_unknown_parameters(request, query)
     moment, rows = moment_of(found), Row.objects.filter(matching_words(query.q), cluster=found)
@@ -57,7 +57,7 @@ def list_incidents(request: ApiRequest, cluster: str, query: Query[IncidentFilte
         rows = rows.filter(ended_at__isnull=query.state == "open")
     if query.acknowledged is not None:
         rows = rows.filter(acknowledged_at__isnull=not query.acknowledged)
-    (page, after), names = newest_first(rows, query), names_of(moment.state)
+    (page, after), names = last_begun_first(rows, found, query), names_of(moment.state)
     return cluster_list_response(moment, [describe_incident(found.slug, row, names) for row in page], after)
 
 

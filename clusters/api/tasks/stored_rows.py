@@ -2,13 +2,14 @@
 
 from typing import TypeVar
 
-from django.db.models import Model, QuerySet
+from django.db.models import Model, Q, QuerySet
 
 from clusters.api.problems import Problem
 from clusters.api.reading.lists import (
     Paging,
 )
 from clusters.domain.messages import say
+from clusters.models import Cluster, Incident
 
 Row = TypeVar("Row", bound=Model)
 MAX_DIGITS = 18  # databases have no larger numbers
@@ -28,7 +29,21 @@ def newest_first(rows: QuerySet[Row], paging: Paging) -> tuple[list[Row], str | 
         if not _is_number(paging.after):
             raise Problem(422, say("not-a-value", value=paging.after[:50]), field="after")
         rows = rows.filter(pk__lt=int(paging.after))
-    found = list(rows.order_by("-pk")[: paging.limit + 1])
+    return _first_page(rows.order_by("-pk"), paging)
+
+
+def last_begun_first(rows: QuerySet[Incident], cluster: Cluster, paging: Paging) -> tuple[list[Incident], str | None]:
+    """Return the same for incidents, which keep their id when their problem returns. Raises Problem."""
+    last = cluster.incidents.filter(pk=int(paging.after)).first() if _is_number(paging.after or "") else None
+    if paging.after and last is None:
+        return newest_first(rows, paging)  # it has been cleaned up
+    if last:
+        rows = rows.filter(Q(began_at__lt=last.began_at) | Q(began_at=last.began_at, pk__lt=last.pk))
+    return _first_page(rows.order_by("-began_at", "-pk"), paging)
+
+
+def _first_page(rows: QuerySet[Row], paging: Paging) -> tuple[list[Row], str | None]:
+    found = list(rows[: paging.limit + 1])
     page = found[: paging.limit]
     return page, str(page[-1].pk) if len(found) > len(page) else None
 

@@ -213,6 +213,8 @@ class _Evaluation:
         role = change.before or change.after
         if role is not None and self._incident_of.setdefault(role.id, identity) == identity:
             began_at = self._beginnings.get(identity, self.incidents[identity].began_at)
+            if identity[1] == change.key and role.status == outcomes.MOVE_BLOCKED:
+                began_at = self._at  # its own incident began with a failed live migration, which did not stop it
             unknown = AffectedRole(role.id, role.name, Outcome.UNKNOWN, role.owner, self._at)
             roles = self._roles_of(identity)
             roles[role.id] = interrupted(roles.get(role.id, unknown), stopped_at(began_at, self._at))

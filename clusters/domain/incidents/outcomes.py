@@ -25,7 +25,8 @@ def is_interrupted(before: Role | None, after: Role) -> bool:
     """
     if before is None:
         return after.persistent_online and not is_running(after)
-    if not before.persistent_online or before.state in ENDED or _is_stopped_by_user(after):
+    had_ended = before.state in ENDED and before.status != MOVE_BLOCKED
+    if not before.persistent_online or had_ended or _is_stopped_by_user(after):
         return False
     if not is_running(after):
         return True

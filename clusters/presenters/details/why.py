@@ -1,6 +1,6 @@
 """Moves of an object, each with its cause, evidence and user."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -67,7 +67,8 @@ def moves(
 ) -> tuple[PastMove, ...]:
     """Return the last moves of an object, newest first."""
     changes = transitions(cluster, kind, key, cause).order_by("-at", "-id")[:limit]
-    migrations = _migrations(cluster, kind, key, 2 * limit)
+    moved_at = transitions(cluster, kind, key).order_by("-at").values_list("at", flat=True)[: 2 * limit]
+    migrations = with_ends(_migrations(cluster, kind, key, 2 * limit), moved_at)
     return tuple(present_move(transition, names, method_at(migrations, transition.at)) for transition in changes)
 
 
@@ -85,6 +86,16 @@ def _migrations(cluster: Cluster, kind: str, key: str, limit: int) -> Migrations
             migrations.append((at, end, after))
         end = at if before in MOVE_STATUSES else None
     return tuple(migrations)
+
+
+def with_ends(migrations: Migrations, moved_at: Iterable[datetime]) -> Migrations:
+    """Return the migrations, each of which ends with its move at the latest. A backend that reports the move itself
+    leaves no record of the end."""
+    times = sorted(moved_at)
+    return tuple(
+        (began, ended or next((at for at in times if at >= began - TIME_PRECISION), None), status)
+        for began, ended, status in migrations
+    )
 
 
 def method_at(migrations: Migrations, at: datetime) -> Method:

@@ -41,7 +41,7 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
         lazy("The drain of %(name)s made no progress"),
     ),
     **dict.fromkeys(
-        ("drain-stopped", "drain-stopped-by-several", "drain-held", "incident-drain-failed"),
+        ("drain-stopped", "drain-stopped-by-several", "drain-held", "drain-unfinished", "incident-drain-failed"),
         (lazy("The drain of %(name)s stopped"),) * 2,
     ),
     **dict.fromkeys(("windows-drain-failed", "windows-drain-error"), (lazy("The drain of %(name)s stopped"),) * 2),
@@ -100,7 +100,9 @@ def role_outcome(affected: AffectedRole, state: State) -> StateMark:
 def incident_title(incident: Incident) -> str:
     """Return what is wrong, or what was wrong if the cause is gone."""
     is_past = incident.cause_ended_at or incident.ended_at
-    key = incident.summary.code if incident.summary.code in TITLES else incident.rule
+    # A patching run repeats the message of its node, but has the name of the cluster.
+    is_exact = incident.summary.code in TITLES and incident.rule != RuleCode.PATCHING_WAITS
+    key = incident.summary.code if is_exact else incident.rule
     if is_past and incident.rule == RuleCode.QUORUM and incident.highest_level is IncidentLevel.CRITICAL:
         # After a loss, the quorum was at risk until more nodes returned.
         key = "incident-no-quorum"
