@@ -78,8 +78,10 @@ async def test_a_drain_leaves_an_unmanaged_machine_running(lab: Lab, backend: Li
     with pytest.raises(Refused) as refused:
         await backend.submit("stop", StopNode(ids["node1"]))
     assert refused.value.message.code == "service-needed"
-    # When the machine can leave, the drain is completed.
+    # The machine could leave now, but stays until the node is drained again.
     await do(backend, "manage", ManageRole(STUCK, on=True))
+    await check_is_running(lab, backend, on_volume)
+    await do(backend, "again", PauseNode(ids["node1"]))
     await until(backend, node_is_drained(ids["node1"]))
     assert lab.runs(STUCK, "node1") == []
     await until(backend, has_output(on_volume))

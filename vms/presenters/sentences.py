@@ -9,6 +9,10 @@ from vms.presenters.words import OFFLINE_ACTIONS, SETTINGS
 
 CONFLICTS = {
     "guest-off": lazy("The cluster reports this role as running, but its host reports that the guest is off."),
+    "blocked-guest-ended": lazy(
+        "The virtual machine is no longer running. The cluster does not start it, because it is blocked after a failed "
+        "live migration. Clean up its failures."
+    ),
     "guest-not-known": lazy(
         "The cluster reports this role as running, but its host does not report the guest or its state."
     ),

@@ -1,39 +1,38 @@
 """The backend of one Pacemaker cluster. It queries all nodes, trusts the view that has quorum, and sends commands with
 Pacemaker's own programs. Observations show the results.
 
-Moves are stored in the cluster's configuration (see `moves`). Other commands can be repeated, and are kept in memory.
+Moves are stored in the cluster's configuration (see `moving`). Other commands can be repeated, and are kept in memory.
 """
 
 import asyncio
 import contextlib
-from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from collections.abc import AsyncIterator, Callable, Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
-from types import MappingProxyType
 
 from clusters.backends.base import Observation, Refused, Unreachable
-from clusters.backends.pacemaker.acting import commands, drains, move_cancellation, move_results, settings, targets
+from clusters.backends.pacemaker.acting import commands, drains, move_cancellation, move_results, settings
 from clusters.backends.pacemaker.acting.background import SingleTask, TaskSet
-from clusters.backends.pacemaker.acting.emptying import Emptying, first_step
+from clusters.backends.pacemaker.acting.emptying import first_step, has_begun
 from clusters.backends.pacemaker.acting.migration_queue import (
     ANY,
-    MigrationQueue,
-    PlannedMove,
     QueuedRequest,
     queued_request,
     roles_moved_by,
     waits_for,
 )
-from clusters.backends.pacemaker.acting.operation_tracker import Goal, OperationTracker
+from clusters.backends.pacemaker.acting.operation_tracker import Goal
 from clusters.backends.pacemaker.acting.patch_commands import PatchCommands
 from clusters.backends.pacemaker.acting.waiting import is_anything_migrating
-from clusters.backends.pacemaker.cluster import ObservedCluster, wall_time
-from clusters.backends.pacemaker.forecasting.forecasting import MOVE_CHECK_S, refused_moves
+from clusters.backends.pacemaker.cluster import wall_time
+from clusters.backends.pacemaker.draining import Draining
+from clusters.backends.pacemaker.forecasting.side_effects import can_have_side_effects
+from clusters.backends.pacemaker.moving import MovingCluster
 from clusters.backends.pacemaker.observing.event_reader import EventReader
 from clusters.backends.pacemaker.observing.failure_output import FailureOutput
-from clusters.backends.pacemaker.observing.queries import DEADLINE_S, EXISTS, query_node
-from clusters.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view, find_node
+from clusters.backends.pacemaker.observing.queries import DEADLINE_S, EXISTS
+from clusters.backends.pacemaker.parsing.node_views import ChosenView, View, find_node
 from clusters.backends.pacemaker.state import overrides
 from clusters.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, parent_key, read_moves
 from clusters.backends.pacemaker.state.overrides import Argv
@@ -49,17 +48,19 @@ from clusters.domain.commands import (
     ResumeNode,
     SetResource,
     SetRole,
+    StopNode,
     StopRole,
 )
+from clusters.domain.delays import MAX_DELAY, MAX_DELAY_MINUTES
 from clusters.domain.keys import Key
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import Message, say
 from clusters.domain.migration_transport import MigrationTransport
 from clusters.domain.operations import ENDINGS, RUNNING, Phase, Task
 
 KEEP_ENDED_S = 3.0  # the constraint of an ended move stays that long, so that other consoles observe the end
 
 
-class Pacemaker(ObservedCluster):
+class Pacemaker(MovingCluster):
     """Has one transport for each node. `name` is shown until the cluster reports its own. Keys of this console's
     operations begin with `own`; constraints of other consoles are observed but never removed."""
 
@@ -72,23 +73,22 @@ class Pacemaker(ObservedCluster):
         patch_command: Argv = (),
         migration_transport: MigrationTransport | None = None,
     ) -> None:
-        super().__init__(transports, name, now)
-        self._queue, self._cleanup, self._background = MigrationQueue(), SingleTask(), TaskSet()
+        super().__init__(transports, name, own, now)
+        self._cleanup, self._background = SingleTask(), TaskSet()
         self._event_reader, self._failure_output = EventReader(), FailureOutput()
-        self._operations, self._leftovers = OperationTracker(own), overrides.UnusedOverrides()
-        self._cancelled_moves: set[str] = set()
+        self._leftovers, self._checking = overrides.UnusedOverrides(), asyncio.Lock()
+        self._trusted_at: datetime | None = None  # wall time of the last trusted view
         self.migration_transport = migration_transport
         self._patch_commands = PatchCommands(patch_command, self.transports)
-        self._emptying = Emptying(self._executor, self._operations, self._queue)
+        self._draining = Draining(self._executor, self._operations, self._queue, self.harm_checks)
 
     # observing
 
     async def observe(self, cursor: str) -> Observation:
         """Raises Unreachable if no node reports the state of the cluster."""
-        answers, errors = await self._observer.gather()
+        answers, errors, chosen = await self._read()
         self.observation_trigger.block_for(self._observer.min_interval_s)
         self._is_observed = True
-        chosen = choose_view(list(answers.values()), self._newest_config, not errors, self._executor.trusted_node)
         if chosen is None:
             self.chosen, self._executor.trusted_node = None, ""
             raise Unreachable(common_reason(errors))
@@ -98,7 +98,7 @@ class Pacemaker(ObservedCluster):
         view, at = chosen.view, self._cluster_time(chosen.view)
         tasks = await self._tasks(chosen, at)
         self._state = move_cancellation.hide_cancelled_migrations(self._state, before, self._operations.ended, view)
-        state = self._queue.with_queued_moves(self._state, view)
+        state = self._draining.with_stopped_drains(self._queue.with_queued_moves(self._state, view), view)
         log, transitions, cursor = self._event_reader.read(chosen, self._state, cursor, at)
         moving = any(task.phase not in ENDINGS for task in tasks.values())
         pause_s = self._observer.pause_s(busy=False)
@@ -122,6 +122,7 @@ class Pacemaker(ObservedCluster):
             waiting = dict.fromkeys((*self._queue.queued, *self._queue.submitting), Task(Phase.WAITING))
             running = dict.fromkeys([*moves, *self._operations.goals], RUNNING)
             return {**running, **waiting, **self._operations.ended}
+        self._end_overdue_work(chosen.view)
         ended = [move.id for move in read_moves(chosen.view.cib) if self._is_removable(move, chosen.view, at)]
         self._operations.update(chosen.view)
         leftovers = self._leftovers.find(chosen.view, self._operations.open_keys, self._operations.is_own)
@@ -133,6 +134,16 @@ class Pacemaker(ObservedCluster):
         waiting = self._queue.tasks(chosen.view, at, self._operations.ended)
         tasks = {**self._operations.in_progress(), **moves_now, **waiting, **self._operations.ended}
         return {key: task for key, task in tasks.items() if not parent_key(key)}
+
+    def _end_overdue_work(self, view: View) -> None:
+        """After a long time without a trusted view, send no queued request, and let no drain continue."""
+        last, self._trusted_at = self._trusted_at, self._now()
+        if last and self._trusted_at - last > MAX_DELAY:
+            begun = (ban.key for ban in view.cib.node_bans if ban.key in self._operations.goals)
+            reasons = dict.fromkeys(begun, say("overdue-not-sent-again", minutes=MAX_DELAY_MINUTES))
+            reasons |= dict.fromkeys(self._queue.queued, say("overdue-not-sent", minutes=MAX_DELAY_MINUTES))
+            self._operations.refuse(reasons)
+            self._queue.queued.clear()
 
     def _is_removable(self, move: Move, view: View, at: datetime) -> bool:
         """Return whether the constraint of an ended move can be removed. The end is reported first."""
@@ -159,13 +170,8 @@ class Pacemaker(ObservedCluster):
                 if not self._queue.migrating_roles(ANY, self._trusted_view(), at, ended):
                     with contextlib.suppress(Refused):
                         await self._executor.change(overrides.delete(label))
-            await self._emptying.continue_all(self._trusted_view(), self.transports[view.node], at)
+            await self._draining.continue_all(self._trusted_view(), self.transports[view.node], at)
             await self._queue.submit_due(self._trusted_view(), at, ended, self._write_moves, self._operations.end)
-
-    def confirm_live_migrations(self, roles: Container[str]) -> dict[str, Task]:
-        """Correct the result of moves that Pacemaker recorded as a restart, although the hosts report a live migration
-        (docs/pacemaker.md). Return the corrected tasks."""
-        return self._operations.confirm_live_migrations(roles, read_moves(self.chosen.view.cib) if self.chosen else ())
 
     # commands
 
@@ -176,12 +182,6 @@ class Pacemaker(ObservedCluster):
         if not self._is_observed:
             return commands.against_unsupported(command)
         return self.why_untrusted(command) or commands.refusal(command, key, self._trusted_view(command))
-
-    def against_moving(self, role: str, live: bool = True) -> Message:
-        """Return why a role cannot be moved now, or NOTHING."""
-        if not self._is_observed:
-            return NOTHING
-        return self.why_untrusted() or commands.against_moving(role, self._trusted_view(), live)
 
     async def submit(self, key: str, command: Command) -> None:
         """Raises Refused with the reason, or Unreachable if there is no trusted view now."""
@@ -201,10 +201,23 @@ class Pacemaker(ObservedCluster):
         for dropped in self._queue.drop_pauses(command):
             self._operations.end(dropped, Task(Phase.CANCELLED))
         if isinstance(command, PatchNode):
-            self._operations.goals[key] = self._patch_commands.begin(command.node, view)
+            obstacle = await self.harm_checks.against_restart(command.node, view)
+            self._operations.goals[key] = self._patch_commands.begin(command.node, view, obstacle)
             return
         if not self._has_to_wait(queued_request(key, command, view, partial(self.submit, key, command)), view):
             await self._send(key, command, view)
+
+    @contextlib.asynccontextmanager
+    async def _without_harm(self, key: str, command: Command, view: View) -> AsyncIterator[None]:
+        """Raise Refused if the command would stop a machine as a side effect. One command at a time is checked and
+        sent, because two that are harmless alone can leave a machine without a node."""
+        if has_begun(key, command, view) or not can_have_side_effects(command, view):
+            yield
+            return
+        async with self._checking:
+            if reason := await self.harm_checks.against_command(command, view, self._cluster_time(view)):
+                raise Refused(reason)
+            yield
 
     async def _send(self, key: str, command: Command, view: View) -> None:
         """Run the programs of a command that need not wait."""
@@ -212,21 +225,30 @@ class Pacemaker(ObservedCluster):
         if waits_for(command) == ANY:
             self._queue.record_sent(key, *moved)
         await self._clear_ended(moved if waits_for(command) == ANY else (command.subject.id,), view)
+        try:
+            async with self._without_harm(key, command, view):
+                await self._run_programs(key, command, view)
+        except Refused:
+            self._queue.forget_sent(key)
+            raise
+
+    async def _run_programs(self, key: str, command: Command, view: View) -> None:
         if isinstance(command, ResumeNode):
             await self._resume(key, command, view, drains.resume_task)
             return
         if isinstance(command, PauseNode):
-            await self._require_room(command, view)
             self._operations.drains[key] = command.node
         handler = commands.HANDLERS[type(command)]
         node = find_node(handler.node(command, view), view)
         programs = (*handler.programs(command, view), *first_step(key, command, view, self._cluster_time(view)))
-        goal = partial(handler.task, command)
+        goal: Goal = partial(handler.task, command)
+        if isinstance(command, PauseNode | StopNode):
+            goal = self._draining.limited(key, command, goal)
         await self.start_operation(key, programs, goal, node.name if node else "", handler.deadline_s)
 
     async def _resume(self, key: str, command: ResumeNode, view: View, goal: Callable[..., Task]) -> None:
         """Resume a node, in one or two steps. Steps that were taken before a restart of the console are skipped."""
-        async with self._emptying.lock:
+        async with self._draining.lock:
             for argv in drains.resume(key, command, view, self._cluster_time(view), self._operations.ended_keys()):
                 await self._executor.change_or_raise(argv, accepted_codes=(EXISTS,))
         if drains.needs_second_step(command, view):
@@ -262,63 +284,8 @@ class Pacemaker(ObservedCluster):
         changes = [(overrides.stop_label(key), overrides.of_stop(unit, stopping), until, None)]
         handler, command = commands.HANDLERS[StopRole], StopRole(role)
         programs = (overrides.create(changes, view.cib), *handler.programs(command, view))
-        await self.start_operation(key, programs, partial(handler.task, command))
-
-    async def move_role(
-        self, key: str, role: str, target: str, kind: MoveKind, stopping: Mapping[str, str] = MappingProxyType({})
-    ) -> None:
-        """Move a role to a node, or with "" to the node that Pacemaker chooses. Continues a move that is in progress.
-        `stopping` are parameters for the stop of its virtual machines, instead of the usual ones."""
-        if key in self._operations or key in self._queue.queued:
-            return
-        plan = partial(self._plan_move, key, role, target, kind, stopping)
-        wanted = plan()
-        if wanted and not self._has_to_wait(QueuedRequest(key, ANY, move=wanted[0], plan=plan), self._trusted_view()):
-            await self._write_moves([wanted])
-
-    def _plan_move(
-        self, key: str, role: str, target: str, kind: MoveKind, stopping: Mapping[str, str]
-    ) -> PlannedMove | None:
-        """Return the move to write; None if it is written already or the role is there."""
-        view = self._trusted_view()
-        if any(move.key == key for move in read_moves(view.cib)):
-            return None
-        unit = move_results.find_unit(view, role)
-        target_node = find_node(target, view)
-        if unit and target_node and move_results.has_arrived(unit, target_node.name, False, view):
-            message = say("already-on-node", node=target_node.name)
-            self._operations.end(key, Task(Phase.SUCCEEDED, progress=1.0, message=message))
-            return None
-        reason = commands.against_moving(role, view, kind is MoveKind.LIVE)
-        if reason or unit is None:
-            raise Refused(reason)
-        if reason := targets.against_target(unit, target, self._operations.ended_keys(), view):
-            raise Refused(reason)
-        return targets.plan_move(key, unit, target, kind, view, self._cluster_time(view)), stopping
-
-    async def _write_moves(self, planned_moves: Sequence[PlannedMove]) -> None:
-        """Write moves in one change. Moves that Pacemaker would not carry out fail."""
-        view = self._trusted_view()
-        planned, ended = [move for move, _ in planned_moves], self._operations.ended_keys()
-        self._queue.record_planned(planned, MOVE_CHECK_S)
-        refusals = await refused_moves(planned, ended, self.transports[view.node], view, self._cluster_time(view))
-        self._operations.refuse(refusals)
-        changes = []
-        for move, stopping in [move for move in planned_moves if move[0].key not in refusals]:
-            self._queue.record_sent(move.key, move.role)
-            await self._clear_ended((move.role,), view)
-            unit = move_results.find_unit(view, move.role)
-            changes.append((move, overrides.of_move(move, unit, view.cib, stopping) if unit else ()))
-        if changes:
-            await self._executor.change_or_raise(commands.create_moves(changes, view.cib), accepted_codes=(EXISTS,))
-
-    async def _clear_ended(self, roles: Container[str], view: View) -> None:
-        """Remove the constraints and stops of ended operations. Leave them if nothing can be changed without quorum."""
-        keys = self._operations.ended_keys()
-        ended = [move for move in read_moves(view.cib) if move.role in roles and move.key in keys]
-        stops = overrides.ended_stops(view.cib, self._operations.open_keys, self._operations.is_own)
-        for label in () if self.why_untrusted() else (*(move.id for move in ended), *stops):
-            await self._executor.change_or_raise(overrides.delete(label))
+        async with self._without_harm(key, command, view):
+            await self.start_operation(key, programs, partial(handler.task, command))
 
     async def cancel(self, key: str) -> None:
         """Cancel an operation. Waiting requests are dropped; a move is cancelled during the next observations (see
@@ -357,39 +324,6 @@ class Pacemaker(ObservedCluster):
         await self.cancel(move.key)
         ended = self._operations.ended
         self._operations.goals[key] = lambda view: move_cancellation.cancellation_task(ended.get(move.key))
-
-    def against_cancelling(self, role: str) -> Message:
-        """Return why the move of a role cannot be cancelled, or NOTHING."""
-        if self.chosen is None or not self.chosen.trusted:
-            return self.why_untrusted()
-        if self._queue.queued_move(role):
-            return NOTHING
-        return move_cancellation.against(role, self._open_move(role), self.chosen.view)
-
-    def migrations_to_abort(self) -> dict[str, str]:
-        """Return the live migrations that the hypervisor has to abort: their roles by operation key."""
-        if self.chosen is None or not self.chosen.trusted:
-            return {}
-        migrations = move_cancellation.migrations_to_abort(self.chosen.view)
-        return {key: role for key, role in migrations.items() if self._operations.is_own(key)}
-
-    def _open_move(self, role: str) -> Move | None:
-        moves = read_moves(self.chosen.view.cib) if self.chosen else ()
-        own = (move for move in moves if self._operations.is_own(move.key) and move.key not in self._operations.ended)
-        return next((move for move in own if move.role == role), None)
-
-    async def _continue_cancelling(self, move: Move, view: View, at: datetime) -> None:
-        """Take the next step to cancel a move. Query the node again first: the move may have started meanwhile."""
-        requested = move.key in self._cancelled_moves
-        if self._operations.is_own(move.key) and (program := move_cancellation.next_step(move, requested, view, at)):
-            with contextlib.suppress(TransportError, Refused):
-                newest = await query_node(self.transports[view.node])
-                if move_cancellation.next_step(move, requested, newest, at) == program:
-                    await self._executor.change(program)
-
-    def _has_to_wait(self, request: QueuedRequest | None, view: View) -> bool:
-        at, ended = self._cluster_time(view), self._operations.ended
-        return request is not None and self._queue.add_if_blocked(request, view, at, ended)
 
     async def close(self) -> None:
         self.observation_trigger.cancel()

@@ -6,7 +6,8 @@ from datetime import UTC, datetime
 
 from clusters.backends.base import Answer, Question, Refused, Stream, Unreachable
 from clusters.backends.pacemaker.acting.executor import Executor
-from clusters.backends.pacemaker.forecasting.forecasting import against_draining, forecast
+from clusters.backends.pacemaker.forecasting.forecasting import forecast
+from clusters.backends.pacemaker.forecasting.harm_checks import HarmChecks
 from clusters.backends.pacemaker.observing.notifications import (
     FOLLOW_LOG,
     Notifications,
@@ -15,12 +16,14 @@ from clusters.backends.pacemaker.observing.notifications import (
 )
 from clusters.backends.pacemaker.observing.observer import Observer
 from clusters.backends.pacemaker.observing.source_status import SourceStatus
-from clusters.backends.pacemaker.parsing.node_views import ChosenView, View, find_node
+from clusters.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view
+from clusters.backends.pacemaker.state.instances import with_several_owners
 from clusters.backends.pacemaker.state.moves import read_moves
 from clusters.backends.pacemaker.state.nodes import cluster_time
 from clusters.backends.pacemaker.state.snapshot import build_state
+from clusters.backends.ssh.errors import TransportError
 from clusters.backends.ssh.transport import Transport
-from clusters.domain.commands import PauseNode, StartNode
+from clusters.domain.commands import StartNode
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 
@@ -38,6 +41,7 @@ class ObservedCluster:
         self.transports = {transport.node: transport for transport in transports}
         self.chosen: ChosenView | None = None
         self.observation_trigger = ObservationTrigger()
+        self.harm_checks = HarmChecks(self.transports, now)
         self._answers: dict[str, View] = {}
         self._name = name
         self._now = now
@@ -57,6 +61,20 @@ class ObservedCluster:
     def moves_in_progress(self) -> dict[str, str]:
         """Return the moves in the cluster's configuration: their roles by operation key."""
         return {move.key: move.role for move in read_moves(self.chosen.view.cib)} if self.chosen else {}
+
+    async def _read(self) -> tuple[dict[str, View], dict[str, TransportError], ChosenView | None]:
+        """Return the views and errors of the nodes, and the chosen view.
+
+        State and history come from two programs. At the end of a live migration they can disagree, so that a role seems
+        to run on two nodes. That is believed only if a second reading confirms it.
+        """
+        known = with_several_owners(self.chosen.view) if self.chosen else frozenset()
+        for _ in range(2):
+            answers, errors = await self._observer.gather()
+            chosen = choose_view(list(answers.values()), self._newest_config, not errors, self._executor.trusted_node)
+            if chosen is None or with_several_owners(chosen.view) <= known:
+                break
+        return answers, errors, chosen
 
     def _store(self, chosen: ChosenView, answers: dict[str, View]) -> None:
         self.chosen, self._answers, self._executor.trusted_node = chosen, answers, chosen.view.node
@@ -79,13 +97,6 @@ class ObservedCluster:
         if self.chosen is None or self.why_untrusted(command):
             raise Unreachable(self.why_untrusted(command))
         return self.chosen.view
-
-    async def _require_room(self, command: PauseNode, view: View) -> None:
-        """Raises Refused if the drain would stop a role, unless it has started already."""
-        node, at = find_node(command.node, view), self._cluster_time(view)
-        has_begun = node is not None and node.is_paused
-        if not has_begun and (reason := await against_draining(command, self.transports[view.node], view, at)):
-            raise Refused(reason)
 
     async def ask(self, question: Question) -> Answer:
         """Answer "forecast" with Pacemaker's scheduler, and "reach" with the nodes that do not respond."""

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.actions.upkeep import is_unmanaged
 from clusters.domain.bookings import Bookings
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Item, Node, Role, key_of
@@ -16,6 +17,7 @@ from clusters.domain.placement import Capacity, best
 from clusters.domain.quorum import MEMBER_STATES, survives_without
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
+from clusters.domain.traits import Trait
 from clusters.domain.windows_versions import windows_version
 
 NO_DRAIN = "drain-not-in-version"
@@ -32,6 +34,8 @@ def refusal(state: State, node: str, leaving: Collection[str] = (), bookings: Bo
         return against_restart(state, node, leaving) if is_empty or reason.code == "already-drained" else reason
     if reason := against_restart(state, node, leaving):
         return reason
+    if held := held_roles(state, node):
+        return say("patching-roles-held", node=node, role=held[0].name, count=len(held))
     if stranded := stranded_roles(left, node, leaving, bookings):
         return say("patching-roles-without-target", node=node, role=stranded[0].name, count=len(stranded))
     return NOTHING
@@ -81,6 +85,14 @@ def _without(state: State, nodes: Collection[str]) -> State:
     changed: list[Item] = [replace(node, state=NodeState.DOWN) for node in members]
     changed.append(replace(state.cluster, votes_present=votes))
     return state.with_changes((key_of(item), item) for item in changed)
+
+
+def held_roles(state: State, node: str) -> tuple[Role, ...]:
+    """Return the roles that stop a drain of the node, because Pacemaker leaves them alone: unmanaged or blocked."""
+    if Trait.MAINTENANCE not in state.cluster.traits:
+        return ()
+    present = (role for role in state.roles_on(node) if role.state is not RoleState.OFFLINE)
+    return tuple(role for role in present if role.type not in INTERNAL_ROLES and is_unmanaged(state, key_of(role)))
 
 
 def stranded_roles(

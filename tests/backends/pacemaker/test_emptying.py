@@ -18,6 +18,7 @@ from clusters.backends.ssh.transport import Finished
 from clusters.domain.commands import Failback, PauseNode, ResumeNode, StopNode
 from clusters.domain.forecast import RoleEffect, compare
 from clusters.domain.items import Node
+from clusters.domain.messages import NOTHING
 from clusters.domain.operations import Phase
 from clusters.domain.states import DrainState, NodeState
 from tests.backends.pacemaker.pacemaker_programs import (
@@ -156,8 +157,11 @@ class Cluster:
         return [node for node in changing if "--name=console-drained" not in node[1]]
 
 
-async def test_a_restarted_console_completes_its_pause(tmp_path: Path) -> None:
+async def test_a_restarted_console_completes_its_pause_if_the_operation_is_still_open(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, cib(bans=[ban(key="own-1")]), own="own-")
+    await cluster.backend.observe("")
+    assert cluster.programs() == []
+    await cluster.backend.submit("own-1", PauseNode("1"))
     await cluster.backend.observe("")
     assert [argv for _, argv in cluster.programs()] == STANDBY
 
@@ -219,7 +223,7 @@ def test_every_role_is_kept_away_if_there_are_no_clones(tmp_path: Path) -> None:
 def test_the_patch_command_does_not_run_while_a_role_cannot_leave(tmp_path: Path) -> None:
     view = read_view(cib(("vm1", "node1"), vm1=UNMANAGED, bans=[ban(pattern=WITHOUT_VM1)]), tmp_path)
     with pytest.raises(Refused) as refused:
-        PatchCommands(("patch",), {}).begin("1", view)
+        PatchCommands(("patch",), {}).begin("1", view, NOTHING)
     assert refused.value.message.code == "patch-command-needs-drain"
 
 

@@ -63,10 +63,12 @@ from vms.backends.libvirt.own_changes import OwnChanges
 from vms.backends.libvirt.pacemaker_port import PacemakerPort
 from vms.backends.libvirt.repairs.correction import Situation
 from vms.backends.libvirt.repairs.table import needed
+from vms.backends.libvirt.running_machines import RunningMachines
 from vms.backends.libvirt.saved_memory import KEEPS_MEMORY, SavedMemoryChecks
 from vms.backends.libvirt.shutdowns import Shutdowns, destroy, is_going_off, turn_off
 from vms.backends.libvirt.storage import LONG_AGO, Storage
 from vms.backends.libvirt.traffic import Traffic
+from vms.backends.libvirt.unwatched_machines import with_findings
 from vms.backends.libvirt.usage import Usage, counts
 from vms.domain.commands import COMMANDS, AddMachine, RefreshConfiguration, SetOfflineAction, TurnOffMachine
 from vms.domain.items import OfflineAction, Power, VirtualMachine
@@ -104,6 +106,7 @@ class Libvirt:
         self._machine_names: dict[str, str] = {}  # by role
         self._cannot_save: dict[str, Message] = {}  # by role: why a machine is shut down instead of saved
         self._misplaced: dict[str, MisplacedMachine] = {}
+        cluster.harm_checks.hypervisor = RunningMachines(lambda: self._machine_names)
 
     async def observe(self, cursor: str) -> Observation:
         """Observe the cluster and its virtual machines. Each host is a source of its own."""
@@ -116,6 +119,7 @@ class Libvirt:
         ids = {node.name: node.id for node in observation.state.all(Node)}
         hosts, errors, misplaced = await self._hosts(subjects, unreachable, ids)
         by_id = _by_id(hosts, ids)
+        subjects, state = with_findings(subjects, by_id, observation.state)
         names = {identity: name for name, identity in ids.items()}
         new_events = events(misplaced, self._misplaced, names, observation.at)
         log, self._misplaced = (*observation.log, *new_events), misplaced
@@ -135,7 +139,7 @@ class Libvirt:
         tasks = self._with_memory_results(observation.tasks, subjects, hosts)
         tasks = self._shutdowns.with_messages(tasks, roles, self._cluster.view)
         tasks = with_progress(tasks, self._cluster.moves_in_progress(), self._machines)
-        state = self._shutdowns.with_deadlines(observation.state, self._cluster.view)
+        state = self._shutdowns.with_deadlines(state, self._cluster.view)
         correct = partial(self._corrected, self._contradictions(subjects, by_id))
         state = with_machines(state, self._machines, sizes, correct)
         state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id)

@@ -123,6 +123,8 @@ def against_removing(role: str, cluster: PacemakerPort) -> Message:
     if any(member.orphaned for member in unit.members):
         return NOTHING
     assert view
+    if unit.members[0].blocked and not _is_settled(unit):
+        return say("resource-blocked-now", role=role)
     if not _is_settled(unit):
         return say("role-is-moving", role=role)
     return removals.against(role, view.cib)

@@ -4,6 +4,7 @@ from collections.abc import Callable, Container, Iterable, Mapping
 from typing import Protocol
 
 from clusters.backends.base import Backend
+from clusters.backends.pacemaker.forecasting.harm_checks import HarmChecks
 from clusters.backends.pacemaker.observing.notifications import ObservationTrigger
 from clusters.backends.pacemaker.parsing.node_views import View
 from clusters.backends.pacemaker.state.moves import MoveKind
@@ -24,6 +25,8 @@ class PacemakerPort(Backend, Protocol):
     def view(self) -> View | None: ...
     @property
     def migration_transport(self) -> MigrationTransport | None: ...
+    @property
+    def harm_checks(self) -> HarmChecks: ...
     def refusal(self, command: type, key: Key) -> Message: ...
     def why_untrusted(self) -> Message: ...
     @property

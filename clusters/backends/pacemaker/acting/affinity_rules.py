@@ -40,10 +40,17 @@ def write_rule(command: AddAffinityRule | SetAffinityRule, view: View) -> Iterat
     for number, (leader, follower) in enumerate(combinations(rule.members, 2), 1):
         attributes = {"id": constraint_id(rule, number), "rsc": follower, "with-rsc": leader, "score": _score(rule)}
         SubElement(constraints, "rsc_colocation", attributes | site)
-    yield write_constraints(constraints)
     written = {constraint.get("id") for constraint in constraints}
     obsolete = [identity for identity in constraint_ids(rule.id, view.cib) if identity not in written]
+    # Old constraints go first: together with the new ones, they could leave a role without a node.
     yield from (delete_constraint("rsc_colocation", identity) for identity in obsolete)
+    yield write_constraints(constraints)
+
+
+def enforced_members(command: AddAffinityRule | SetAffinityRule, view: View) -> tuple[str, ...]:
+    """Return the roles of the rule if it can keep one of them stopped."""
+    rule = affinity_changes.rule_of(command, _known_state(view))
+    return rule.members if _score(rule).endswith("INFINITY") else ()
 
 
 def remove_rule(command: RemoveAffinityRule, view: View) -> Iterator[Argv]:

@@ -1,89 +1,72 @@
-"""Pauses nodes, and stops their Cluster service, when their roles have left. Takes one step per observation.
+"""The steps that pause a node, or stop its Cluster service, when its roles have left. Pure.
 
-The constraint in the cluster's configuration says what follows (see `state.emptying`). So a restarted console
-continues.
+The constraint in the cluster's configuration says what follows (see `state.emptying`).
 """
 
-import asyncio
 from collections.abc import Iterator
 from datetime import datetime
 
-from clusters.backends.base import Refused
 from clusters.backends.pacemaker.acting import maintenance
-from clusters.backends.pacemaker.acting.executor import Executor
-from clusters.backends.pacemaker.acting.migration_queue import ANY, MigrationQueue
-from clusters.backends.pacemaker.acting.operation_tracker import OperationTracker
-from clusters.backends.pacemaker.observing.queries import query_node
+from clusters.backends.pacemaker.parsing.monitor import ReportedNode
 from clusters.backends.pacemaker.parsing.node_bans import NodeBan, Purpose
 from clusters.backends.pacemaker.parsing.node_views import View, find_node
 from clusters.backends.pacemaker.state import emptying
 from clusters.backends.pacemaker.state.moves import EXPIRES_AFTER
 from clusters.backends.pacemaker.state.overrides import Argv
+from clusters.backends.pacemaker.state.probes import unprobed_roles
 from clusters.backends.pacemaker.state.staying_roles import endangered_roles, roles_on, staying_roles
-from clusters.backends.ssh.transport import Transport
 from clusters.domain.commands import Command, PauseNode, StopNode
 
 
 def first_step(key: str, command: Command, view: View, now: datetime) -> Iterator[Argv]:
     """Return the program that lets the roles leave, for commands that need an empty node."""
+    if has_begun(key, command, view):
+        return
     match command:
-        case PauseNode(node=node) if not _is_in_standby(node, view):
+        case PauseNode(node=node):
             yield emptying.write(emptying.plan_ban(key, node, Purpose.PAUSE, view))
         case StopNode(node=node):
             yield emptying.write(emptying.plan_ban(key, node, Purpose.STOP, view, now + EXPIRES_AFTER))
 
 
-def next_step(ban: NodeBan, view: View) -> Iterator[Argv]:
+def has_begun(key: str, command: Command, view: View) -> bool:
+    """Return whether the roles have been told to leave: before a restart of the console, or by standby."""
+    node = find_node(command.node, view) if isinstance(command, PauseNode) else None
+    return (node is not None and node.standby is True) or any(ban.key == key for ban in view.cib.node_bans)
+
+
+def next_step(ban: NodeBan, view: View, is_open: bool = True) -> Iterator[Argv]:
     """Return the programs that can run now; none while roles are leaving, or if one could not leave."""
-    node = next((node for node in view.monitor.nodes if node.name == ban.node), None)
-    if node is None or node.online is not True or node.pending or node.shutdown or ban not in view.cib.node_bans:
+    node = node_in_service(ban, view)
+    if node is None:
         return
-    present = {unit.id for unit in roles_on(node.id, view)}
-    if ban.purpose is Purpose.PAUSE and (node.standby or not present):
-        if not node.standby:
-            yield from maintenance.set_node_attribute(node.id, "standby", "on", view)
+    pauses = [other for other in emptying.bans_of(node.id, view) if other.purpose is Purpose.PAUSE]
+    if ban in pauses and (node.standby or (not is_open and ban != pauses[-1])):
         yield emptying.delete(ban)
-    elif ban.purpose is Purpose.STOP and present <= _unharmed_roles(node.id, view):
-        yield maintenance.STOP_SERVICE
-    elif (changed := emptying.updated(ban, view)) != ban:
+    elif (changed := emptying.updated(ban, view, releases=is_open)) != ban:
         yield emptying.write(changed)
+    elif is_open and _is_empty(node.id, ban.purpose, view):
+        yield from last_step(ban, node, view)
 
 
-def _unharmed_roles(node: str, view: View) -> frozenset[str]:
-    """Return the roles that may stay when the Cluster service stops; none if one of them would be harmed."""
-    return frozenset() if endangered_roles(node, view) else staying_roles(node, view)
+def node_in_service(ban: NodeBan, view: View) -> ReportedNode | None:
+    """Return the node of the constraint, if both are still there."""
+    node = next((node for node in view.monitor.nodes if node.name == ban.node), None)
+    is_usable = node is not None and node.online is True and not (node.pending or node.shutdown)
+    return node if is_usable and ban in view.cib.node_bans else None
 
 
-def _is_in_standby(node: str, view: View) -> bool:
-    reported = find_node(node, view)
-    return reported is not None and reported.standby is True
+def last_step(ban: NodeBan, node: ReportedNode, view: View) -> Iterator[Argv]:
+    """Return the programs for a node that is empty."""
+    if ban.purpose is Purpose.STOP:
+        yield maintenance.STOP_SERVICE
+    else:
+        yield from maintenance.set_node_attribute(node.id, "standby", "on", view)
+        yield emptying.delete(ban)
 
 
-class Emptying:
-    """Takes the steps of this console's operations. `lock` prevents that a node is paused while it is being resumed."""
-
-    def __init__(self, executor: Executor, operations: OperationTracker, queue: MigrationQueue) -> None:
-        self.lock = asyncio.Lock()
-        self._executor, self._operations, self._queue = executor, operations, queue
-
-    async def continue_all(self, view: View, transport: Transport, at: datetime) -> None:
-        """Take the next step for each node. Raises TransportError."""
-        for ban in view.cib.node_bans:
-            if any(True for _ in next_step(ban, view)) and self._may_continue(ban, view, at):
-                async with self.lock:
-                    await self._run(ban, await query_node(transport))  # roles may have moved, or the node was resumed
-
-    def _may_continue(self, ban: NodeBan, view: View, at: datetime) -> bool:
-        """Return whether nothing migrates, except the roles that have left. A stop only continues while its operation
-        is open, but a pause lasts."""
-        is_open = ban.purpose is Purpose.PAUSE or ban.key in self._operations.open_keys
-        ended = {*self._operations.ended, ban.key}
-        return is_open and self._operations.is_own(ban.key) and not self._queue.migrating_roles(ANY, view, at, ended)
-
-    async def _run(self, ban: NodeBan, view: View) -> None:
-        for program in list(next_step(ban, view)):
-            try:
-                await self._executor.change(program, on_node=ban.node if program == maintenance.STOP_SERVICE else "")
-            except Refused as refusal:
-                self._operations.refuse({ban.key: refusal.message})
-                return
+def _is_empty(node: str, purpose: Purpose, view: View) -> bool:
+    """Return whether Pacemaker has looked for every role on the node, and found none that the last step would harm."""
+    may_stay = purpose is Purpose.STOP and not endangered_roles(node, view)
+    present = {unit.id for unit in roles_on(node, view)}
+    return present <= (staying_roles(node, view) if may_stay else set()) and not unprobed_roles(node, view)

@@ -10,7 +10,7 @@ from clusters.backends.pacemaker.parsing.node_bans import Purpose
 from clusters.backends.pacemaker.parsing.node_views import View, find_node, node_name
 from clusters.backends.pacemaker.state import emptying, fencing
 from clusters.backends.pacemaker.state.affinity_rules import SITE
-from clusters.backends.pacemaker.state.nodes import drain_state, why_down
+from clusters.backends.pacemaker.state.nodes import drain_state, why_down, why_held
 from clusters.backends.pacemaker.state.overrides import Argv
 from clusters.backends.pacemaker.state.staying_roles import endangered_roles
 from clusters.domain import commands
@@ -99,6 +99,8 @@ def against_managing(identity: str, view: View) -> Message:
     if unit is None:
         return say("role-unknown", role=identity)
     has_own_setting = any(_is_unmanaged(resource, view) for resource in _resources_of(identity, view))
+    if not has_own_setting and any(member.blocked for member in unit.members):  # reported as unmanaged, too
+        return say("resource-blocked-now", role=identity)
     is_inherited = any(member.managed is False for member in unit.members) and not has_own_setting
     return say("unmanaged-during-maintenance", role=identity) if is_inherited else NOTHING
 
@@ -197,8 +199,8 @@ def node_stop_task(command: commands.StopNode, view: View) -> Task:
     is_waiting = any(ban.purpose is Purpose.STOP for ban in emptying.bans_of(command.node, view))
     if node is None or not is_waiting or node.shutdown or drain_state(node, view)[0] is not DrainState.FAILED:
         return task
-    roles = ", ".join(sorted(endangered_roles(node.id, view)))
-    return Task(Phase.FAILED, message=say("service-not-stopped", node=node.name, roles=roles)) if roles else task
+    roles = endangered_roles(node.id, view)
+    return Task(Phase.FAILED, message=why_held("service-not-stopped", node, roles, view)) if roles else task
 
 
 def against_stopping(identity: str, view: View) -> Message:
@@ -206,7 +208,7 @@ def against_stopping(identity: str, view: View) -> Message:
     node, roles = find_node(identity, view), endangered_roles(identity, view)
     if node is None or node.online is not True:
         return say("node-not-online", node=node.name if node else identity)
-    return say("service-needed", node=node.name, roles=", ".join(sorted(roles))) if roles else NOTHING
+    return why_held("service-needed", node, roles, view) if roles else NOTHING
 
 
 def against_fencing(identity: str, view: View) -> Message:

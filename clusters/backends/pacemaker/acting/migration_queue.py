@@ -69,6 +69,10 @@ class MigrationQueue:
         """Record that a request was sent: those roles may start to move before an observation shows it."""
         self._sent[key] = roles, self._now()
 
+    def forget_sent(self, key: str) -> None:
+        """Record that a request was refused after all, so that others need not wait for its roles."""
+        self._sent.pop(key, None)
+
     def record_planned(self, planned: Iterable[Move], within_s: float) -> None:
         """Record moves that will be sent after a forecast, so that later requests wait for them."""
         self._sent |= {move.key: ((move.role,), self._now() + within_s) for move in planned}

@@ -45,7 +45,7 @@ class PatchCommands:
         """Return that no command is set, or NOTHING."""
         return NOTHING if self._argv else say("patch-command-not-set")
 
-    def begin(self, node_id: str, view: View) -> Goal:
+    def begin(self, node_id: str, view: View, against_restart: Message) -> Goal:
         """Start the command on a node, and return the function that reports its result. Raises Refused."""
         node = find_node(node_id, view)
         if node is None:
@@ -54,6 +54,8 @@ class PatchCommands:
             raise Refused(say("patch-command-needs-drain", node=node.name))
         if node.name not in self._transports:
             raise Refused(say("node-address-missing", node=node.name))
+        if against_restart:
+            raise Refused(against_restart)
         started = StartedCommand(node_id, self._transports[node.name])
         self._tasks.begin(partial(started.run, self._argv), started.refuse)
         return started.task

@@ -63,7 +63,7 @@ def resource_settings(command: SetResource, view: View) -> Iterator[Argv]:
         if name in META:
             yield _set_limit(command.resource, name, value)
             continue
-        owners = _possible_owners(value, view.cib)
+        owners = owners_in(value, view.cib)
         scores = {node: FORBIDDEN for node in view.cib.node_names if node not in owners}
         role = role_of(command.resource, view)
         yield from _replace(role, _exclusions(role, view.cib), scores, "bars", view)
@@ -81,7 +81,7 @@ def resource_settings_task(command: SetResource, view: View) -> Task:
     limits = [(name, value) for name, value in command.values if name in META]
     owner_lists = [value for name, value in command.values if name not in META]
     are_limits_set = all(_is_set(command.resource, name, value, view.cib) for name, value in limits)
-    are_owners_set = all(present == _possible_owners(value, view.cib) for value in owner_lists)
+    are_owners_set = all(present == owners_in(value, view.cib) for value in owner_lists)
     return SUCCEEDED if are_limits_set and are_owners_set else RUNNING
 
 
@@ -126,7 +126,7 @@ def _against_owners(name: str, value: str, resource: str, view: View) -> Message
         return say("no-such-node", node=unknown[0])
     if name != "possible_owners":
         return NOTHING
-    constraint = _constraint_on_member(role, _possible_owners(value, view.cib), view)
+    constraint = _constraint_on_member(role, owners_in(value, view.cib), view)
     return say("constraint-on-member", constraint=constraint) if constraint else NOTHING
 
 
@@ -155,7 +155,7 @@ def _member_with_own_value(role: str, name: str, cib: Cib) -> str:
     return next(overrides, "")
 
 
-def _possible_owners(value: str, cib: Cib) -> set[str]:
+def owners_in(value: str, cib: Cib) -> set[str]:
     """Return the ids of the possible owners."""
     return set(cib.node_names) if value == ALL else set(value.split(","))
 
@@ -237,8 +237,11 @@ def _constraint_on_member(role: str, owners: set[str], view: View) -> str:
 
 
 def _replace(role: str, existing: list[Location], scores: dict[str, int], label: str, view: View) -> Iterator[Argv]:
-    """Return the programs that add new constraints and then delete old ones, so that none is missing in between.
-    Constraints that are already correct stay."""
+    """Return the programs that add new constraints and delete old ones. Those that are already correct stay.
+
+    Pacemaker acts after each program. Old bans go first, because together with the new ones they could forbid every
+    node. Old preferences go last, so that none is missing in between.
+    """
     wanted = {view.cib.node_names.get(node, node): score for node, score in scores.items()}
     unchanged = [location for location in existing if wanted.get(location.node) == location.score]
     correct = {location.node: location.id for location in reversed(unchanged)}
@@ -251,12 +254,12 @@ def _replace(role: str, existing: list[Location], scores: dict[str, int], label:
         # Keep resource-discovery: on a node without the agent, a probe would fail.
         kept_discovery = {"resource-discovery": discovery[name]} if name in discovery else {}
         SubElement(new, "rsc_location", {**facts, "node": name, **kept_discovery})
+    kept = {constraint.get("id") for constraint in new} | set(correct.values())
+    old = [location for location in existing if location.id not in kept]
+    yield from (delete_constraint("rsc_location", location.id) for location in old if location.score < 0)
     if scores:
         yield write_constraints(new)
-    kept = {constraint.get("id") for constraint in new} | set(correct.values())
-    for location in existing:
-        if location.id not in kept:
-            yield delete_constraint("rsc_location", location.id)
+    yield from (delete_constraint("rsc_location", location.id) for location in old if location.score >= 0)
 
 
 def _set_meta(resource: str, name: str, value: str) -> Argv:

@@ -19,11 +19,13 @@ from clusters.backends.pacemaker.acting import (
     start_stop,
     targets,
 )
+from clusters.backends.pacemaker.forecasting import probed_history
 from clusters.backends.pacemaker.parsing.document import Element, Unreadable, parse_xml
 from clusters.backends.pacemaker.parsing.node_bans import Purpose
 from clusters.backends.pacemaker.parsing.node_views import View, find_node
 from clusters.backends.pacemaker.parsing.votes import Votes
 from clusters.backends.pacemaker.state import emptying
+from clusters.backends.pacemaker.state.instances import real_owners
 from clusters.backends.pacemaker.state.moves import Move, MoveKind, read_moves
 from clusters.backends.pacemaker.state.nodes import votes_of
 from clusters.backends.pacemaker.state.overrides import Argv
@@ -31,6 +33,7 @@ from clusters.backends.pacemaker.state.staying_roles import held_roles
 from clusters.domain.commands import (
     AddAffinityRule,
     BringOnline,
+    CleanUp,
     Command,
     ConfirmNodeOff,
     FenceNode,
@@ -201,9 +204,19 @@ def _manage(command: ManageRole, draft: Draft) -> None:
     _set_meta(command.role, "is-managed", None if command.on else "false", draft)
 
 
+def _clean_up(identity: str, draft: Draft) -> None:
+    """Replace the history of resources with failures by what the probes after a clean-up find."""
+    failed = {failure.resource for failure in draft.view.monitor.failures}
+    for resource in start_stop.members(identity, draft.view):
+        if resource.id in failed:
+            probed_history.replace_history(draft.top, resource.id, real_owners(resource, draft.view))
+
+
 def _start_or_stop(programs: Callable[[str, View], Iterable[Argv]], command: Command, draft: Draft) -> None:
     identity = command.subject.id
     _resource(identity, draft)
+    if programs is start_stop.start and any(member.blocked for member in start_stop.members(identity, draft.view)):
+        _clean_up(identity, draft)
     for argv in programs(identity, draft.view):
         _apply_program(argv, draft)
 
@@ -300,7 +313,7 @@ def _apply_settings(programs: Callable[[Any, View], Iterable[Argv]], command: Co
 def _apply_program(argv: Argv, draft: Draft) -> None:
     """Change the configuration like that program."""
     if "--cleanup" in argv:
-        return  # the scheduler gets the recorded failures
+        return  # a forecast of a start has the recorded failures, which may happen again
     if argv[0] == "crm_resource":
         options = {name: value for name, _, value in (argument.partition("=") for argument in argv)}
         name = options.get("--set-parameter") or options["--delete-parameter"]
@@ -334,6 +347,7 @@ CHANGES: dict[type, Callable[[Any, Draft], None]] = {
     MaintainNode: _maintain_node,
     MaintainCluster: _maintain_cluster,
     ManageRole: _manage,
+    CleanUp: lambda command, draft: _clean_up(command.role, draft),
     Forget: _forget,
     SetRole: partial(_apply_settings, settings.role_settings),
     SetResource: partial(_apply_settings, settings.resource_settings),

@@ -1,26 +1,25 @@
 """Forecasts by Pacemaker's scheduler, which runs on a node with a copy of the configuration. Nothing is changed."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Container, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 
 from clusters.backends.base import Answer, Refused, Unreachable
-from clusters.backends.pacemaker.forecasting import drafts, move_checks, scheduler
+from clusters.backends.pacemaker.forecasting import drafts, scheduler
 from clusters.backends.pacemaker.observing.queries import CIB, DEADLINE_S, OK, program_error
 from clusters.backends.pacemaker.parsing.document import Unreadable
 from clusters.backends.pacemaker.parsing.node_views import ChosenView, View
-from clusters.backends.pacemaker.state.moves import Move
-from clusters.backends.pacemaker.state.staying_roles import roles_on
 from clusters.backends.ssh.errors import TransportError
 from clusters.backends.ssh.transport import Transport
-from clusters.domain.commands import Command, InjectFault, PauseNode
+from clusters.domain.commands import Command, InjectFault
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.next_loss import remaining_nodes, worst_next_loss
 from clusters.domain.state import State
 
 MOVE_CHECK_S = 8.0  # short, because commands that need a forecast must still be sent in time
+NO_PLAN = (TimeoutError, TransportError, Refused, drafts.NotPredictable, Unreadable)
 MAX_NODES_TRIED = 8
 NEXT_LOSS_S = 8.0
 """Limits for the forecast of a further node failure: number of nodes, and seconds of work on a node of the cluster."""
@@ -38,7 +37,7 @@ async def forecast(
     view = chosen.view
     try:
         cib = await transport.run(CIB, DEADLINE_S)
-        draft, plan = await _plan(cib.out, commands, transport, view, at)
+        draft, plan = await plan_commands(cib.out, commands, transport, view, at)
     except TransportError as error:
         raise Unreachable(error.message) from error
     except (drafts.NotPredictable, Unreadable) as error:
@@ -47,7 +46,7 @@ async def forecast(
 
     async def state_without(node: str) -> State:
         with_failure = [*commands, InjectFault(Fault(FaultType.POWER, node))]
-        next_draft, next_plan = await _plan(cib.out, with_failure, transport, view, at)
+        next_draft, next_plan = await plan_commands(cib.out, with_failure, transport, view, at)
         return scheduler.predicted_state(next_plan, next_draft, chosen, answers, before)
 
     nodes = [node.id for node in remaining_nodes(after, commands)]
@@ -56,54 +55,16 @@ async def forecast(
     return Answer(findings, after, tuple(scheduler.predicted_transitions(plan, view, at)), next_loss=next_loss)
 
 
-async def refused_moves(
-    planned: Sequence[Move], ended: Container[str], transport: Transport, view: View, at: datetime
-) -> dict[str, Message]:
-    """Return the moves that Pacemaker would not carry out, with the reason, by operation key.
-
-    All are checked together. If some are refused, the others are checked again, because they may depend on them.
-    """
-    refused: dict[str, Message] = {}
-    if not planned:
-        return refused
-    try:
-        async with asyncio.timeout(MOVE_CHECK_S):
-            cib = (await transport.run(CIB, MOVE_CHECK_S)).out
-            while remaining := [move for move in planned if move.key not in refused]:
-                draft = await asyncio.to_thread(drafts.draft_moves, cib, remaining, ended, view, at)
-                plan = await _run_scheduler(draft, transport, view, MOVE_CHECK_S)
-                refusals = move_checks.refusals(remaining, plan, view)
-                if not refusals:
-                    break
-                refused |= refusals
-    except (TimeoutError, TransportError, Refused, drafts.NotPredictable, Unreadable):
-        return move_checks.refusals_without_plan(planned) | refused
-    return refused
-
-
-async def against_draining(command: PauseNode, transport: Transport, view: View, at: datetime) -> Message:
-    """Return which roles a drain would stop, because no other node can run them, or NOTHING."""
-    roles = roles_on(command.node, view)
-    if not roles:
-        return NOTHING
-    try:
-        async with asyncio.timeout(MOVE_CHECK_S):
-            cib = (await transport.run(CIB, MOVE_CHECK_S)).out
-            _, plan = await _plan(cib, [command], transport, view, at)
-            return move_checks.against_draining(roles, plan, view)
-    except (TimeoutError, TransportError, Refused, drafts.NotPredictable, Unreadable):
-        return move_checks.against_draining_without_plan(roles, view)
-
-
-async def _plan(
+async def plan_commands(
     cib: str, commands: Sequence[Command], transport: Transport, view: View, at: datetime
 ) -> tuple[drafts.Draft, scheduler.Plan]:
     """Return the changed configuration and the scheduler's plan."""
     draft = await asyncio.to_thread(drafts.draft_commands, cib, commands, view, at)
-    return draft, await _run_scheduler(draft, transport, view, scheduler.DEADLINE_S)
+    return draft, await run_scheduler(draft, transport, view, scheduler.DEADLINE_S)
 
 
-async def _run_scheduler(draft: drafts.Draft, transport: Transport, view: View, within_s: float) -> scheduler.Plan:
+async def run_scheduler(draft: drafts.Draft, transport: Transport, view: View, within_s: float) -> scheduler.Plan:
+    """Return the plan for a changed configuration. Raises one of NO_PLAN."""
     finished = await transport.run(drafts.PROGRAM, within_s, draft.text)
     if finished.code != OK:
         raise Refused(program_error(view.node, drafts.PROGRAM, finished).message)
@@ -115,5 +76,5 @@ async def _next_loss(after: State, nodes: Sequence[str], state_without: Callable
     try:
         async with asyncio.timeout(NEXT_LOSS_S):
             return worst_next_loss(after, {node: await state_without(node) for node in nodes})
-    except (TimeoutError, TransportError, Refused, drafts.NotPredictable, Unreadable):
+    except NO_PLAN:
         return NOTHING

@@ -27,12 +27,14 @@ FENCE_TASK = "fence"
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """The scheduler's plan. `operations` are (resource, operation) in order, `fencings` are (node name, reason)."""
+    """The scheduler's plan. `operations` are (resource, operation) in order, `fencings` are (node name, reason), and
+    `stops` are (configured resource, node name)."""
 
     nodes: tuple[ReportedNode, ...]
     units: tuple[Unit, ...]
     operations: tuple[tuple[str, str], ...]
     fencings: tuple[tuple[str, str], ...]
+    stops: tuple[tuple[str, str], ...] = ()
 
 
 def read_plan(text: str) -> Plan:
@@ -50,7 +52,11 @@ def read_plan(text: str) -> Plan:
         if action.get("task", "").lower().startswith(FENCE_TASK)
     ]
     planned = tuple(operation for operation in operations if operation[1] in OPERATIONS)
-    return Plan(read_nodes(nodes, units), units, planned, tuple(fencings))
+    stops = tuple(
+        (action.get("resource", "").partition(":")[0], action.get("node", ""))
+        for action in result.iterfind("transition/*[@op='stop']")
+    )
+    return Plan(read_nodes(nodes, units), units, planned, tuple(fencings), stops)
 
 
 def predicted_state(plan: Plan, draft: Draft, chosen: ChosenView, answers: Mapping[str, View], before: State) -> State:

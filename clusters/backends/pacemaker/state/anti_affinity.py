@@ -40,14 +40,15 @@ class AntiAffinity:
         names = tuple(name for name in split_names(value) if name not in others)
         yield from self._write_names(role, ",".join(names), cib)
         pairs = {self._constraint_id(role, other): other for other in self._roles_with_common_name(role, names, cib)}
+        # Old constraints go first: together with the new ones, they could leave a role without a node.
+        obsolete = [identity for identity in self._own_constraints(role, cib) if identity not in pairs]
+        yield from (delete_constraint("rsc_colocation", identity) for identity in obsolete)
         if pairs:
             constraints = Element("constraints")
             for identity, other in pairs.items():
                 attributes = {"id": identity, "rsc": role, "with-rsc": other, "score": self.score}
                 SubElement(constraints, "rsc_colocation", attributes)
             yield write_constraints(constraints)
-        obsolete = [identity for identity in self._own_constraints(role, cib) if identity not in pairs]
-        yield from (delete_constraint("rsc_colocation", identity) for identity in obsolete)
 
     def _write_names(self, role: str, value: str, cib: Cib) -> Iterator[tuple[str, ...]]:
         """Return the program that writes the names. crm_resource only accepts ASCII, so others are written as XML."""

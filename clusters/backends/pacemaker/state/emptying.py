@@ -2,8 +2,8 @@
 
 Both make Pacemaker unmount the shared volumes of the node, even if a virtual machine that could not leave still uses
 them. The agent of the volume then ends the machine. So a constraint first keeps roles away from the node. It does not
-apply to clones, which mount the volumes, and not to roles that cannot leave. The next step follows when the node is
-empty; until then, the constraint is the pause of the node.
+apply to clones, which mount the volumes, nor to roles that cannot leave or that Pacemaker is still probing. The next
+step follows when the node is empty; until then, the constraint is the pause of the node.
 """
 
 from collections.abc import Iterable, Iterator
@@ -17,14 +17,15 @@ from clusters.backends.pacemaker.parsing.node_bans import NodeBan, Purpose
 from clusters.backends.pacemaker.parsing.node_views import View, node_name
 from clusters.backends.pacemaker.state.constraint_programs import write_constraints
 from clusters.backends.pacemaker.state.overrides import Argv
-from clusters.backends.pacemaker.state.staying_roles import staying_roles
+from clusters.backends.pacemaker.state.probes import unprobed_roles
+from clusters.backends.pacemaker.state.staying_roles import roles_on, staying_roles
 
 MOVABLE = frozenset({"primitive", "group"})
 
 
 def plan_ban(key: str, node: str, purpose: Purpose, view: View, until: datetime | None = None) -> NodeBan:
     """Return the constraint that lets all roles leave the node (by id) that can."""
-    return NodeBan(key, node_name(node, view), purpose, _pattern(node, view), until)
+    return NodeBan(key, node_name(node, view), purpose, _pattern(node, view, unprobed_roles(node, view)), until)
 
 
 def constraint(ban: NodeBan) -> Element:
@@ -56,15 +57,35 @@ def bans_of(node: str, view: View) -> tuple[NodeBan, ...]:
     return tuple(ban for ban in view.cib.node_bans if ban.node == node_name(node, view))
 
 
-def updated(ban: NodeBan, view: View) -> NodeBan:
-    """Return the constraint for the roles that can leave now. It is the same if nothing has changed."""
-    node = next((node.id for node in view.monitor.nodes if node.name == ban.node), "")
-    return replace(ban, pattern=_pattern(node, view)) if node else ban
+def updated(ban: NodeBan, view: View, releases: bool = True) -> NodeBan:
+    """Return the constraint for the roles that can leave now. It is the same if nothing has changed.
+
+    Without `releases`, a role that could not leave stays on the node, also after its failure is cleaned up.
+    """
+    node = _node_id(ban, view)
+    if not node:
+        return ban
+    kept = unprobed_roles(node, view) | (frozenset() if releases else {unit.id for unit in roles_on(node, view)})
+    return replace(ban, pattern=_pattern(node, view, kept & _excepted(ban)))
 
 
-def _pattern(node: str, view: View) -> str:
-    """Return the pattern that selects all roles except those that stay, and clones."""
-    excepted = sorted({*_unmovable(view.cib), *staying_roles(node, view)})
+def released_roles(ban: NodeBan, view: View) -> frozenset[str]:
+    """Return the roles on the node that stayed so far, and that the updated constraint would move."""
+    present = {unit.id for unit in roles_on(_node_id(ban, view), view)}
+    return (_excepted(ban) - _excepted(updated(ban, view))) & present
+
+
+def _node_id(ban: NodeBan, view: View) -> str:
+    return next((node.id for node in view.monitor.nodes if node.name == ban.node), "")
+
+
+def _excepted(ban: NodeBan) -> frozenset[str]:
+    return frozenset(ban.pattern.removeprefix("!^(").removesuffix(")$").replace("[.]", ".").split("|"))
+
+
+def _pattern(node: str, view: View, kept: Iterable[str]) -> str:
+    """Return the pattern that selects all roles except clones, those that must stay, and the `kept` ones."""
+    excepted = sorted({*_unmovable(view.cib), *staying_roles(node, view), *kept})
     return f"!^({'|'.join(_quoted(excepted))})$" if excepted else ".*"
 
 

@@ -22,6 +22,7 @@ CAUSES: tuple[tuple[str, str], ...] = (
      r"|not provided by hypervisor|Unknown CPU model|host CPU"),
     ("cause-memory", r"Cannot allocate memory|cannot set up guest memory|[Oo]ut of memory"),
     ("cause-there-already", r"already exists|already defined|already active"),
+    ("cause-storage-not-shared", r"Migration without shared storage is unsafe"),
     ("cause-unsafe", r"Unsafe migration"),
     ("cause-libvirt", r"Failed to connect socket to|[Ff]ailed to connect to the hypervisor"),
     ("cause-network", r"unable to connect to server|No route to host|Network is unreachable"

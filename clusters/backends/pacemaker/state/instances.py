@@ -8,15 +8,12 @@ from dataclasses import dataclass, replace
 from itertools import chain
 
 from clusters.backends.pacemaker.parsing.cib import RC_PENDING, ResourceOperation
-from clusters.backends.pacemaker.parsing.document import parse_bool
 from clusters.backends.pacemaker.parsing.monitor import MEMBERS, Failure, Instance
 from clusters.backends.pacemaker.parsing.node_views import ChosenView, View
-from clusters.backends.pacemaker.state import (
-    failure_causes,
-    fencing,
-    resource_discovery,
-)
+from clusters.backends.pacemaker.state import failure_causes, fencing
 from clusters.backends.pacemaker.state.nodes import is_reliable, lost_nodes, unreliable_nodes
+from clusters.backends.pacemaker.state.probes import is_unprobed_on
+from clusters.backends.pacemaker.state.staying_roles import MOVABLE
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import ResourceState
 
@@ -106,6 +103,18 @@ def _owner_message(owners: list[str], view: View) -> Message:
     return say("owner-left-running", node=names) if left else say("owner-unclean", node=names)
 
 
+def with_several_owners(view: View) -> frozenset[str]:
+    """Return the resources that seem to run on several nodes, although they may run on only one."""
+    members = (member for unit in view.monitor.units if unit.kind in MOVABLE for member in unit.members)
+    owned = (_one_owner(member, view) for member in members if len(member.nodes) > 1)
+    return frozenset(member.id for member in owned if len(member.nodes) > 1 and member.role != MIGRATING)
+
+
+def real_owners(instance: Instance, view: View) -> tuple[str, ...]:
+    """Return the ids of the nodes on which the resource runs, also at the end of a migration or after its failure."""
+    return _one_owner(instance, view).nodes
+
+
 def _one_owner(instance: Instance, view: View) -> Instance:
     """Return a migrating resource with only its real owner. At the end of a migration Pacemaker reports both nodes; the
     records of operations tell which one is right."""
@@ -130,14 +139,9 @@ def _one_owner(instance: Instance, view: View) -> Instance:
 
 def is_unprobed(instance: Instance, view: View) -> bool:
     """Return whether Pacemaker has not yet checked the resource on every node. After a clean-up it reports resources as
-    stopped until then."""
-    if parse_bool(view.cib.options.get("enable-startup-probes", "")) is False:
-        return False  # no node will be checked
-    checked = {operation.node for operation in view.cib.operations.get(instance.id, ()) if operation.rc != RC_PENDING}
-    # Guests and containers are not checked.
-    probed = [node for node in view.monitor.nodes if is_reliable(node, view) and node.type in MEMBERS]
-    unprobed = (node.name for node in probed if node.pending is False and node.name not in checked)
-    return any(resource_discovery.is_probed(instance.id, node, view) for node in unprobed)
+    stopped until then. Guests and containers are not checked."""
+    nodes = (node for node in view.monitor.nodes if is_reliable(node, view) and node.type in MEMBERS)
+    return any(node.pending is False and is_unprobed_on(instance, node.name, view) for node in nodes)
 
 
 def _is_later(operation: ResourceOperation, other: ResourceOperation) -> bool:

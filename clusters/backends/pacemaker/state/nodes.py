@@ -5,7 +5,7 @@ fenced. A node in maintenance mode keeps its roles, but they are not monitored.
 """
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
 
@@ -17,7 +17,7 @@ from clusters.backends.pacemaker.parsing.votes import Votes
 from clusters.backends.pacemaker.state import fencing, quorum_options
 from clusters.backends.pacemaker.state.affinity_rules import SITE
 from clusters.backends.pacemaker.state.remarks import of_cluster, of_node
-from clusters.backends.pacemaker.state.staying_roles import held_roles, roles_on, staying_roles
+from clusters.backends.pacemaker.state.staying_roles import blocked_elsewhere, held_roles, roles_on, staying_roles
 from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import DrainState, NodeState, QuorumModel
@@ -88,16 +88,16 @@ def _has_no_host(node: ReportedNode) -> bool:
     return node.type == "remote" and set(node.hosts) <= {node.id}
 
 
-def node_items(chosen: ChosenView, answered: Iterable[str]) -> tuple[Node, ...]:
-    """Return all nodes.
+def node_items(chosen: ChosenView, answers: Mapping[str, View]) -> tuple[Node, ...]:
+    """Return all nodes. `answers` are the views of those that respond, by name.
 
     Without a trusted view, nodes that answer are isolated, or joining if they wait for all nodes. The others are
     unknown. While a coordinator is being elected, all are unknown.
     """
     monitor = chosen.view.monitor
-    names = frozenset(answered)
+    names = frozenset(answers)
     if chosen.trusted:
-        return tuple(_node(resource, chosen.view, resource.name in names) for resource in _without_containers(monitor))
+        return tuple(_node(node, chosen.view, answers.get(node.name)) for node in _without_containers(monitor))
     responding = NodeState.JOINING if waits_for_all(chosen.view) else NodeState.ISOLATED
     states = dict.fromkeys(names if chosen.view.quorate is not None else (), responding)
     return tuple(
@@ -112,12 +112,15 @@ def _without_containers(monitor: Monitor) -> Iterator[ReportedNode]:
     return (node for node in monitor.nodes if node.guest_resource not in parts)
 
 
-def _node(node: ReportedNode, view: View, answers: bool) -> Node:
+def _node(node: ReportedNode, view: View, own_view: View | None) -> Node:
     state, information = node_state(node, view)
     if state is NodeState.DOWN:
         information = why_down(node, view)
-    if state in (NodeState.DOWN, NodeState.UNKNOWN) and answers and node.online is False:
+    if state in (NodeState.DOWN, NodeState.UNKNOWN) and own_view and node.online is False:
         state, information = NodeState.ISOLATED, say("node-unreachable-for-nodes", node=node.name)
+        # A node that has just been started looks for the others. Only if it finds none, it reports a lost quorum.
+        if node.unclean is False and node.expected_up is False and own_view.quorate is not False:
+            state, information = NodeState.JOINING, say("node-pending", node=node.name)
     drain, drain_message = drain_state(node, view)
     paused = node.is_paused and node.pending is not True  # a joining node is briefly reported as paused
     return Node(
@@ -154,7 +157,7 @@ def drain_state(node: ReportedNode, view: View) -> tuple[DrainState, Message]:
     unmanaged = {role for role, member in present if member.managed is False or member.blocked is True}
     if not present or unmanaged != {role for role, _ in present}:
         return DrainState.DRAINING, NOTHING
-    return DrainState.FAILED, say("drain-held", node=node.name, roles=", ".join(sorted(unmanaged)))
+    return DrainState.FAILED, why_held("drain-held", node, unmanaged, view)
 
 
 def _drain_before_standby(node: ReportedNode, view: View) -> tuple[DrainState, Message]:
@@ -162,7 +165,15 @@ def _drain_before_standby(node: ReportedNode, view: View) -> tuple[DrainState, M
     present = {unit.id for unit in roles_on(node.id, view)}
     if not present or present - staying_roles(node.id, view):
         return DrainState.DRAINING, NOTHING
-    return DrainState.FAILED, say("drain-held", node=node.name, roles=", ".join(sorted(held_roles(node.id, view))))
+    return DrainState.FAILED, why_held("drain-held", node, held_roles(node.id, view), view)
+
+
+def why_held(code: str, node: ReportedNode, roles: Collection[str], view: View) -> Message:
+    """Return the message that these roles cannot leave, unless they only failed to arrive."""
+    elsewhere = {*roles} & {*blocked_elsewhere(node.id, view)}
+    if present := {*roles} - elsewhere:
+        return say(code, node=node.name, roles=", ".join(sorted(present)))
+    return say("blocked-on-target", node=node.name, roles=", ".join(sorted(elsewhere)))
 
 
 def why_down(node: ReportedNode, view: View) -> Message:

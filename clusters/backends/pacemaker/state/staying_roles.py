@@ -8,10 +8,14 @@ from clusters.domain.scores import INFINITY
 MOVABLE = ("resource", "group")
 
 
+def is_movable(unit: Unit) -> bool:
+    """Return whether a drain moves the role. Clones and fencing devices stay until the node is empty."""
+    return unit.kind in MOVABLE and not any(member.agent.startswith("stonith:") for member in unit.members)
+
+
 def is_movable_on(unit: Unit, node: str) -> bool:
     """Return whether a role that can move is on that node."""
-    stays = unit.kind not in MOVABLE or any(member.agent.startswith("stonith:") for member in unit.members)
-    return not stays and node in unit.nodes
+    return node in unit.nodes and is_movable(unit)
 
 
 def roles_on(node: str, view: View) -> list[Unit]:
@@ -45,6 +49,25 @@ def endangered_roles(node: str, view: View) -> list[str]:
     staying = staying_roles(node, view)
     is_harmful = any(unit.kind not in MOVABLE or unit.id in staying for unit in stopping)
     return held if is_harmful else blocked
+
+
+def resources_to_stop(node: str, view: View) -> list[Instance]:
+    """Return the resources that Pacemaker stops when the node goes into standby."""
+    return [member for unit in view.monitor.units for member in unit.members if _would_stop(member, node)]
+
+
+def blocked_elsewhere(node: str, view: View) -> list[str]:
+    """Return the held roles that never arrived: after a failed live migration, Pacemaker also counts them on its
+    target until their failures are cleaned up."""
+    name = view.cib.node_names.get(node, node)
+    return [
+        unit.id for unit in roles_on(node, view) if all(_has_not_arrived(member, name, view) for member in unit.members)
+    ]
+
+
+def _has_not_arrived(member: Instance, node: str, view: View) -> bool:
+    failed_on = {fail.node for fail in view.monitor.failures if (fail.resource, fail.task) == (member.id, "migrate_to")}
+    return member.blocked is True and len(member.nodes) > 1 and bool(failed_on) and node not in failed_on
 
 
 def _is_held(member: Instance) -> bool:

@@ -31,6 +31,10 @@ CAUSES: dict[str, Promise] = {
         "libvirt considers the cache mode of the disks unsafe for migration. Set cache='none' for the disks, or "
         "migrate_options=--unsafe for the resource."
     ),
+    "cause-storage-not-shared": lazy(
+        "libvirt does not see the disks on storage that the nodes share. Move them to a shared volume. Set "
+        "migrate_options=--unsafe only if all nodes certainly use the same files: otherwise the guest loses its data."
+    ),
     "cause-libvirt": lazy("libvirt does not respond on the node. Start it there."),
     "cause-network": lazy("The other node cannot be reached for the migration. Check its network and firewall."),
     "cause-certificate": lazy(

@@ -13,5 +13,24 @@ CLOSED = {
         "The console does not continue, because the hypervisor of %(node)s has not confirmed that no virtual machine "
         "runs there. Check the hypervisor and the connection to this node."
     ),
+    "would-stop-machines": lazy(
+        "This would stop %(machines)s: no node could run them afterwards. First change their possible owners or rules, "
+        "resume a node, or shut them down."
+    ),
+    "would-restart-machines": lazy(
+        "This would restart %(machines)s: the cluster would move them without a live migration. First move them "
+        "yourself, or shut them down."
+    ),
+    "may-stop-machines": lazy(
+        "This could stop %(machines)s, and Pacemaker's scheduler has not said in time whether it would. Try again, or "
+        "first move them or shut them down."
+    ),
+    "would-remove-storage": lazy(
+        "This would take storage away from running virtual machines: %(machines)s. First move them or shut them down."
+    ),
+    "no-proof-of-unused-storage": lazy(
+        "This would take storage away from %(nodes)s. The hypervisor there has not confirmed that no virtual machine "
+        "uses it. Check the hypervisor and the connection."
+    ),
 }
 add({**CLOSED})

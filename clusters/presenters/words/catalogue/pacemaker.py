@@ -24,19 +24,6 @@ NODES = {
         "%(node)s left the cluster unexpectedly and was not fenced, because fencing is disabled. Roles may still "
         "be running there while the cluster also starts them on other nodes."
     ),
-    "drain-held": lazy(
-        "These roles could not leave %(node)s and stay there: %(roles)s. Each is in maintenance mode, unmanaged, or "
-        "blocked by a failure, such as that of its live migration. Turn off maintenance mode, manage the role, or fix "
-        "the cause and clean up its failures."
-    ),
-    "service-needed": lazy(
-        "%(roles)s cannot leave %(node)s: each is unmanaged or blocked. If the Cluster service stopped, the storage of "
-        "these roles would be removed. First manage each role, or clean up its failures."
-    ),
-    "service-not-stopped": lazy(
-        "The Cluster service was not stopped, because %(roles)s could not leave %(node)s. These roles continue to run "
-        "there. Fix the cause, clean up the failures, then try again."
-    ),
     "node-pending": lazy("%(node)s is joining the cluster."),
     "node-shutting-down": lazy("%(node)s is shutting down."),
     "node-standby-after-failure": lazy(

@@ -14,7 +14,7 @@ add({
     "no-better-node": lazy("Pacemaker finds no other node for %(role)s and would stop the role. %(why)s"),
     "would-not-be-placed-there": lazy("Pacemaker would not place %(role)s on %(node)s. %(why)s"),
     "drain-would-stop": lazy(
-        "The drain was not started, because it would stop %(roles)s: no other node can take over. %(why)s Fix the "
+        "The node is not drained, because that would stop %(roles)s: no other node can take over. %(why)s Fix the "
         "cause, or take offline what cannot move."
     ),
     "no-other-node-can-run": lazy("No other node can run the role. %(why)s"),
