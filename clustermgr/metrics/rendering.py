@@ -25,6 +25,7 @@ from clustermgr.metrics.figures import Figures, read_contacts, read_figures
 from clustermgr.upgrades import registry
 from clusters.ledger import lease, snapshots
 from clusters.models import Cluster
+from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once, version_of
 
 Texts = Mapping[Metric, str]
@@ -36,7 +37,7 @@ _texts: dict[int, tuple[object, Texts]] = {}
 def render(now: datetime, *, with_roles: bool) -> str:
     """Return the metrics of all enabled clusters but copies, whose rehearsed failures would raise alerts."""
     enabled = load_states_once(Cluster.objects.filter(enabled=True).order_by("slug"))
-    clusters = [cluster for cluster in enabled if not cluster.is_copy]
+    clusters = all_clusters(enabled)
     contacts = read_contacts(clusters, now)
     versions = {cluster.pk: (version_of(cluster), contacts[cluster.pk], with_roles) for cluster in clusters}
     texts = {pk: _texts[pk][1] for pk, version in versions.items() if pk in _texts and _texts[pk][0] == version}

@@ -3,14 +3,21 @@
 A cluster that a user may not read is in none of his lists, counts, searches and live updates.
 """
 
+from functools import lru_cache
+
 from django.db.models import QuerySet
+from django.db.models.fields.json import KT
 
 from clusters.access import permissions
 from clusters.access.permissions import Audience, User
 from clusters.models import Cluster, Wall
 from clusters.models.lookups import Prepared, rows
 
-_enabled = Prepared(lambda: Cluster.objects.filter(enabled=True).order_by("name", "pk").values_list("slug", "pk"))
+MAX_OUTLINES = 1024
+
+_enabled = Prepared(
+    lambda: Cluster.objects.filter(enabled=True).order_by("name", "pk").values_list("slug", "pk", KT("options__sample"))
+)
 
 
 def clusters(audience: Audience) -> QuerySet[Cluster]:
@@ -19,9 +26,15 @@ def clusters(audience: Audience) -> QuerySet[Cluster]:
     return enabled if audience.reads is None else enabled.filter(pk__in=audience.reads)
 
 
-def ids_by_slug(audience: Audience) -> dict[str, int]:
-    """Return the ids of the same clusters, in the order of the tree."""
-    return {slug: cluster_id for slug, cluster_id in _enabled() if audience.may_read(cluster_id)}
+def outlines(audience: Audience) -> list[Cluster]:
+    """Return the same clusters quickly, in the order of the tree. They have only `pk`, `slug` and `is_copy`."""
+    readable = (row for row in _enabled() if audience.may_read(row[1]))
+    return [_outline(*row) for row in readable]
+
+
+@lru_cache(maxsize=MAX_OUTLINES)
+def _outline(slug: str, cluster_id: int, sample: str | None) -> Cluster:
+    return Cluster(pk=cluster_id, slug=slug, options={"sample": sample})
 
 
 def cluster(audience: Audience, slug: str) -> Cluster:

@@ -47,6 +47,7 @@ class RoleAdmin(ObservedAdmin):
     """Roles of all types, with actions. Virtual machines also have their own page."""
 
     is_internal = False
+    cluster_filter = readonly.WithoutCopies
     list_display = ("name", "cluster", "type", "status", "owner", "priority", "preferred_owners", "seq", "gone")
     list_filter = ("state", "type", "priority", "cluster", "gone")
 

@@ -3,15 +3,19 @@
 Only superusers change configuration and permissions. Users see only rows of clusters that they may read.
 """
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from django.contrib import admin
 from django.db.models import Model, QuerySet
 from django.http import HttpRequest
+from django.utils.translation import gettext as _
 
 from clusters.access import permissions
 from clusters.admin.wording import InWords, column, say_of
 from clusters.models import Cluster
+from clusters.models.cluster import all_clusters
+from clusters.presenters.words.copies import marked_name
 
 if TYPE_CHECKING:
     Base = admin.ModelAdmin[Any]
@@ -36,11 +40,27 @@ class ReadableClusters(admin.RelatedFieldListFilter):
     """A filter that contains only clusters that the user may read."""
 
     def field_choices(self, field: Any, request: HttpRequest, model_admin: "admin.ModelAdmin[Any]") -> list[Any]:
-        return [(str(cluster.pk), str(cluster)) for cluster in readable(request)]
+        return [(str(cluster.pk), marked_name(cluster)) for cluster in readable(request)]
+
+
+class WithoutCopies(ReadableClusters):
+    """The same for lists with actions: they have the rows of a copy only while the filter selects that copy."""
+
+    def choices(self, changelist: Any) -> Iterator[Any]:
+        everything, *clusters = super().choices(changelist)
+        yield {**everything, "display": _("All, without copies")}
+        yield from clusters
+
+    def queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> QuerySet[Any] | None:
+        if self.lookup_kwarg in self.used_parameters:
+            return super().queryset(request, queryset)
+        return super().queryset(request, queryset.filter(cluster__in=all_clusters(readable(request))))
 
 
 class InPlainWords(Base):
     """Translates columns and filters (see `clusters.admin.wording`)."""
+
+    cluster_filter: type[ReadableClusters] = ReadableClusters
 
     def get_list_display(self, request: HttpRequest) -> list[Any]:
         return [column(self.model, str(name)) for name in super().get_list_display(request)]
@@ -51,7 +71,7 @@ class InPlainWords(Base):
 
     def _filter(self, name: Any) -> Any:
         if name == "cluster":
-            return (name, ReadableClusters)
+            return (name, self.cluster_filter)
         return (name, InWords) if isinstance(name, str) and say_of(self.model, name) else name
 
 

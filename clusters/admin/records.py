@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy
 
 from clusters import models
 from clusters.access.permissions import Denied
-from clusters.admin.readonly import ReadOnly, SeenBySuperusers, show
+from clusters.admin.readonly import ReadOnly, SeenBySuperusers, WithoutCopies, show
 from clusters.operations import services
 from clusters.presenters.words.sentences import sentence
 
@@ -20,6 +20,7 @@ class OperationAdmin(ReadOnly):
     """Operations with their user, reason and result."""
 
     is_internal = False
+    cluster_filter = WithoutCopies
     list_display = (
         *"id cluster action subject_name status progress".split(),
         *"requested_by_name token_name requested_at ended_at reason".split(),

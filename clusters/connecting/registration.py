@@ -25,9 +25,9 @@ from clusters.connecting.time_zones import own_zone
 from clusters.domain import pauses
 from clusters.domain.cluster_changes import name_refusal
 from clusters.domain.commands import RenameCluster
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import Message, say
 from clusters.domain.operations import OPEN
-from clusters.ledger import lease, notify
+from clusters.ledger import cluster_names, lease, notify
 from clusters.models import Cluster, Operation
 from clusters.operations import approvals, connections, services
 
@@ -51,10 +51,12 @@ class Registration:
 
 def add(plan: Registration, by: User | None = None) -> Cluster:
     """Add the cluster, by default in the time zone of the console. A controller starts within a second. Raises
-    IntegrityError (slug in use), keyring.Unreadable."""
+    IntegrityError (slug in use), services.Refused (name in use), keyring.Unreadable."""
     fields = {"time_zone": own_zone(), **plan.fields}
     with transaction.atomic():
         cluster = services.add_cluster(plan.slug, plan.name, plan.backend, dict(plan.options), **fields)
+        if reason := name_in_use(plan.name, cluster):
+            raise services.Refused(reason)
         for name, key in plan.keys.items():
             credentials.save(cluster, name, key)
         _log_change(by, cluster, ADDITION, plan.options)
@@ -84,9 +86,7 @@ def allows_actions(cluster: Cluster) -> bool:
 
 def name_in_use(name: str, of: Cluster | None = None) -> Message:
     """Return that another cluster in the console has this name, in whatever letter case, or NOTHING."""
-    others = Cluster.objects.exclude(pk=of.pk) if of else Cluster.objects.all()
-    used = name.casefold() in {other.casefold() for other in others.values_list("name", flat=True)}
-    return say("cluster-name-in-use", name=name) if used else NOTHING
+    return cluster_names.name_in_use(name, of.pk if of else None)
 
 
 def rename(cluster: Cluster, name: str, by: User) -> None:
@@ -100,6 +100,8 @@ def rename(cluster: Cluster, name: str, by: User) -> None:
     with transaction.atomic():
         if connections.is_simulated(cluster.backend):
             services.request(cluster, RenameCluster(name), by)
+        elif reason := name_in_use(name, cluster):  # again, under its lock
+            raise services.Refused(reason)
         Cluster.objects.filter(pk=cluster.pk).update(name=name)
         record_change(cluster, "changed", {"before": [f"name: {cluster.name}"], "after": [f"name: {name}"]})
         _log_change(by, cluster, CHANGE, {"name"})

@@ -34,6 +34,7 @@ SYNONYMS: dict[str, Mapping[str, Sequence[str]]] = {
     "resume": {VSPHERE: ("exit maintenance mode",), KUBERNETES: ("uncordon",), PACEMAKER: ("unstandby",)},
     "restart-node": {VSPHERE: ("reboot host",), EVERYWHERE: ("reboot",)},
     "shut-down-node": {EVERYWHERE: ("power off node",)},
+    "delete-copy": {EVERYWHERE: ("remove copy",)},
     "fence": {EVERYWHERE: ("stonith",)},
     "clean-up": {PACEMAKER: ("cleanup", "resource cleanup")},
     "evict": {VSPHERE: ("remove host",), PROXMOX: ("delnode",), EVERYWHERE: ("remove node",)},

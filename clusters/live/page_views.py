@@ -22,6 +22,7 @@ from clusters.live.addresses import match_of
 from clusters.live.list_window import PageList
 from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View
 from clusters.models import Cluster, Incident, PatchingRun, ValidationRun
+from clusters.models.cluster import all_clusters
 from clusters.presenters.board.looks import LOOK, VIEW, chosen_look
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.details import details, present_selection
@@ -77,19 +78,22 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     """Return the same for an address that is already resolved."""
     if name == "wall":
         return wall_view.find_view(kwargs["slug"], audience)
-    readable = selectors.ids_by_slug(audience)
-    clusters = tuple(readable.values())
+    readable = selectors.outlines(audience)
+    shown = next((cluster for cluster in readable if cluster.slug == kwargs.get("slug")), None)
+    clusters = tuple(cluster.pk for cluster in all_clusters(readable, shown))
     notices_of_all = tuple(PageRegion("notices", cluster) for cluster in clusters)
+    with_copies = tuple(cluster.pk for cluster in readable)  # for pages that name the copies
     if name == "start":
         lines = (PageRegion("line", cluster) for cluster in clusters)
         around = (PageRegion(part, ALL_CLUSTERS) for part in ("start-strip", "start-head", "start-columns"))
-        return View(clusters, (*around, *lines, *notices_of_all), None, language, audience)
+        return View(with_copies, (*around, *lines, *notices_of_all), None, language, audience)
     if name in ("incidents", "handover"):
         listed = PageRegion("start-strip", ALL_CLUSTERS), PageRegion(name, ALL_CLUSTERS, query=query.urlencode())
-        return View(clusters, (*listed, *notices_of_all), None, language, audience)
-    if name not in _PAGES or kwargs.get("slug") not in readable:
+        followed = with_copies if name == "incidents" else clusters
+        return View(followed, (*listed, *notices_of_all), None, language, audience)
+    if name not in _PAGES or shown is None:
         return None
-    cluster_id = readable[kwargs["slug"]]
+    cluster_id = shown.pk
     content_of, framed = _PAGES[name]
     own, page_list = content_of(cluster_id, kwargs, query)
     others = frozenset(clusters) - {cluster_id}
@@ -233,7 +237,7 @@ def _presented(name: str, present: Callable[[Any], object]) -> Context:
     return lambda shown, region, audience: {name: present(shown)}
 
 
-_start = _presented("start", present_start)
+_start = _presented("start", lambda clusters: present_start(all_clusters(clusters)))
 _incident = _stored("incident", Incident.objects, present_incident)
 _patching = _stored("run", PatchingRun.objects, present_run)
 _validation = _stored("report", ValidationRun.objects, present_report)

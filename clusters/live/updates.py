@@ -136,7 +136,8 @@ def _render_frame(page: Page, upto: Position) -> Frame | Resync:
             list_seq = list_seq if list_pending else new.seq
     # Regions that show all clusters can change with any of them.
     if clusters:
-        fragments += changed_regions.fragments(page.view, [*clusters.values()], changed_anywhere, upto, digests)
+        shown = [cluster for cluster in clusters.values() if cluster.pk in page.view.clusters]
+        fragments += changed_regions.fragments(page.view, shown, changed_anywhere, upto, digests)
     after = replace(page, position=upto, token=token, list_seq=list_seq, digests=frozenset(digests.items()))
     return Frame("".join([*fragments, position_of_page(after)]), after, list_pending)
 

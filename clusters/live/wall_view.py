@@ -7,7 +7,6 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from clusters.access import selectors
 from clusters.access.permissions import Audience
 from clusters.live import regions
 from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View
@@ -19,7 +18,7 @@ from clusters.presenters.wall.planned import present_planned
 from clusters.presenters.wall.problems import present_problems
 from clusters.presenters.wall.settings import WallSettings, decode, settings_of
 from clusters.presenters.wall.strips import present_strips
-from clusters.walls.access import audience_of, find_wall
+from clusters.walls.access import audience_of, cluster_ids, find_wall
 
 
 def view_of_wall(wall: Wall) -> View:
@@ -38,7 +37,7 @@ def view_of_wall(wall: Wall) -> View:
         "wall-planned": (naming, settings.shows_moves),
     }
     parts = tuple(PageRegion(name, ALL_CLUSTERS, own.encode()) for name, (own, is_shown) in shown.items() if is_shown)
-    return View(tuple(selectors.ids_by_slug(audience).values()), parts, None, wall.language, audience)
+    return View(cluster_ids(wall, audience), parts, None, wall.language, audience)
 
 
 def find_view(slug: str, audience: Audience) -> View | None:

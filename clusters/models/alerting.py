@@ -3,7 +3,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from clusters.models.cluster import Cluster
+from clusters.models.cluster import Cluster, all_clusters
 from clusters.models.incident import Incident
 
 
@@ -37,7 +37,7 @@ class AlertAddress(models.Model):
     def receives(self, cluster: Cluster) -> bool:
         """Return whether the cluster is selected. "All clusters" leaves out copies, whose failures are rehearsed."""
         if self.all_clusters:
-            return not cluster.is_copy
+            return bool(all_clusters([cluster]))
         return cluster.pk in {chosen.pk for chosen in self.clusters.all()}
 
 

@@ -1,5 +1,6 @@
 """The configuration of a cluster: its name, backend and connection."""
 
+from collections.abc import Iterable
 from secrets import token_hex
 
 from django.db import models
@@ -48,3 +49,14 @@ class Cluster(models.Model):
     def key_prefix(self) -> str:
         """Return the first part of the keys of all operations that this console sends to the cluster."""
         return f"op-{self.instance}-"
+
+
+def all_clusters(clusters: Iterable[Cluster], seen_from: Cluster | None = None) -> list[Cluster]:
+    """Return those of the clusters that "all clusters" means for a person: every one that is no copy.
+
+    On the pages of a copy (`seen_from`), it means that copy alone. So a rehearsal raises no alarm, and no click in a
+    rehearsal reaches another cluster.
+    """
+    if seen_from and seen_from.is_copy:
+        return [cluster for cluster in clusters if cluster.pk == seen_from.pk]
+    return [cluster for cluster in clusters if not cluster.is_copy]

@@ -21,12 +21,13 @@ from clusters.domain.actions import admission
 from clusters.domain.actions.definition import ActionContext, Risk
 from clusters.domain.audit_events import AuditEvent
 from clusters.domain.claims import SETTINGS, SUPERSEDED, claims
-from clusters.domain.commands import CLUSTER, Command, PatchNode, PauseNode, ResumeNode, StartUpdating
+from clusters.domain.commands import CLUSTER, Command, PatchNode, PauseNode, RenameCluster, ResumeNode, StartUpdating
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.state import State
 from clusters.ledger import clocks, lease, ledger, notify, snapshots
+from clusters.ledger.cluster_names import name_in_use
 from clusters.ledger.endings import end_operations
 from clusters.ledger.protections import with_stored
 from clusters.models import Claim, Cluster, Ledger, Operation, PatchingRun, Source
@@ -95,6 +96,8 @@ def expected_refusal(cluster: Cluster, command: Command, state: State) -> Messag
     if refusal := _against_admission(cluster, command, state):
         return refusal
     if isinstance(command, StartUpdating) and (refusal := against_updating(cluster)):
+        return refusal
+    if isinstance(command, RenameCluster) and (refusal := name_in_use(command.new_name, cluster.pk)):
         return refusal
     claimed, superseded = claims(command, state), _find_superseded(cluster, command)
     others = Claim.objects.filter(cluster=cluster, key__in={key.id for key in claimed}).select_related("operation")
@@ -241,6 +244,8 @@ def _store(cluster: Cluster, command: Command, user: User, reason: str, token: s
         raise Refused(refusal)
     number = ledger.next_seq(cluster.pk)
     if isinstance(command, StartUpdating) and (refusal := against_updating(cluster)):
+        raise Refused(refusal)
+    if isinstance(command, RenameCluster) and (refusal := name_in_use(command.new_name, cluster.pk)):
         raise Refused(refusal)
     # Again under the lock, because a protection may have been set since the state was read.
     if type(command) in protections.LOSSES and (

@@ -13,5 +13,6 @@ register = template.Library()
 @register.inclusion_tag("copies/band.html", takes_context=True)
 def copy_band(context: template.Context) -> dict[str, Any]:
     """Say which cluster was copied, and when."""
-    cluster = context["cluster"]
-    return {"cluster": cluster, "origin": origin_of(cluster, permissions.audience(context["user"]))}
+    cluster, user = context["cluster"], context["user"]
+    origin = origin_of(cluster, permissions.audience(user))
+    return {"cluster": cluster, "origin": origin, "may_delete": permissions.may_configure(user)}

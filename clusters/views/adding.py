@@ -18,6 +18,7 @@ from clusters.backends.base import BackendError
 from clusters.connecting import drafts, forms, registration
 from clusters.connecting.drafts import Draft
 from clusters.connecting.keyring import Unreadable
+from clusters.operations import services
 from clusters.presenters.pages import connection, windows_findings
 from clusters.presenters.words.sentences import sentence
 from clusters.views import windows_connection
@@ -97,6 +98,8 @@ def _show_form(request: UserRequest, draft: Draft, at: WizardStep) -> HttpRespon
     except ValidationError as error:
         form.add_error(None, error)
     # The name was free when the user entered it, some steps ago.
+    except services.Refused as refused:
+        form.add_error(None, sentence(refused.message))
     except IntegrityError:
         form.add_error(
             None,
@@ -106,7 +109,7 @@ def _show_form(request: UserRequest, draft: Draft, at: WizardStep) -> HttpRespon
 
 
 def _finish(request: UserRequest, draft: Draft) -> HttpResponseRedirect:
-    """Store the cluster. Raises Unreadable, IntegrityError."""
+    """Store the cluster. Raises Unreadable, IntegrityError, Refused."""
     plan, changed = draft.to_registration(), draft.cluster()
     if changed:
         registration.change(changed, plan.options, plan.keys, request.user)

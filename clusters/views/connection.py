@@ -166,8 +166,9 @@ def remove(request: UserRequest, slug: str) -> HttpResponse:
         except services.Refused as refused:
             error = sentence(refused.message)
     is_simulated = connections.is_simulated(cluster.backend)
+    title = _("Delete copy") if cluster.is_copy else _("Destroy cluster") if is_simulated else _("Remove")
     context = {
-        **_page_context(cluster, _("Destroy cluster") if is_simulated else _("Remove")),
+        **_page_context(cluster, title),
         "error": error,
         "stopping": connection.running_roles(state_of(cluster)) if is_simulated else "",
         "is_protected": bool(protected),
@@ -175,11 +176,17 @@ def remove(request: UserRequest, slug: str) -> HttpResponse:
         "needs_password": signin.is_password_entry_old(request),
         "keys": [credential.public for credential in cluster.credentials.all() if credential.public],
     }
-    return render(request, "reach/remove.html", context, status=422 if error and request.method == "POST" else 200)
+    template = "copies/delete.html" if cluster.is_copy else "reach/remove.html"
+    return render(request, template, context, status=422 if error and request.method == "POST" else 200)
 
 
 def _missing_confirmation(request: UserRequest, cluster: Cluster) -> str:
-    """Return what is missing: the typed name of the cluster or, if the sign-in is not recent, the password."""
+    """Return what is missing: the typed name of the cluster or, if the sign-in is not recent, the password.
+
+    A copy needs neither, so that people do not get used to typing both.
+    """
+    if cluster.is_copy and connections.is_simulated(cluster.backend):
+        return ""
     # The name may end with a space, which nobody sees or types.
     if request.POST.get("typed", "").strip() != cluster.name.strip():
         return _("Type the name exactly as shown.")

@@ -29,13 +29,13 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the newest report, and the run that has not ended."""
     cluster, row = visit.cluster, drill_runs.with_reports(visit.cluster).first()
     compared = drill_page.compare(row, visit.names) if row else None
-    nightly, real = NightlyDrill.objects.filter(cluster=cluster).first(), _real_cluster(visit)
+    nightly = NightlyDrill.objects.filter(cluster=cluster).first()
     context = {
         "run": row,
-        "report": present_drills(compared, real.slug if real else "", not cluster.is_copy) if compared else None,
+        "report": present_drills(compared, cluster.slug) if compared else None,
         "warnings": list(drill_page.warnings(cluster, nightly, timezone.now())),
         "nightly": nightly,
-        "original": real if cluster.is_copy else None,
+        "original": _original(visit),
         **_progress(visit),
     }
     return render_page(request, visit, "drills/page.html", [Crumb(_("Rehearsals"))], context)
@@ -118,10 +118,10 @@ def _progress(visit: Visit) -> dict[str, object]:
     return {"open_run": row, "is_running": row and is_running(row, timezone.now()), "may_operate": not visit.refusal}
 
 
-def _real_cluster(visit: Visit) -> Cluster | None:
-    """Return where the changes are made: of a copy its original, if the user may read it and the names are the same."""
+def _original(visit: Visit) -> Cluster | None:
+    """Return the original of a copy, if the user may read it and the names are the same."""
     if not visit.cluster.is_copy:
-        return visit.cluster
+        return None
     copy = Copy.objects.filter(cluster=visit.cluster, names_replaced=False).defer("setup").first()
     return copy.original if copy and copy.original and visit.audience.may_read(copy.original.pk) else None
 

@@ -1,4 +1,4 @@
-"""Searches all clusters that the user may read, and the actions, settings and pages of the console."""
+"""Searches all clusters or the open copy, and the actions, settings and pages of the console."""
 
 from django.http import HttpResponse
 from django.shortcuts import render
@@ -9,10 +9,11 @@ from django.views.decorators.http import require_safe
 from clusters.access import permissions, selectors
 from clusters.domain.actions.definition import Tier
 from clusters.domain.search_text import normalize
+from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
 from clusters.presenters.pages.search_results import MAX_ON_PAGE, Hit, find_all
 from clusters.presenters.search.corrections import without_mistakes
-from clusters.presenters.search.open_pages import read_page
+from clusters.presenters.search.open_pages import OpenPage, read_page
 from clusters.presenters.search.places import Account
 from clusters.presenters.search.ranking import Searcher, with_numbers
 from clusters.presenters.search.results import search, things_to_do
@@ -42,6 +43,7 @@ def find(request: UserRequest) -> HttpResponse:
         "full": results.full,
         "most": MAX_ON_PAGE,
         "query": query,
+        "cluster": searcher.copy,
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Find"))),
         "themes": themes(),
     }
@@ -57,16 +59,21 @@ def _hits(searcher: Searcher, text: str, masked: tuple[Hit, ...], recent: list[s
         correction = without_mistakes(searcher, query)
         groups = search(searcher, correction) if correction != normalize(query) else ()
     here = searcher.cluster.name if searcher.cluster else ""
-    return {"groups": groups, "query": query, "correction": correction, "here": here}
+    return {"groups": groups, "query": query, "correction": correction, "here": here, "cluster": searcher.copy}
 
 
 def _searcher(request: UserRequest) -> Searcher:
     """Return the user with all permissions, and the content of the open page."""
     audience = permissions.audience(request.user)
-    clusters = load_states_once(selectors.clusters(audience).order_by("name", "pk"))
+    readable = load_states_once(selectors.clusters(audience).order_by("name", "pk"))
+    page = read_page(request.htmx.current_url or "", readable)
+    # Pages of a copy name it, because their address is not always sent, and says nothing about a disabled copy.
+    if slug := request.GET.get("copy"):
+        readable = [cluster for cluster in readable if cluster.slug == slug]
+        page = page if page.cluster in readable else OpenPage(cluster=next(iter(readable), None))
+    clusters = all_clusters(readable, page.cluster)
     may_configure = permissions.may_configure(request.user)
     rights = {cluster.pk: Tier.SUPERUSER if may_configure else audience.rights(cluster.pk) for cluster in clusters}
     account = Account.SUPERUSER if may_configure else Account.STAFF if request.user.is_staff else Account.USER
-    page = read_page(request.htmx.current_url or "", clusters)
     clusters.sort(key=lambda cluster: cluster is not page.cluster)
     return Searcher(clusters, rights, account, page)

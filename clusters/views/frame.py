@@ -21,6 +21,7 @@ from clusters.ledger import positions
 from clusters.live import page_views, updates
 from clusters.live.list_window import ROW_TOKENS
 from clusters.models import Cluster
+from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
 from clusters.presenters.operations.pane import tray
 from clusters.presenters.pages.earlier_moment import clusters_then, present_band
@@ -115,8 +116,8 @@ def render_page(
 
 def _frame_context(request: UserRequest, visit: Visit, crumbs: Sequence[Crumb]) -> dict[str, Any]:
     """Return the context for everything around the content of a page."""
-    clusters = load_states_once(selectors.clusters(visit.audience).order_by("name", "pk"))
     cluster = visit.cluster
+    clusters = all_clusters(load_states_once(selectors.clusters(visit.audience).order_by("name", "pk")), cluster)
     own = Crumb(cluster.name, reverse("cluster", args=[cluster.slug]))
     loaded = next((readable for readable in clusters if readable.pk == cluster.pk), cluster)
     opened = request.COOKIES.get(OPENED_COOKIE, "").split(".")
@@ -151,11 +152,12 @@ def _tier_word(visit: Visit) -> str:
 
 
 def context_of_all_clusters(request: UserRequest) -> tuple[list[Cluster], dict[str, Any]]:
-    """Return the clusters that the user may read, and the context for everything around a page about all of them."""
+    """Return the clusters and copies that the user may read, and what surrounds a page about all clusters."""
     audience = permissions.audience(request.user)
     at = read_position(request, audience)
-    clusters = load_states_once(selectors.clusters(audience).order_by("name", "pk"))
-    return clusters, {
+    readable = load_states_once(selectors.clusters(audience).order_by("name", "pk"))
+    clusters = all_clusters(readable)
+    return readable, {
         "start": present_start(clusters),
         "themes": themes(),
         "notices_by_cluster": tuple(notices(cluster) for cluster in clusters),

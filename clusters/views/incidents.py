@@ -13,6 +13,7 @@ from clusters.models import Incident
 from clusters.presenters.incidents.listing import PERIODS, earlier_incidents_href, parse_filter, present_incidents
 from clusters.presenters.pages.incident import present_incident
 from clusters.presenters.until_moment import incident_then
+from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.moments import moment_text
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, context_of_all_clusters, render_page
 from clusters.views.login_required import signed_in
@@ -29,7 +30,7 @@ def listing(request: UserRequest) -> HttpResponse:
     context |= {
         "incidents": present_incidents(clusters, chosen),
         "chosen": chosen,
-        "clusters": clusters,
+        "clusters": [(cluster.slug, marked_name(cluster)) for cluster in clusters],
         "periods": PERIODS,
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Incidents"))),
     }
@@ -47,7 +48,8 @@ def incident(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
         link = _("Show that moment"), with_moment(request.path, stored.began_at)
         raise NotThen(_("Incident %(number)s began on %(moment)s") % words, "", link)
     details = present_incident(visit.cluster, row)
-    crumbs = Crumb(_("Incidents"), reverse("incidents")), Crumb(_("Incident %(number)s") % {"number": number})
+    listed = reverse("incidents") + (f"?cluster={visit.cluster.slug}" if visit.cluster.is_copy else "")
+    crumbs = Crumb(_("Incidents"), listed), Crumb(_("Incident %(number)s") % {"number": number})
     context = {
         "incident": details,
         "earlier_href": earlier_incidents_href(visit.cluster, details.subject),

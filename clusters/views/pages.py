@@ -7,7 +7,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from clusters.access import columns, selectors, token_lists
+from clusters.access import columns, permissions, selectors, token_lists
 from clusters.access.saved_queries import saved_queries
 from clusters.ledger import positions
 from clusters.presenters.actions.list_actions import list_actions
@@ -16,6 +16,7 @@ from clusters.presenters.lists.column_choices import choices
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.page import list_page
 from clusters.presenters.lists.specification import parse_spec
+from clusters.presenters.pages.copy_origin import origin_of
 from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.tree import cluster_item
 from clusters.views.action_menus import actions_of, selected_ids
@@ -30,7 +31,9 @@ from clusters.views.visit import Visit
 @require_safe
 def start(request: UserRequest) -> HttpResponse:
     """Show all clusters, one on each line."""
-    _clusters, context = context_of_all_clusters(request)
+    readable, context = context_of_all_clusters(request)
+    audience = permissions.audience(request.user)
+    context["copies"] = [(copy, origin_of(copy, audience)) for copy in readable if copy.is_copy]
     context |= {"off": selectors.disabled_clusters(request.user), "crumbs": (Crumb(_("Clusters")),)}
     context["expiring_tokens"] = list(token_lists.expiring_for(request.user, timezone.now()))
     return render(request, "clusters/start.html", context)

@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from clusters.models.cluster import all_clusters
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.pages.audit import present_audit
 from clusters.presenters.pages.handover import present_handover
@@ -20,7 +21,7 @@ def handover(request: UserRequest) -> HttpResponse:
     """Show what the next shift must know about all clusters. The failures of copies are only rehearsed."""
     clusters, context = context_of_all_clusters(request)
     context |= {
-        "sections": present_handover([cluster for cluster in clusters if not cluster.is_copy]),
+        "sections": present_handover(all_clusters(clusters)),
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Handover"))),
     }
     return render(request, "clusters/handover.html", context)

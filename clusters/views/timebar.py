@@ -12,6 +12,7 @@ from django.views.decorators.http import require_safe
 from clusters.access import permissions, selectors
 from clusters.domain.moments import PARAMETER, YEARS, with_moment
 from clusters.ledger import past
+from clusters.models.cluster import all_clusters
 from clusters.presenters.timebar import recorded
 from clusters.presenters.timebar.several import present_clusters
 from clusters.views.frame import Crumb, UserRequest, cluster_view, render_denial, themes
@@ -48,10 +49,10 @@ def _exact_time(text: str) -> datetime | None:
 
 @signed_in
 @require_safe
-def all_clusters(request: UserRequest) -> HttpResponse:
+def of_all_clusters(request: UserRequest) -> HttpResponse:
     """Show the clusters that the user may read at an earlier moment, without copies."""
     readable = selectors.clusters(permissions.audience(request.user)).order_by("name", "pk")
-    clusters = [cluster for cluster in readable if not cluster.is_copy]
+    clusters = all_clusters(readable)
     context = {
         "then": present_clusters(clusters, request.GET.get(PARAMETER, ""), request.get_full_path()),
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Look back"))),

@@ -40,6 +40,6 @@ def _show_to_user(request: HttpRequest, slug: str) -> HttpResponse:
 
 def _show(request: HttpRequest, view: View) -> HttpResponse:
     at = positions.now(view.clusters)  # first, so that the websocket sends again what changes meanwhile
-    clusters = load_states_once(selectors.clusters(view.audience))
+    clusters = load_states_once(selectors.clusters(view.audience).filter(pk__in=view.clusters))
     with translation.override(view.language):
         return render(request, "wall/wall.html", {**context_of_wall(view, clusters), "at": render_position(at)})

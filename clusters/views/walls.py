@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from clusters.access.signin import address_of
 from clusters.ledger import notify
 from clusters.models import Cluster, PairingCode, Screen, Wall
+from clusters.models.cluster import all_clusters
 from clusters.presenters.pages.walls import device, screen_line, summary, wall_line
 from clusters.presenters.wall.preview import Preview, present_preview
 from clusters.presenters.wall.settings import PIXELS
@@ -117,7 +118,7 @@ def _show(
     connected = Screen.objects.filter(revoked_at=None).select_related("wall").order_by("wall__name", "name", "pk")
     lines = [screen_line(screen, now) for screen in connected]
     by_wall = Counter(line.screen.wall_id for line in lines)
-    clusters = list(Cluster.objects.filter(enabled=True))
+    clusters = all_clusters(Cluster.objects.filter(enabled=True))
     walls = [wall_line(wall, by_wall[wall.pk], len(clusters)) for wall in Wall.objects.prefetch_related("clusters")]
     if not walls and form is None:
         form = _new_wall()

@@ -4,6 +4,8 @@
     list = document.getElementById('notices');
   if (!bell) return;
   const count = bell.querySelector('[data-bell-count]');
+  /* A copy has its own bell: reading it must not mark notices of real clusters as read. */
+  const storageKey = bell.dataset.bell ? `noticed-${bell.dataset.bell}` : 'noticed';
   const notices = () => [...list.querySelectorAll('[data-notice]')];
   const latest = () => {
     const numbers = {};
@@ -18,7 +20,7 @@
   let readHere = {}; /* if the browser blocks storage, only this page knows what was read */
   const stored = () => {
     try {
-      return JSON.parse(localStorage.noticed || '{}');
+      return JSON.parse(localStorage[storageKey] || '{}');
     } catch {
       return readHere;
     }
@@ -27,7 +29,7 @@
     if ((stored().at || 0) > newestTime()) return;
     readHere = { ...stored(), ...latest(), at: newestTime() };
     try {
-      localStorage.noticed = JSON.stringify(readHere);
+      localStorage[storageKey] = JSON.stringify(readHere);
     } catch {
       /* storage is blocked */
     }
@@ -70,7 +72,7 @@
     }
   });
   addEventListener('storage', (event) => {
-    if (event.key === 'noticed') render();
+    if (event.key === storageKey) render();
   });
   render();
 })();

@@ -1,5 +1,9 @@
 """Starting, reading and cancelling the ready-made rehearsals."""
 
+from django.utils import timezone
+
+from clusters.api.tasks import rehearsals
+from clusters.api.tasks.stored_rows import row_of
 from tests.rehearsals import test_drill_series as states
 from tests.web.test_drills import in_this_process, observe, step  # noqa: F401 (fixture)
 
@@ -21,3 +25,16 @@ def test_run_is_cancelled_once(api):
     address = f"{RUNS}/{api.post(RUNS).json()['id']}/cancel"
     answers = [api.post(address).json() for _ in range(2)]
     assert [(answer["state"], answer["changed"]) for answer in answers] == [("cancelled", True), ("cancelled", False)]
+
+
+def test_a_request_waits_for_the_end_of_a_run(cluster, api, monkeypatch):
+    started, states_read = api.post(RUNS).json(), []
+
+    def end_after_first_look(rows, key):
+        if states_read:
+            rows.update(ended_at=timezone.now())
+        states_read.append(key)
+        return row_of(rows, key)
+
+    monkeypatch.setattr(rehearsals, "row_of", end_after_first_look)
+    assert api.get(f"{RUNS}/{started['id']}?wait=20").json()["ended_at"]

@@ -189,10 +189,9 @@ def test_a_copy_cannot_be_reset_from_an_earlier_moment(original, root):
     assert Change.objects.filter(cluster=copy).exists()
 
 
-def test_tree_start_page_and_walls_mark_a_copy(original, root):
+def test_tree_and_walls_mark_a_copy(original, root):
     copy, browser = create_copy(original, root, "Trial"), browser_of(root)
-    assert [item.tag for item in browser.get("/clusters/ams/").context["tree"]] == ["real", "copy"]
-    assert ">copy<" in browser.get("/").text
+    assert [item.tag for item in browser.get("/clusters/trial/").context["tree"]] == ["copy"]
     assert Names(copy, masked=False).of_cluster == "Trial (copy)"
     assert Names(copy, masked=True).of_cluster.endswith(" (copy)")
 

@@ -1,6 +1,7 @@
 """Runs of the ready-made rehearsals: their page, their worker, their nights and their alerts."""
 
 import asyncio
+import re
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 
@@ -217,7 +218,7 @@ def test_nights_need_an_hour_and_can_be_ended(alice, nightly):
     assert not NightlyDrill.objects.exists()
 
 
-def test_buttons_of_a_copy_lead_to_the_original(cluster, alice):
+def test_buttons_of_a_copy_stay_on_the_copy(cluster, alice):
     state = states.pinned(states.cluster())
     observe(cluster, state)
     copy = create_copy(cluster, User.objects.create_superuser("root"), "Copy")
@@ -230,5 +231,7 @@ def test_buttons_of_a_copy_lead_to_the_original(cluster, alice):
     alice.post(f"{page}start/")
     observe(copy, state)
     step()
-    assert 'href="/clusters/ams/roles/?sel=VM-0001"' in alice.get(page).content.decode()
+    html = alice.get(page).content.decode()
+    assert 'href="/clusters/copy/roles/?sel=VM-0001"' in html
+    assert set(re.findall('"(/clusters/ams/[^"]*)', html)) == {"/clusters/ams/", PAGE}
     assert alice.post(f"{page}nights/", {"hour": "2"}).status_code == 409

@@ -16,7 +16,7 @@ from clusters.domain.synonyms import SYNONYMS
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import state_of
 from clusters.presenters.search.offers import offers
-from clusters.presenters.search.places import CONSOLE_PAGES
+from clusters.presenters.search.places import CONSOLE_PAGES, COPY_PAGES
 from tests.web import sample_cluster
 
 HTMX = {"hx-request": "true"}
@@ -175,5 +175,5 @@ def test_settings_of_the_console_are_refused_to_other_users(alice: Client) -> No
 
 
 def test_every_synonym_belongs_to_an_action_or_a_page(db: None) -> None:
-    names = {offer.name for offer in offers()} | {page.name for page in CONSOLE_PAGES}
+    names = {offer.name for offer in offers()} | {page.name for page in (*CONSOLE_PAGES, *COPY_PAGES)}
     assert not SYNONYMS.keys() - names

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.admin.bulk import AdminActions, action_named, admin_actions
 from clusters.admin.names import call
 from clusters.admin.observed import ObservedAdmin, show
-from clusters.admin.readonly import ReadOnly
+from clusters.admin.readonly import ReadOnly, WithoutCopies
 from clusters.presenters.words.fields import FIELDS
 from vms.admin import settings_sheet
 from vms.models import GuestService, HostOffer, ScreenTicket, StoredFile, UnclusteredMachine, VirtualMachine
@@ -27,6 +27,7 @@ class VirtualMachineAdmin(ObservedAdmin):
     """Machines are changed with actions. What was observed cannot be edited."""
 
     is_internal = False
+    cluster_filter = WithoutCopies
     change_list_template = "admin/machines.html"
     list_display = tuple("name cluster power owner offline_action memory_mb cpus heartbeat disk seq gone".split())
     list_filter = ("power", "offline_action", "heartbeat", "migration", "owner", "cluster", "gone")

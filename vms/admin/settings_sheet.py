@@ -20,6 +20,7 @@ from clusters.access.permissions import Denied
 from clusters.admin.result import RefusedObject, show_result, show_waiting
 from clusters.domain.form_tokens import form_token
 from clusters.models import Cluster
+from clusters.models.cluster import all_clusters
 from clusters.operations import batches
 from clusters.operations.approvals import AwaitsApproval
 from clusters.presenters.sheets.sheets import csv_text
@@ -35,9 +36,11 @@ class FileForm(forms.Form):
 
 
 def export(request: HttpRequest) -> HttpResponse:
-    """Return the settings of all virtual machines that the user may see."""
+    """Return the settings of the machines of all clusters, or of the cluster or copy that the list is filtered by."""
+    readable = _clusters(request)
+    chosen = [cluster for cluster in readable if str(cluster.pk) == request.GET.get("cluster__id__exact")]
     separator = ";" if get_language() == "nl" else ","  # as Excel expects it
-    text = "".join(csv_text(sheet(_clusters(request)), separator))
+    text = "".join(csv_text(sheet(chosen or all_clusters(readable)), separator))
     headers = {"Content-Disposition": content_disposition_header(True, "virtual-machines.csv") or ""}
     return HttpResponse(text, content_type="text/csv; charset=utf-8", headers=headers)
 

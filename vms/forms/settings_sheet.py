@@ -24,6 +24,7 @@ from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.text_files import DamagedText, NotText, text_of
 from clusters.models import Cluster
+from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import state_of
 from clusters.presenters.sheets.sheets import FORMULAS
 from clusters.presenters.words import values
@@ -176,7 +177,9 @@ def _line(
     texts = {field: _plain(cell) for field, cell in cells.items() if field}
     name, wanted = texts.get("name", ""), texts.get("cluster", "").casefold()
     namesakes = machines.get(name.casefold(), ())
-    found = [entry for entry in namesakes if not wanted or wanted in (entry[0].name.casefold(), entry[0].slug)]
+    clusters = [entry[0] for entry in namesakes]
+    named = [cluster for cluster in clusters if wanted in (cluster.name.casefold(), cluster.slug)]
+    found = [entry for entry in namesakes if entry[0] in (named if wanted else all_clusters(clusters))]
     if len(found) != 1:
         several = _("Several clusters have this virtual machine. Add a column with the cluster.")
         return SheetLine(number, name, None, error=several if found else _("There is no such virtual machine."))

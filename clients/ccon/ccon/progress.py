@@ -1,4 +1,4 @@
-"""The state of work that takes time (an operation, a patching run, a validation), and how it is shown."""
+"""The state of work that takes time (an operation, a run, the start of a copy), and how it is shown."""
 
 from __future__ import annotations
 
@@ -14,12 +14,20 @@ OPEN = frozenset({"queued", "waiting", "running", "cancelling"})
 Work = Mapping[str, Any]
 
 
+def status_of(work: Work) -> str:
+    """Return the status. Rehearsals call it `state`, and a copy has only the state of a cluster."""
+    if "copy_of" in work:
+        return "running" if work["observed_at"] is None else "done"
+    return str(work.get("status", work.get("state")))
+
+
 def has_ended(work: Work) -> bool:
-    return bool(work.get("has_ended", work.get("ended", work.get("status") not in OPEN)))
+    return bool(work.get("has_ended", work.get("ended", status_of(work) not in OPEN)))
 
 
 def has_succeeded(work: Work) -> bool:
-    return work.get("status") == "succeeded" or (work.get("status") == "ended" and work.get("result") != "failed")
+    status = status_of(work)
+    return status in ("succeeded", "done") or (status == "ended" and work.get("result") != "failed")
 
 
 def is_approval(answer: Work) -> bool:
@@ -35,7 +43,7 @@ def needs_person(work: Work) -> bool:
 def described(work: Work) -> str:
     title = " ".join(str(work[part]) for part in ("action", "name") if work.get(part))
     percent = f" {work['progress']}%" if work.get("progress") is not None and not has_ended(work) else ""
-    return f"{work['id']}{' ' if title else ''}{title}: {work['status']}{percent}. {sentence(work)}".rstrip()
+    return f"{work['id']}{' ' if title else ''}{title}: {status_of(work)}{percent}. {sentence(work)}".rstrip()
 
 
 class Progress:
@@ -49,9 +57,9 @@ class Progress:
     def update(self, works: Sequence[Work]) -> None:
         self.clear()
         for work in works:
-            if self._told.get(work["id"]) != work["status"]:
+            if self._told.get(work["id"]) != status_of(work):
                 tell(described(work))
-                self._told[work["id"]] = work["status"]
+                self._told[work["id"]] = status_of(work)
         if self.is_live and (running := [work for work in works if not has_ended(work)]):
             count = f"{len(works) - len(running)} of {len(works)} ended. " if len(works) > 1 else ""
             line = printable(count + described(running[0]))[: shutil.get_terminal_size().columns - 1]

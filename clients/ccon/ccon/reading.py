@@ -11,7 +11,7 @@ from ccon.errors import DONE, Failure, WrongUse
 from ccon.options import LIMIT
 from ccon.results import print_answer, save
 from ccon.terminal import show_json, tell
-from ccon.waiting import finish, is_waiting
+from ccon.waiting import finish, is_waiting, wait_for_changes
 
 PAGE = 1000
 HISTORIES = {"events": 100, "operations": 100}
@@ -22,6 +22,8 @@ DOWNLOAD_S = 3600
 def read(call: Call) -> int:
     if call.command.is_file:
         return _download(call)
+    if is_waiting(call) and call.command.words[0] == "changes":
+        return wait_for_changes(call)
     answer = _listed(call) if LIMIT in call.command.options else call.connection.get(call.path, call.query)
     if is_waiting(call):
         return finish(call, answer)

@@ -34,6 +34,8 @@ def table(rows: Sequence[Row], noun: str = "", wanted: str = "") -> list[str]:
     if not rows:
         return []
     columns = _wanted(wanted, rows[0]) if wanted else _usual(noun, rows[0])
+    if noun == "clusters" and not wanted and any(row.get("copy_of") for row in rows):
+        rows, columns = [{**row, "copy": bool(row.get("copy_of"))} for row in rows], [*columns, "copy"]
     cells = [[name.removesuffix("_name").upper() for name in columns]]
     cells += [[_shortened(cell(row.get(name)), is_whole=bool(wanted)) for name in columns] for row in rows]
     widths = [max(width(row[number]) for row in cells) for number in range(len(columns))]

@@ -10,7 +10,7 @@ from typing import Any
 from ccon.call import Call
 from ccon.connection import segment
 from ccon.errors import DONE, FAILED, INTERRUPTED, STILL_RUNNING, Failure, Unreachable
-from ccon.progress import Progress, has_ended, has_succeeded, is_approval, needs_person
+from ccon.progress import Progress, has_ended, has_succeeded, is_approval, needs_person, status_of
 from ccon.results import print_answer
 from ccon.terminal import sentence, tell
 
@@ -19,6 +19,8 @@ OUTAGE_S = 300
 """How long the console may be away, for a restart or an update."""
 RETRY_S = 2
 MAX_IDS = 1000
+WITHOUT_STATUS = ("rehearsals", "copies")
+"""Work whose answer has no field `status`."""
 
 Works = list[dict[str, Any]]
 
@@ -45,10 +47,29 @@ def finish(call: Call, answer: dict[str, Any]) -> int:
     if answer.get("changed") is False and not answer.get("refused"):
         tell("Nothing needed to change.")
     if (running := [str(work["id"]) for work in works if not has_ended(work)]) and code != DONE:
-        again = f"wait {' '.join(running)}" if noun == "operations" else f"{noun} show {running[0]} --wait"
-        tell(f"The work has not ended. To wait for it: ccon -c {call.connection.settings.cluster} {again}")
+        tell(f"The work has not ended. {_how_to_continue(call, noun, running)}")
     has_failed = any(has_ended(work) and not _is_as_wanted(call, work) for work in works)
     return code or (FAILED if has_failed or answer.get("refused") else DONE)
+
+
+def _how_to_continue(call: Call, noun: str, ids: list[str]) -> str:
+    if noun == "copies":
+        return "To see whether the copy has started: ccon clusters list"
+    again = f"wait {' '.join(ids)}" if noun == "operations" else f"{noun} show {ids[0]} --wait"
+    return f"To wait for it: ccon -c {call.connection.settings.cluster} {again}"
+
+
+def wait_for_changes(call: Call) -> int:
+    """Print the first changes that happen, or the position if the time is up before."""
+    deadline, query = time.monotonic() + call.values.get("timeout", math.inf), dict(call.query)
+    while True:
+        wait_s = math.ceil(max(min(deadline - time.monotonic(), REQUEST_S), 0))
+        answer = call.connection.send_once("GET", call.path, {**query, "wait": wait_s}, answer_s=wait_s + REQUEST_S)
+        has_news = answer["changes"] or answer["reset"]
+        if has_news or time.monotonic() >= deadline:
+            print_answer(call, answer)
+            return DONE if has_news else STILL_RUNNING
+        query["since"] = answer["position"]
 
 
 def _finish_approval(call: Call, approval: dict[str, Any]) -> int:
@@ -80,13 +101,15 @@ def _finish_run(call: Call, noun: str, run: dict[str, Any]) -> int:
 
 def _is_as_wanted(call: Call, work: dict[str, Any]) -> bool:
     verb = call.command.words[-1]
-    return work["status"] == "cancelled" if verb == "cancel" else verb in ("stop", "end") or has_succeeded(work)
+    return status_of(work) == "cancelled" if verb == "cancel" else verb in ("stop", "end") or has_succeeded(work)
 
 
 def _work_in(call: Call, answer: dict[str, Any]) -> tuple[str, Works]:
     if "operations" in answer or "items" in answer:
         return "operations", answer["operations" if "operations" in answer else "items"]
-    return call.command.words[0], [answer] if {"id", "status"} <= answer.keys() else []
+    noun = call.command.words[0]
+    is_work = {"id", "status"} <= answer.keys() or (noun in WITHOUT_STATUS and is_waiting(call))
+    return noun, [answer] if is_work else []
 
 
 def _wait(call: Call, noun: str, works: Works) -> int:
@@ -131,5 +154,8 @@ def _refresh(call: Call, noun: str, running: Works, wait_s: int) -> None:
         body = {"ids": list(by_id), "wait": wait_s, "until": "any"}
         for operation in send("POST", call.in_cluster("operations/wait"), None, body)["items"]:
             by_id[operation["id"]].update(operation)
+    elif noun == "copies":
+        time.sleep(min(RETRY_S, wait_s))  # the address of a cluster cannot wait
+        running[0].update(send("GET", f"clusters/{segment(running[0]['id'])}"))
     else:
         running[0].update(send("GET", call.in_cluster(f"{noun}/{segment(running[0]['id'])}"), {"wait": wait_s}))

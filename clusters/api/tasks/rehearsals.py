@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Any, Literal
 
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseBase
 from django.utils import timezone
 from ninja import Query
 from pydantic import Field
@@ -12,8 +12,9 @@ from clusters.api.caller import ApiRequest
 from clusters.api.reading.lists import Page, Paging, list_response
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response
-from clusters.api.tasks.shared_fields import message_or_null
+from clusters.api.tasks.shared_fields import WaitingForRun, message_or_null
 from clusters.api.tasks.stored_rows import newest_first, row_of
+from clusters.api.waiting import answer_when
 from clusters.domain.drills.results import Outcome
 from clusters.domain.scopes import Scope
 from clusters.models import DrillRun
@@ -26,6 +27,7 @@ from clusters.rehearsals import drill_page, drill_runs
 
 TAG = "Rehearsals"
 RUNS = "clusters/{cluster}/rehearsals"
+POLL_SECONDS = 1  # the end of a run is no change of its cluster
 
 
 class RehearsalResult(Output):
@@ -88,9 +90,21 @@ def start_rehearsals(request: ApiRequest, cluster: str) -> HttpResponse:
 
 
 @route("GET", f"{RUNS}/{{run}}", Scope.READ, response=RehearsalRun, tag=TAG)
-def get_rehearsals(request: ApiRequest, cluster: str, run: str) -> HttpResponse:
-    """Show a run of the ready-made rehearsals."""
-    return json_response(_describe(row_of(request.caller.cluster(cluster).drill_runs.all(), run)))
+def get_rehearsals(request: ApiRequest, cluster: str, run: str, query: Query[WaitingForRun]) -> HttpResponseBase:
+    """Show a run of the ready-made rehearsals.
+
+    With `wait`, the answer comes when the run has ended.
+    """
+    found = request.caller.cluster(cluster)
+    return answer_when(
+        request,
+        found.pk,
+        query.wait,
+        read=lambda: row_of(found.drill_runs.all(), run),
+        is_ready=lambda row: row.ended_at is not None,
+        respond=lambda row: json_response(_describe(row)),
+        poll_seconds=POLL_SECONDS,
+    )
 
 
 @route("POST", f"{RUNS}/{{run}}/cancel", Scope.ACT, response=CancelledRehearsalRun, tag=TAG)
@@ -104,7 +118,7 @@ def cancel_rehearsals(request: ApiRequest, cluster: str, run: str) -> HttpRespon
 
 def _describe(row: DrillRun) -> dict[str, Any]:
     compared = drill_page.compare(row, names_of(state_of(row.cluster)))
-    findings = present_findings(compared, "", has_dialogs=False) if compared else ()
+    findings = present_findings(compared, "") if compared else ()
     return {
         "id": str(row.pk),
         "cluster": row.cluster.slug,

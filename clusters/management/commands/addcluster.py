@@ -42,7 +42,7 @@ from clusters.management import windows_options
 from clusters.management.cluster_files import add_file
 from clusters.management.windows_steps import WindowsSteps
 from clusters.models import Cluster
-from clusters.operations import connections
+from clusters.operations import connections, services
 from clusters.presenters.pages import connection
 from clusters.presenters.words import counts
 from clusters.presenters.words.sentences import sentence
@@ -188,8 +188,8 @@ class Command(BaseCommand):
             registration.add(plan)
         except IntegrityError as error:
             raise CommandError(_("A cluster named %(slug)s already exists.") % {"slug": plan.slug}) from error
-        except keyring.Unreadable as unreadable:
-            raise CommandError(sentence(unreadable.message)) from unreadable
+        except (keyring.Unreadable, services.Refused) as error:
+            raise CommandError(sentence(error.message)) from error
         self.stdout.write(_("%(name)s was added.") % {"name": plan.name})
         if plan.options.get("acts") is False:
             self.stdout.write(

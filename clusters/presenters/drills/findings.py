@@ -40,7 +40,7 @@ class ShownFinding:
     is_new: bool
 
 
-def present_findings(compared: Compared, slug: str, has_dialogs: bool) -> Iterator[ShownFinding]:
+def present_findings(compared: Compared, slug: str) -> Iterator[ShownFinding]:
     """Yield the findings that are not accepted. Buttons lead to the cluster `slug`; with "", there are none."""
     rows = by_key(compared.report.outcomes)
     for finding in compared.report.findings:
@@ -51,7 +51,7 @@ def present_findings(compared: Compared, slug: str, has_dialogs: bool) -> Iterat
         yield ShownFinding(
             _mark(finding, outcomes), _title(finding, outcomes[0]), _why(finding, compared),
             _change(cure, compared.report) if cure else "", _tried(cure) if cure else "",
-            _button(finding, cure, slug, has_dialogs) if cure and slug else None, any(map(compared.is_worse, outcomes)),
+            _button(finding, cure, slug) if cure and slug else None, any(map(compared.is_worse, outcomes)),
         )  # fmt: skip
 
 
@@ -153,13 +153,13 @@ def _tried(cure: Cure) -> str:
     return text % {"condition": condition(cure.after.case), "after": cure.after.lost, "before": cure.before.lost}
 
 
-def _button(finding: Finding, cure: Cure, slug: str, has_dialogs: bool) -> Button:
+def _button(finding: Finding, cure: Cure, slug: str) -> Button:
     if cure.change in (Change.WITNESS, Change.VOTES):
         return Button(f"{action_label('set-witness')}…", reverse("quorum", args=[slug]))
     if page := PAGE_OF.get(cure.change):
         return Button(str(LABELS[page]), reverse(page, args=[slug]))
     roles = (cure.role,) if cure.role else finding.roles
-    if has_dialogs and (action := ACTIONS.get(ACTION_OF.get(cure.change, ""))):
+    if action := ACTIONS.get(ACTION_OF.get(cure.change, "")):
         href = address(action, slug, [Key("role", role.id) for role in roles])
         return Button(f"{action_label(action.name)}…", href, opens_dialog=True)
     selected = urlencode([("sel", role.id) for role in roles])

@@ -37,8 +37,8 @@ class ShownReport:
         return max(len(self.findings) - MAX_PRINTED, 0)
 
 
-def present_drills(compared: Compared, slug: str, has_dialogs: bool) -> ShownReport:
-    """Return the report. Its buttons lead to the cluster `slug`, and `has_dialogs` if that is the one of the page."""
+def present_drills(compared: Compared, slug: str) -> ShownReport:
+    """Return the report. Its buttons lead to the cluster `slug`."""
     report = compared.report
     worse = [outcome for outcome in report.outcomes if compared.is_worse(outcome)]
     count = len(report.outcomes)
@@ -47,7 +47,7 @@ def present_drills(compared: Compared, slug: str, has_dialogs: bool) -> ShownRep
         "%(count)s rehearsals on a copy, in %(time)s",
         count,
     )
-    findings = sorted(present_findings(compared, slug, has_dialogs), key=_urgency)
+    findings = sorted(present_findings(compared, slug), key=_urgency)
     return ShownReport(
         extent % {"count": count, "time": duration(max(report.seconds, 1))}, answer_of(compared),
         _("New since the earlier run: %(loss)s") % {"loss": outcome_sentence(worse[0])} if worse else "",

@@ -15,6 +15,7 @@ from clusters.domain.incidents.incident import Incident
 from clusters.incidents.records import incident_of
 from clusters.models import Cluster
 from clusters.models import Incident as Row
+from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.texts import incident_title, level_mark, restarted_text, unsettled_text
 from clusters.presenters.lists.summary import Contact, summarize
@@ -80,8 +81,9 @@ def parse_filter(query: Mapping[str, Any]) -> IncidentFilter:
 
 
 def present_incidents(clusters: Collection[Cluster], chosen: IncidentFilter) -> IncidentList:
-    """Return the incidents of these clusters that match the filter."""
-    by_id = {cluster.pk: cluster for cluster in clusters if chosen.cluster in ("", cluster.slug)}
+    """Return the incidents of these clusters that match the filter. Copies count only if the filter names one."""
+    named = (cluster for cluster in clusters if cluster.slug == chosen.cluster)
+    by_id = {cluster.pk: cluster for cluster in (named if chosen.cluster else all_clusters(clusters))}
     matching = Row.objects.filter(matching_words(chosen.query), cluster__in=by_id)
     open_rows = matching.filter(ended_at=None).order_by(F("acknowledged_at").asc(nulls_first=True), "-level", "-id")
     # The period ends with the newest incident, not now: the page must not depend on the time.

@@ -15,7 +15,7 @@ from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.pages.search_results import Candidate, Hit
 from clusters.presenters.search.offers import Offer, offers
 from clusters.presenters.search.phrases import Phrase, best_phrase, explanation, phrases_of
-from clusters.presenters.search.places import CONSOLE_PAGES, ConsolePage
+from clusters.presenters.search.places import CONSOLE_PAGES, COPY_PAGES, ConsolePage
 from clusters.presenters.search.ranking import Ranked, Searcher, rank_of
 from clusters.presenters.search.requested import MAX_CHECKED, candidates_for, object_hits
 from clusters.presenters.words.sentences import sentence
@@ -44,7 +44,7 @@ def offered(searcher: Searcher, text: str) -> Iterator[Ranked]:
         if rank:
             hits = _offered(searcher, offer, rank, explanation(phrase))
             yield from (replace(hit, length=len(phrase.text)) for hit in hits)
-    for page, phrases in console_pages():
+    for page, phrases in (*console_pages(), *_copy_pages(searcher.copy)):
         rank, phrase = best_phrase(phrases, written)
         if rank:
             make = partial(console_hit, searcher, page, explanation(phrase))
@@ -99,6 +99,11 @@ def _action_hit(offer: Offer, kind: str, note: str) -> Hit:
 def console_pages() -> tuple[tuple[ConsolePage, tuple[Phrase, ...]], ...]:
     """Return the pages of the console with the texts by which they are found."""
     return tuple((page, phrases_of(page.name, [page.label])) for page in CONSOLE_PAGES)
+
+
+def _copy_pages(copy: Cluster | None) -> Iterator[tuple[ConsolePage, tuple[Phrase, ...]]]:
+    if copy:
+        yield from ((replace(page, arguments=(copy.slug,)), phrases_of(page.name, [page.label])) for page in COPY_PAGES)
 
 
 def _heading(page: ConsolePage) -> str:

@@ -91,6 +91,12 @@ CLUSTER_PAGES = (
 )
 """Pages of a cluster that its menus do not contain."""
 
+COPY_PAGES = (
+    ConsolePage("reset-copy", lazy("Reset copy"), "refresh", "reset-copy"),
+    ConsolePage("delete-copy", lazy("Delete copy"), "trash", "connection-remove", Account.SUPERUSER),
+)
+"""Pages that only a copy has. Their addresses need its slug."""
+
 CONSOLE_PAGES = (
     ConsolePage("start", lazy("All clusters"), "home", "start"),
     ConsolePage("incidents", lazy("Incidents"), "history", "incidents"),

@@ -37,7 +37,7 @@ HEADINGS = {
 class Searcher:
     """The user who searches, and the open page."""
 
-    clusters: Sequence[Cluster]  # all that the user may read, the one of the page first
+    clusters: Sequence[Cluster]  # that are searched, the one of the page first
     rights: Mapping[int, Rights]
     account: Account
     page: OpenPage
@@ -46,6 +46,11 @@ class Searcher:
     def cluster(self) -> Cluster | None:
         """The cluster of the page."""
         return self.page.cluster
+
+    @property
+    def copy(self) -> Cluster | None:
+        """The cluster of the page, if it is a copy."""
+        return self.cluster if self.cluster and self.cluster.is_copy else None
 
     @property
     def selected(self) -> Key | None:

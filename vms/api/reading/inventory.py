@@ -22,6 +22,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import Output, json_text
 from clusters.domain.messages import say
 from clusters.domain.scopes import Scope
+from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
 from vms.api.reading.hosts import (
     Host,
@@ -73,7 +74,7 @@ def get_inventory(request: ApiRequest, query: Query[InventoryQuery]) -> HttpResp
     if set(query.cluster) - {cluster.slug for cluster in found}:
         raise Problem(404, say("not-found"), field="cluster")
     # A copy has the names of real machines, which would get other names here.
-    moments = moments_of(found if query.cluster else [cluster for cluster in found if not cluster.is_copy])
+    moments = moments_of(found if query.cluster else all_clusters(found))
     tag = digest(" ".join(f"{moment.cluster.slug} {tag_of(moment)}" for moment in moments))
     return unless_unchanged(request, tag, lambda: _response(moments, inventory_of(moments, query.nodes)))
 
