@@ -49,6 +49,8 @@ def _query(key: Key) -> str:
 
 def _destruction_refusal(state: State, key: Key, rights: Rights) -> Message:
     """Return why this user cannot destroy the cluster with the console, or NOTHING."""
+    if Trait.WINDOWS in state.cluster.traits:
+        return say("windows-destroyed-with-own-tools")
     if Trait.SIMULATED not in state.cluster.traits:
         return say("destroyed-with-own-tools")
     return protections.cluster_refusal(state) if rights is Tier.SUPERUSER else say("needs-superuser")

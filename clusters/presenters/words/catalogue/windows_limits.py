@@ -54,6 +54,10 @@ add({
     "windows-change-in-hyper-v": lazy(
         "Only simulated clusters imitate a change outside the cluster. On this cluster, use Hyper-V Manager."
     ),
+    "windows-destroyed-with-own-tools": lazy(
+        "Destroy this cluster in Failover Cluster Manager, or with Remove-Cluster. To remove it only from the console, "
+        "open the Connection page."
+    ),
     "windows-no-faults": lazy(
         "Faults exist only in simulated clusters. To test a failover here, simulate the failure of a resource."
     ),
