@@ -5,8 +5,10 @@ from functools import lru_cache
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
+from clusters.domain.state import State
+from vms.domain import windows_paths
 from vms.domain.hardware import NetworkAdapter, VirtualDisk
-from vms.domain.items import FileType, StoredFile, VirtualMachine
+from vms.domain.items import FileType, StoredFile, UnclusteredMachine, VirtualMachine
 
 DISK_FILE = ".vhdx"
 
@@ -32,6 +34,23 @@ def folder(engine: Engine, volume: str) -> str:
     """Return the folder in which a volume is mounted."""
     disk = engine.facts.find(Disk, volume)
     return disk.path if disk and disk.path else f"\\\\.\\{volume}"
+
+
+def named_path(state: State, text: str) -> str:
+    """Return the path of the file that a scenario names, in any letter case. Another text is a path itself."""
+    return next((file.id for file in state.all(StoredFile) if text and file.name.lower() == text.lower()), text)
+
+
+def other_user(engine: Engine, machine: str, disk: VirtualDisk) -> VirtualMachine | None:
+    """Return another machine that has the file of this machine's disk, also one that is no role."""
+    facts = engine.facts
+    path = windows_paths.compared(path_of(engine, machine, disk))
+    for other in (*facts.all(VirtualMachine), *(outside.machine for outside in facts.all(UnclusteredMachine))):
+        # Two files in the folders of their machines are never the same.
+        paths = (path_of(engine, other.id, its) for its in other.disks if its.path or disk.path)
+        if other.id != machine and path in map(windows_paths.compared, paths):
+            return other
+    return None
 
 
 def take_space(engine: Engine, volume: str, size_mb: int) -> None:

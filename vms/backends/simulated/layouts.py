@@ -1,6 +1,7 @@
 """The lines for virtual machines in a set-up that describes an observed state."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from clusters.backends.simulator.scenario.observed import role_layouts as roles
@@ -90,12 +91,31 @@ def _machines(scene: Scene) -> Iterator[Values]:
 
 def _machine(values: Values, scene: Scene) -> list[Item]:
     machine = MACHINE_SHAPE.make(values | {"csv": values["disk"]} if values["disk"] else values)
-    return [machine, *roles.role_items(values, scene, [values["disk"]])]
+    return [_with_paths(machine, scene), *roles.role_items(values, scene, [values["disk"]])]
+
+
+def _with_paths(machine: VirtualMachine, scene: Scene) -> VirtualMachine:
+    """Return the machine with the paths of the files that its lines name."""
+
+    def found(disk: VirtualDisk) -> VirtualDisk:
+        file = scene.state.find(StoredFile, files.named_path(scene.state, disk.path))
+        return replace(disk, path=file.id, volume=file.volume) if file and file.id != disk.path else disk
+
+    if not (machine.dvd or machine.files or any(disk.path for disk in machine.disks)):
+        return machine
+    return replace(
+        machine, dvd=machine.dvd and files.named_path(scene.state, machine.dvd), disks=tuple(map(found, machine.disks)),
+        files=tuple(files.named_path(scene.state, text) for text in machine.files),
+    )  # fmt: skip
 
 
 def _unclustered_machines(scene: Scene) -> Iterator[Values]:
     outside = scene.state.all(UnclusteredMachine)
     return (OUTSIDE_SHAPE.values(item.machine) | UNCLUSTERED_SHAPE.values(item) for item in outside)
+
+
+def _unclustered_machine(values: Values, scene: Scene) -> list[Item]:
+    return [UNCLUSTERED_SHAPE.make(values, machine=_with_paths(OUTSIDE_SHAPE.make(values), scene))]
 
 
 def _node_name(values: Values, scene: Scene) -> str:
@@ -160,7 +180,7 @@ UNCLUSTERED_VM = Layout(
     },
     parts=PARTS,
     select=_unclustered_machines,
-    build=lambda values, scene: [UNCLUSTERED_SHAPE.make(values, machine=OUTSIDE_SHAPE.make(values))],
+    build=_unclustered_machine,
 )  # fmt: skip
 GUEST_CLUSTER = Layout(
     "guest-cluster",
@@ -186,4 +206,4 @@ OFFER = Layout(
     usual={"name": _node_name},
     select=_unusual_offers,
 )
-LAYOUTS = (VM, UNCLUSTERED_VM, GUEST_CLUSTER, FILE, OFFER)
+LAYOUTS = (FILE, VM, UNCLUSTERED_VM, GUEST_CLUSTER, OFFER)  # files first, because machines name them

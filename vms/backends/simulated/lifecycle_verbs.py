@@ -8,7 +8,7 @@ from clusters.backends.simulator.scenario.language import Line, ScenarioError, s
 from clusters.backends.simulator.scenario.vocabulary import MakeCommands, Rows
 from clusters.domain.commands import Command
 from clusters.domain.priorities import priority
-from vms.backends.simulated.files import folder, take_space
+from vms.backends.simulated.files import folder, named_path, take_space
 from vms.domain import commands
 from vms.domain.commands import DiskSource
 from vms.domain.hardware import NetworkAdapter, NewDisk
@@ -40,9 +40,7 @@ def stored_file(engine: Engine, line: Line) -> None:
 
 def _path(engine: Engine, line: Line, name: str) -> str:
     """Return the path of the file that a value names, or ""."""
-    text = line.values.get(name, "")
-    path = next((file.id for file in engine.facts.all(StoredFile) if file.name.lower() == text.lower()), text)
-    return path if text else ""
+    return named_path(engine.facts, line.values.get(name, ""))
 
 
 def _create(engine: Engine, line: Line) -> list[Command]:

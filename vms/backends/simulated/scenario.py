@@ -69,13 +69,17 @@ def _disk(engine: Engine, line: Line, vm_name: str) -> str:
     return line.values.get("csv", volumes[0] if volumes else "")
 
 
-def _values(line: Line) -> tuple[tuple[str, str], ...]:
-    texts = ((name, str(size_mb(text, line.number)) if name == "memory" else text) for name, text in line.pairs())
-    return tuple((SHORT.get(name, name), text) for name, text in texts)
+def _values(engine: Engine, line: Line) -> tuple[tuple[str, str], ...]:
+    def value(name: str, text: str) -> str:
+        if name == "dvd":
+            return files.named_path(engine.facts, text)
+        return str(size_mb(text, line.number)) if name == "memory" else text
+
+    return tuple((SHORT.get(name, name), value(name, text)) for name, text in line.pairs())
 
 
 def _change_outside(engine: Engine, line: Line) -> list[Command]:
-    return [commands.ChangeOutside(object_id(engine, word), _values(line)) for word in line.words]
+    return [commands.ChangeOutside(object_id(engine, word), _values(engine, line)) for word in line.words]
 
 
 def _set_vm(engine: Engine, line: Line) -> list[Command]:
@@ -83,7 +87,7 @@ def _set_vm(engine: Engine, line: Line) -> list[Command]:
     for name in (object_id(engine, word) for word in line.words[1:]):
         if wanted := line.values.get("offline"):
             made.append(commands.SetOfflineAction(name, offline(line, wanted)))
-        if values := tuple(pair for pair in _values(line) if pair[0] != "offline"):
+        if values := tuple(pair for pair in _values(engine, line) if pair[0] != "offline"):
             made.append(commands.SetMachine(name, values))
     return made
 

@@ -10,6 +10,7 @@ from clusters.backends.simulator.scenario.transcript import find, text
 from clusters.domain.codec import RENAMED_FIELDS
 from clusters.domain.incidents.rules import RULES
 from clusters.domain.items import Resource, Role
+from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.operations import Phase
 from clusters.domain.renamed_codes import current_code
@@ -39,8 +40,9 @@ def _field(progress: Progress, line: Line) -> str:
         return f"there is no {name} with a {field}"
     value = getattr(item, field)
     found, wanted = text(value), current_code(wanted) if isinstance(value, Message) else wanted
+    file = progress.cluster.facts.get(Key("file", found)) if field == "dvd" else None
     # In any letter case: otherwise "not n1" would be true for N1.
-    if (found.lower() == wanted.lower()) is negated:
+    if (wanted.lower() in (found.lower(), (file.name if file else found).lower())) is negated:
         return f"{name} {field} is {found}, expected {'not ' if negated else ''}{wanted}"
     return ""
 
