@@ -14,6 +14,7 @@ from clusters.domain.messages import say
 from clusters.domain.patching.refusals import is_emptied
 from clusters.domain.states import DrainState
 from tests.winlab.tables.columns import time_text
+from vms.domain.hosted_machines import hosted_machines
 
 RUNNING, NEVER_RAN, STOPPED = 267009, 267011, 267014
 NEVER = datetime(1999, 11, 30, tzinfo=UTC)
@@ -117,11 +118,14 @@ class UpdateTask:
         message, node = f"{failed} of {count} updates failed." if failed else "", engine.facts.find(Node, self.node)
         if not found.restarts:
             self._end(20 if failed else 10 if count else 0, message)
-        elif found.restarts_itself and node and is_emptied(engine.state(), node):
+        elif found.restarts_itself and node and is_emptied(engine.state(), node) and not self._has_machines(engine):
             self._end(11, message)
             self._begin(engine, "restart")
         else:
             self._end(12, message)
+
+    def _has_machines(self, engine: Engine) -> bool:
+        return any(found.node == self.node and not found.is_stopped for found in hosted_machines(engine.facts))
 
     def _end(self, result: int, message: str) -> None:
         self.result = result

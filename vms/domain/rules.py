@@ -2,10 +2,11 @@
 
 from functools import cache
 
-from clusters.domain import disk_changes, placement, versions
+from clusters.domain import announced_stops, disk_changes, placement, versions
 from clusters.domain.incidents import interruptions
 from clusters.domain.validation import registry
 from vms.domain import validation
+from vms.domain.hosted_machines import hosted_machines
 from vms.domain.versions import RULES
 from vms.domain.volumes import needed_volumes, users_of, volume_of
 
@@ -18,3 +19,4 @@ def add_rules() -> None:
     interruptions.VOLUMES.append(volume_of)
     placement.NEEDED_VOLUMES.append(needed_volumes)
     disk_changes.USERS.append(users_of)
+    announced_stops.MACHINES.append(hosted_machines)

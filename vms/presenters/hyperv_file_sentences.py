@@ -23,7 +23,7 @@ REFUSALS = {
     "hyperv-switch-not-on-node": lazy("The virtual switch %(switch)s does not exist on %(nodes)s."),
     "hyperv-machines-unread": lazy(
         "The disks of the virtual machines on %(nodes)s could not be read, so the console cannot tell which files are "
-        "in use. Try again."
+        "in use. Check these nodes and their Hyper-V."
     ),
     "hyperv-files-unread": lazy(
         "The files on the shared volumes could not be listed. Check the volumes, and try again."
@@ -75,6 +75,13 @@ ENDINGS = {
         "cluster to delete it again."
     ),
     "hyperv-files-not-deleted": lazy("The virtual machine was deleted, but not these files: %(files)s. %(why)s"),
+    "hyperv-files-kept-in-doubt": lazy(
+        "The virtual machine was deleted, but these files were kept: %(files)s. %(why)s"
+    ),
+    "hyperv-disks-of-machine-unread": lazy(
+        "The disks of %(name)s could not be read, so the console cannot tell which files are in use. Check the disks "
+        "of this virtual machine, and that its configuration is online."
+    ),
     "hyperv-files-kept": lazy(
         "These disks were kept, because other virtual machines may need them, or they are not on a Cluster Shared "
         "Volume: %(files)s."

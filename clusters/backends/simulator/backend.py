@@ -13,6 +13,7 @@ from datetime import UTC, datetime, timedelta, tzinfo
 from typing import Any, Protocol, TypeVar
 
 from clusters.backends.base import MAIN_SOURCE, Answer, Observation, Question, Refused, Source, Stream, Unreachable
+from clusters.backends.simulator import gate
 from clusters.backends.simulator.cluster.older_clusters import complete_older
 from clusters.backends.simulator.engine import checkpoint, readings
 from clusters.backends.simulator.engine.engine import Engine, Tables
@@ -270,7 +271,7 @@ def _apply(engine: Engine, key: str, command: Command | None) -> None:
     if command is None:
         engine.cancel(key)
     else:
-        engine.submit(key, command)
+        gate.submit(engine, key, command)
 
 
 def _ms(engine: Engine, at: datetime) -> int:

@@ -15,6 +15,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState, WitnessKind
+from clusters.domain.windows_versions import windows_version
 
 CLUSTER = kinds("cluster")
 BALANCER = {"balancer_mode": "AutoBalancerMode", "balancer_level": "AutoBalancerLevel"}
@@ -55,7 +56,8 @@ def stop_cluster_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return what stops: all roles on all nodes (D15)."""
     roles = (role for role in state.all(Role) if role.type not in INTERNAL_ROLES)
     running = sum(1 for role in roles if role.state not in (RoleState.OFFLINE, RoleState.FAILED))
-    return (say("all-roles-stop", count=running), say("all-nodes-stop"))
+    others = (say("other-machines-lose-disks"),) if windows_version(state.cluster) else ()
+    return (say("all-roles-stop", count=running), *others, say("all-nodes-stop"))
 
 
 def add_node(key: Key, answers: Mapping[str, str]) -> Command:

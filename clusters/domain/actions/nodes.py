@@ -9,6 +9,7 @@ from clusters.domain.actions.definition import Action, Answer, Group, Question, 
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
+from clusters.domain.leaving_nodes import drains_on_shutdown, stops_cluster
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import node_refusal
 from clusters.domain.state import State
@@ -46,7 +47,9 @@ def pause_effects(state: State, key: Key) -> tuple[Message, ...]:
 
 
 def _failing_over(state: State, key: Key) -> tuple[Message, ...]:
-    """Return how many roles fail over, if any."""
+    """Return how many roles fail over, if any, or that all stop."""
+    if stops_cluster(state, key.id):
+        return (say("cluster-stops-with-node", node=key.id),)
     count = len(_roles(state, key.id))
     return (say("roles-fail-over", count=count),) if count else ()
 
@@ -58,8 +61,7 @@ def stop_effects(state: State, key: Key) -> tuple[Message, ...]:
 
 def shutdown_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return the effects of a shutdown. With DrainOnShutdown the node is drained first."""
-    drains = dict(state.cluster.properties).get("DrainOnShutdown", "0") == "1"
-    roles = (say("drain-on-shutdown"),) if drains else _failing_over(state, key)
+    roles = (say("drain-on-shutdown"),) if drains_on_shutdown(state, key.id) else _failing_over(state, key)
     return (*roles, say("node-shuts-down"))
 
 

@@ -7,12 +7,15 @@ from pathlib import PureWindowsPath
 
 from clusters.backends.simulator.storage.volumes import access, usable
 from clusters.domain.items import Disk
+from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse
 from tests.winlab import errors, ids
 from tests.winlab.commands.call import Call, listed, translates
 from tests.winlab.commands.refusals import hyperv_error
-from tests.winlab.commands.settings import MB
+from tests.winlab.commands.settings import MB, is_clustered
 from tests.winlab.server.output import Error
+from tests.winlab.tables import hardware
+from tests.winlab.tables.view import View
 from vms.backends.simulated.files import forget_file, take_space
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import FileType, StoredFile, UnclusteredMachine, VirtualMachine
@@ -66,11 +69,25 @@ def remove(call: Call, path: str | list[str]) -> None:
 
 
 def refuse_used(call: Call, path: str) -> None:
-    """Raise Error if a machine uses the file, also as the parent of a differencing disk."""
+    """Raise Error if a machine uses the file, also as the parent of a differencing disk.
+
+    Like the module, this misses a machine on another node that is no role, unless the file is in its folder.
+    """
     checked_volume(call, path, is_file=True)
-    children = (child for child, parent in call.lab.view.parents.items() if parent.lower() == path.lower())
-    for machine, _ in filter(None, (user_of(call, name) for name in (path, *children))):
-        raise errors.of_module("WsfcFileInUse", f"The machine {ids.machine_id(machine)} uses '{path}'.", path)
+    for machine in all_machines(call.facts):
+        folder = f"{ids.folder_of(call.facts, machine.disk)}\\{machine.id}\\"
+        is_seen = is_clustered(call, machine) or machine.owner == call.node.id or path.startswith(folder)
+        if is_seen and path.lower() in needed_files(call.lab.view, machine):
+            raise errors.of_module("WsfcFileInUse", f"The machine {ids.machine_id(machine)} uses '{path}'.", path)
+
+
+def all_machines(facts: State) -> list[VirtualMachine]:
+    return [*facts.all(VirtualMachine), *(outside.machine for outside in facts.all(UnclusteredMachine))]
+
+
+def needed_files(view: View, machine: VirtualMachine) -> set[str]:
+    """Return the disks of a machine and their parents, in small letters."""
+    return {row.Path.lower() for row in hardware.files(view, machine)}
 
 
 def keep(call: Call, machine: VirtualMachine, disk: VirtualDisk) -> None:
@@ -93,7 +110,7 @@ def free_disk(call: Call, path: str) -> StoredFile:
 
 def disks_in_use(call: Call) -> dict[str, tuple[VirtualMachine, VirtualDisk]]:
     """Return the disks of all machines on all nodes, by path."""
-    machines = (*call.facts.all(VirtualMachine), *(outside.machine for outside in call.facts.all(UnclusteredMachine)))
+    machines = all_machines(call.facts)
     return {ids.disk_path(call.facts, machine, disk): (machine, disk) for machine in machines for disk in machine.disks}
 
 

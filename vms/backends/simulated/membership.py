@@ -14,6 +14,7 @@ from clusters.domain.actions import conditions as when
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.operations import Phase
 from clusters.domain.states import DiskState, DiskUse, Priority, RoleState, RoleType
 from vms.backends.simulated import files, guests
 from vms.backends.simulated.building import add_machine
@@ -98,16 +99,19 @@ def delete(engine: Engine, key: str, command: DeleteMachine) -> None:
         engine.finish(key, reason)
         return
     with engine.caused_by(by_user(key)):
-        delete_role(engine, command.role)
-    engine.finish(key)
+        kept = delete_role(engine, command.role)
+    engine.report(key, Phase.SUCCEEDED, say("hyperv-files-kept", files=",".join(kept)) if kept else NOTHING)
 
 
-def delete_role(engine: Engine, role: str) -> None:
-    """Remove the role, and delete the disks and checkpoints of its machine."""
+def delete_role(engine: Engine, role: str) -> list[str]:
+    """Remove the role, and delete the disks and checkpoints of its machine. Return the disks that others have too."""
     machine = remove_role(engine, role)
-    for volume, size_mb in files.space_of(machine).items():
+    kept = [disk for disk in machine.disks if files.other_user(engine, machine.id, disk)]
+    deleted = replace(machine, disks=tuple(disk for disk in machine.disks if disk not in kept))
+    for volume, size_mb in files.space_of(deleted).items():
         files.take_space(engine, volume, -size_mb)
     engine.log(DELETED, Key("role", machine.role), machine.owner, vm=machine.name)
+    return [files.path_of(engine, machine.id, disk) for disk in kept]
 
 
 def remove_role(engine: Engine, role: str) -> VirtualMachine:

@@ -61,7 +61,7 @@ AMSTERDAM = (
     Family("LAB", 2, 4, 2, 10, "CSV-TEST-01", Priority.NO_AUTO_START, OfflineAction.TURN_OFF),
 )
 GUEST_NODES = ("APP01", "APP02")
-STOPPED_MACHINES = {"LAB-01": Power.OFF, "LAB-02": Power.SAVED, "APP-TEST-08": Power.OFF}
+STOPPED_MACHINES = {"LAB-01": Power.OFF, "LAB-02": Power.SAVED, "APP-TEST-08": Power.OFF, "PILOT-01": Power.OFF}
 
 
 def amsterdam(origin: datetime) -> Engine:

@@ -49,6 +49,9 @@ def begin(engine: Engine, key: str, role: str, volume: str, only: Collection[str
     if not disks:
         engine.finish(key)
         return NOTHING
+    for disk in disks:
+        if user := files.other_user(engine, role, disk):
+            return say("hyperv-file-used-by", file=files.path_of(engine, role, disk), name=user.name)
     files.take_space(engine, volume, size_mb)
     job = Job(key, WORK, machine.owner, volume, engine.now, SWITCH_MS + size_mb * 1000 // COPY_MB_S, size_mb)
     job.parts = [disk.id for disk in disks]

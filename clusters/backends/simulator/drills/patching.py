@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from clusters.backends.simulator import gate
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.domain.drills.cases import serving_nodes
 from clusters.domain.operations import ENDINGS, Phase
@@ -25,7 +26,7 @@ def patch_all(engine: Engine, may_continue: Callable[[float], bool]) -> NodeWork
             raise TimeoutError
         run = continue_run(run, engine.facts, results, engine.moment())
         for request in requests(run):
-            engine.submit(request.token, request.command)
+            gate.submit(engine, request.token, request.command)
             results[request.token] = _wait_for(engine, request.token)
         engine.run_until(engine.now + STEP_MS)
         engine.journal.forget(engine.journal.count)

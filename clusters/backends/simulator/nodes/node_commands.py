@@ -1,5 +1,6 @@
 """Commands for nodes: pause, drain, resume, start, stop, shut down, evict, vote."""
 
+from clusters.backends.simulator import gate
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.backends.simulator.engine.handlers import handles
 from clusters.backends.simulator.engine.records import Drain, Service
@@ -24,6 +25,11 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import DrainState, NodeState
+
+AFTER_DRAINS = {
+    "stop": commands.StopNode, "evict": commands.EvictNode, "shut-down": commands.ShutDownNode,
+    "restart": commands.ShutDownNode,
+}  # fmt: skip
 
 
 @handles(commands.PauseNode)
@@ -134,6 +140,11 @@ def drained(engine: Engine, node: str, afterwards: str, task: str) -> None:
         engine.change(engine.facts.node(node), drain=DrainState.NONE, drain_done=0, drain_total=0)
         if afterwards == "evict" and services.members(engine) == (node,):
             engine.finish(task, say("last-node"))  # the others have left meanwhile
+            return
+        if refused := gate.last_refusal(engine, task, AFTER_DRAINS[afterwards](node)):
+            drains.forget_reasons(engine, node)
+            services.refresh_node(engine, node)
+            engine.finish(task, refused)
             return
         if engine.services[node] is Service.MEMBER and afterwards in ("stop", "evict"):
             membership.leave(engine, node, Service.STOPPED)

@@ -1,5 +1,6 @@
 """The patch command of a simulated node: it installs updates for some minutes, and then restarts the node."""
 
+from clusters.backends.simulator import gate
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.backends.simulator.engine.handlers import handles
 from clusters.backends.simulator.nodes import power
@@ -28,7 +29,7 @@ def patch(engine: Engine, key: str, command: PatchNode) -> None:
 
 def patched(engine: Engine, node: str, key: str) -> None:
     """Timer: the updates are installed, or the simulated fault shows."""
-    if refused := _refusal(engine, node):
+    if refused := _refusal(engine, node) or gate.last_refusal(engine, key, PatchNode(node)):
         engine.finish(key, refused)
     elif engine.facts.find(ActiveFault, fault_id(Fault(FaultType.PATCH_FAILS, node))):
         engine.finish(key, say("patch-command-failed", node=node, exit=1, output=OUTPUT))

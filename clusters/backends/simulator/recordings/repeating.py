@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
+from clusters.backends.simulator import gate
 from clusters.backends.simulator.engine import rest
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.backends.simulator.forecast import MAX_FORECAST_MS, MAX_TIMERS
@@ -71,7 +72,7 @@ class _Run:
         elif missing:
             self._missing[request.operation] = [item.name for item in missing]
         else:
-            self._engine.submit(str(request.operation), request.command(self._ids))
+            gate.submit(self._engine, str(request.operation), request.command(self._ids))
 
     def end(self, until_ms: int, is_last: bool) -> None:
         self.wait(until_ms)

@@ -1,5 +1,6 @@
 """Patches the nodes of a scenario in one run, as the console does. The nodes are restarted by the run itself."""
 
+from clusters.backends.simulator import gate
 from clusters.backends.simulator.engine.engine import Engine
 from clusters.domain.operations import ENDINGS, Phase
 from clusters.domain.patching.run import Run
@@ -34,7 +35,7 @@ class Patching:
         }
         self.run = continue_run(self.run, engine.state(), results, engine.moment())
         for request in requests(self.run):
-            engine.submit(request.token, request.command)
+            gate.submit(engine, request.token, request.command)
 
     def stage(self, node: str) -> str:
         """Return the stage of a node, or "" if the run does not contain it."""

@@ -1,6 +1,8 @@
 """A pipeline of cmdlets with typed parameters, and the node that must run it. pipelines.json has all that exist."""
 
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
+from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
@@ -8,6 +10,8 @@ from clusters.backends.windows.reads import Step
 
 SHORT_S = 60.0
 NO_OUTPUT: Step = ("Out-Null", {})
+Gate = Callable[[], Awaitable[datetime]]
+"""Asks Hyper-V whether a call would do harm, and raises Failed if it may. Returns when Hyper-V was asked."""
 
 
 class Kind(StrEnum):
@@ -38,6 +42,7 @@ class Call:
     other_than: str = ""  # a node that runs it only if no other member can
     once: bool = False  # never sent twice: "again" in pipelines.json is "read" or "once"
     limit_s: float = SHORT_S  # a call with a longer limit does not hold up short ones
+    gate: Gate | None = None  # passed before each try, so that no stored answer opens it
 
 
 def step(cmdlet: str, **parameters: Any) -> Step:

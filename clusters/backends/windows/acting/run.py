@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
+from datetime import UTC, datetime
 from functools import partial
 from typing import Any, TypeVar, cast
 
@@ -19,6 +20,7 @@ from clusters.backends.windows.reads import Read
 from clusters.backends.windows.remoting.errors import CallRefused, Lost
 from clusters.backends.windows.remoting.file_parts import FilePart
 from clusters.backends.windows.state.records import guid
+from clusters.domain.harm_gate import FRESH_FOR
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.state import State
@@ -26,6 +28,10 @@ from clusters.domain.state import State
 T = TypeVar("T")
 MAX_TRIES = 3  # of a call that may be repeated, and gets no answer
 QUEUED = 5959  # Win32: the cluster has accepted the call, and carries it out later
+
+
+class _OldProof(Exception):
+    """A call has waited so long for its turn that it must pass its gate again."""
 
 
 class Run:
@@ -54,6 +60,10 @@ class Run:
     @property
     def is_cancel_requested(self) -> bool:
         return self._journal.is_cancel_requested
+
+    def has_sent(self, name: str) -> bool:
+        """Return whether the call with this name has left already."""
+        return name in self._journal.sent or name in self._journal.values
 
     def original(self, kind: type[Found], identity: str) -> Found:
         """Return an item as it was at the first call of this method. Raises Failed if there was none."""
@@ -168,6 +178,8 @@ class Run:
                 return result if isinstance(result, str) else "", None
             try:
                 return await self._try(name, call, begun if tries else None)
+            except _OldProof:
+                continue
             except Unanswered:
                 self._called_at = time.monotonic()
             except Lost as error:
@@ -186,11 +198,17 @@ class Run:
         raise Unknown(say("windows-result-unread", why=to_parameter([reason]))) if may_have_arrived else Failed(reason)
 
     async def _try(self, name: str, call: Call, begun_before: Check[Any] | None) -> tuple[str, Any]:
+        async def note(is_sent: bool) -> None:
+            if is_sent and proven_at and datetime.now(UTC) - proven_at > FRESH_FOR:
+                raise _OldProof
+            await self._job.note_sending(name, is_sent)
+
+        proven_at = await call.gate() if call.gate else None
         state, output = self.state, []
         try:
             if self._sender.is_queued(call, state):
                 self._job.wait_for_turn(say("windows-call-queued"))
-            output = await self._sender.send(call, state, partial(self._job.note_sending, name))
+            output = await self._sender.send(call, state, note)
         except CallRefused as error:
             if error.error_id == "WsfcNotOnThisNode" and await self._has_moved(call.owner_of, state):
                 await self._job.note_sending(name, False)

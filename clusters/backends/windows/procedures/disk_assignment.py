@@ -8,7 +8,7 @@ from collections.abc import Collection
 from contextlib import suppress
 from dataclasses import replace
 
-from clusters.backends.windows.acting.calls import Call, Kind, pipeline
+from clusters.backends.windows.acting.calls import Call, Gate, Kind, pipeline
 from clusters.backends.windows.acting.checks import Check, View
 from clusters.backends.windows.acting.endings import Failed
 from clusters.backends.windows.acting.handlers import handles
@@ -22,6 +22,7 @@ from clusters.backends.windows.procedures.resource_states import (
     own_group,
     switch,
 )
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.domain import dependencies, disk_changes
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import ActionContext
@@ -35,10 +36,10 @@ from clusters.domain.states import RoleState, RoleType
 
 @handles(AssignDisk)
 async def assign_disk(run: Run, command: AssignDisk) -> None:
-    await assign(run, command.disk, command.assigned_role)
+    await assign(run, command.disk, command.assigned_role, stop_gate(run, command))
 
 
-async def assign(run: Run, identity: str, role: str) -> None:
+async def assign(run: Run, identity: str, role: str, gate: Gate) -> None:
     """Check that a disk can go to the role ("" is Available Storage), and move it. A running role gets it online."""
 
     async def plan() -> tuple[Disk, tuple[Resource, ...], bool]:
@@ -50,7 +51,7 @@ async def assign(run: Run, identity: str, role: str) -> None:
         return disk, detached(state, disk.role, {disk.id}), bool(role) and starts_new_resources(state, role)
 
     disk, changed, starts = await run.step("assignment", plan)
-    await ensure_stopped(run, f"{disk.id} offline", disk.id, group_of(run.state, disk))
+    await ensure_stopped(run, f"{disk.id} offline", disk.id, group_of(run.state, disk), gate)
     with leaving(say("windows-disk-left-offline", disk=disk.id)):
         await store_dependencies(run, changed)
         await move_offline_disk(run, disk, role)

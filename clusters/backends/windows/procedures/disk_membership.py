@@ -5,6 +5,7 @@ from clusters.backends.windows.acting.checks import Check, View
 from clusters.backends.windows.acting.handlers import handles
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.procedures.goals import CLUSTER, STORAGE, achieve, achieve_removal, refuse, rows
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.domain import disk_changes
 from clusters.domain.commands import AddDisk, RemoveDisk
 from clusters.domain.items import Disk
@@ -37,7 +38,8 @@ async def remove_disk(run: Run, command: RemoveDisk) -> None:
         view = await run.read(CLUSTER)  # Windows also removes a disk that a role has got meanwhile
         refuse(disk_changes.removal_refusal(view.state, view.item(Disk, command.disk)))
 
+    gate = stop_gate(run, command)
     await run.step("check", check)
     steps = pipeline(Kind.RESOURCE, command.disk, "Remove-ClusterResource", Force=True, Confirm=False)
     is_gone = Check(lambda view: view.state.find(Disk, command.disk) is None, reads=[CLUSTER, STORAGE])
-    await achieve_removal(run, "disk", Call(steps, once=True, limit_s=LIMIT_S), is_gone)
+    await achieve_removal(run, "disk", Call(steps, once=True, limit_s=LIMIT_S, gate=gate), is_gone)

@@ -1,11 +1,12 @@
 """Turns maintenance mode and redirected access on and off, and makes disks shared volumes."""
 
-from clusters.backends.windows.acting.calls import Call, Kind, pipeline
+from clusters.backends.windows.acting.calls import Call, Gate, Kind, pipeline
 from clusters.backends.windows.acting.checks import Check, View
 from clusters.backends.windows.acting.endings import Failed
 from clusters.backends.windows.acting.handlers import handles
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.procedures.goals import CLUSTER, STORAGE, achieve, leaving, refuse, row_of, rows
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.backends.windows.reads import Step
 from clusters.domain.commands import SetDisk
 from clusters.domain.items import Disk
@@ -18,7 +19,7 @@ LIMIT_S = 900.0  # the cmdlets wait until the machines on a volume are offline
 
 @handles(SetDisk)
 async def set_disk(run: Run, command: SetDisk) -> None:
-    modes = dict(command.values)
+    modes, gate = dict(command.values), stop_gate(run, command)
     for mode, value in modes.items():
         if mode != "shared" and mode not in COLUMNS:
             raise Failed(say("no-such-property", name=mode))
@@ -26,13 +27,13 @@ async def set_disk(run: Run, command: SetDisk) -> None:
             raise Failed(say("not-a-value", value=value))
     for mode, value in modes.items():
         if mode == next(iter(modes)):
-            await _set_mode(run, command.disk, mode, value == "on")
+            await _set_mode(run, command.disk, mode, value == "on", gate)
         else:
             with leaving(say("windows-partly-changed")):
-                await _set_mode(run, command.disk, mode, value == "on")
+                await _set_mode(run, command.disk, mode, value == "on", gate)
 
 
-async def _set_mode(run: Run, identity: str, mode: str, on: bool) -> None:
+async def _set_mode(run: Run, identity: str, mode: str, on: bool, gate: Gate) -> None:
     def is_set(view: View) -> bool:
         if mode == "shared":
             return view.item(Disk, identity).use is (DiskUse.SHARED_VOLUME if on else DiskUse.AVAILABLE)
@@ -46,7 +47,7 @@ async def _set_mode(run: Run, identity: str, mode: str, on: bool) -> None:
         return view.item(Disk, identity), is_reached
 
     disk, is_reached = await run.step(f"{mode}: plan", plan)
-    call = Call(_steps(disk, mode, on), limit_s=LIMIT_S)
+    call = Call(_steps(disk, mode, on), limit_s=LIMIT_S, gate=gate if mode == "maintenance" and on else None)
     if mode == "maintenance" and disk.use is not DiskUse.SHARED_VOLUME:
         await run.send(mode, call)  # no table has the mode of other disks
     elif not is_reached:

@@ -8,6 +8,7 @@ from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.procedures.goals import refuse, row_of
 from clusters.backends.windows.procedures.resource_states import group_of, is_changing, of_group, read_group
 from clusters.backends.windows.procedures.role_progress import Standstill
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.domain import cluster_changes
 from clusters.domain.commands import MoveDisk
 from clusters.domain.disk_changes import WORKING
@@ -38,13 +39,14 @@ async def move_disk(run: Run, command: MoveDisk) -> None:
             raise Failed(stayed if is_usable else say("windows-resource-not-started", name=disk.name))
         return False
 
-    standstill = Standstill()
+    standstill, gate = Standstill(), stop_gate(run, command)
     disk, target = await run.step("plan", plan)
     if target.id == disk.owner:
         return
     group = group_of(run.state, disk)
     found = (Kind.GROUP, group, "Move-ClusterGroup") if group else (Kind.VOLUME, disk.id, "Move-ClusterSharedVolume")
-    await run.send("move", Call(pipeline(*found, Node=target.name, Wait=0)), of_group(group, has_begun))
+    call = Call(pipeline(*found, Node=target.name, Wait=0), gate=gate if group else None)
+    await run.send("move", call, of_group(group, has_begun))
     await run.wait("move: end", of_group(group, has_ended))
 
 

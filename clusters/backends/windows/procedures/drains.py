@@ -27,6 +27,11 @@ MAX_REASONS = 3
 
 @handles(PauseNode)
 async def pause_node(run: Run, command: PauseNode) -> None:
+    await pause(run, command)
+
+
+async def pause(run: Run, command: PauseNode) -> None:
+    """Raises Failed if roles stay although they should leave, or Cancelled. The node is paused then, too."""
     await require(run, partial(_refusal, command))
     before = run.original(Node, command.node)
     if not command.drain:

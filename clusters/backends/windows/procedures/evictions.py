@@ -8,6 +8,7 @@ from clusters.backends.windows.acting.endings import Declined, Failed
 from clusters.backends.windows.acting.handlers import handles
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.procedures.cluster_reads import COMPLETE, require
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.domain.commands import EvictNode
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say
@@ -21,13 +22,14 @@ EVICT_S = 600.0
 
 @handles(EvictNode)
 async def evict_node(run: Run, command: EvictNode) -> Message:
-    meant = run.original(Node, command.node)
+    meant, gate = run.original(Node, command.node), stop_gate(run, command)
     await require(
         run, lambda state: say("no-such-object") if _is_gone(state, meant) else eviction_refusal(state, meant.id)
     )
     node = run.remember("before", lambda: existing(run.state, Node, command.node))
     steps = pipeline(Kind.NODE, node.id, "Remove-ClusterNode", Force=True, Wait=0, Confirm=False)
-    call, is_cleared = Call(steps, other_than=node.id, once=True, limit_s=EVICT_S), node.state in IN_SERVICE
+    call = Call(steps, other_than=node.id, once=True, limit_s=EVICT_S, gate=gate)
+    is_cleared = node.state in IN_SERVICE
     try:
         await run.send("evict", call, Check(partial(_has_begun, node), reads=COMPLETE))
     except Declined:

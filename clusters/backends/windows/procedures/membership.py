@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-from clusters.backends.windows.acting.calls import NO_OUTPUT, Call, step
+from clusters.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
 from clusters.backends.windows.acting.checks import Check, View
 from clusters.backends.windows.acting.endings import Declined
 from clusters.backends.windows.acting.run import Run
@@ -45,11 +45,11 @@ async def start_service(run: Run, node: Node) -> None:
     await run.send(f"start {node.id}", call, searching(lambda view: is_member(view, node)))
 
 
-async def stop_service(run: Run, node: Node, begun: Check[Any], *, once: bool = False) -> str:
+async def stop_service(run: Run, node: Node, begun: Check[Any], *, once: bool = False, gate: Gate | None = None) -> str:
     """Return the result of `Run.send`. A service that is stopping already is no failure."""
     steps = step("Stop-Service", Name=SERVICE, Force=True, Confirm=False), NO_OUTPUT
     try:
-        return await run.send("stop", Call(steps, node=node.id, once=once, limit_s=STOP_S), begun)
+        return await run.send("stop", Call(steps, node=node.id, once=once, limit_s=STOP_S, gate=gate), begun)
     except Declined as declined:
         if declined.win32 not in ALREADY_STOPPING:
             raise

@@ -14,8 +14,9 @@ from clusters.backends.windows.procedures.dependencies import store_dependencies
 from clusters.backends.windows.procedures.disk_assignment import assign, starts_new_resources
 from clusters.backends.windows.procedures.goals import CLUSTER, confirm, leaving, refuse, row_of
 from clusters.backends.windows.procedures.resource_states import ONLINE, switch
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.domain import client_access, new_roles
-from clusters.domain.commands import AddResource, NewResource
+from clusters.domain.commands import AddResource, AssignDisk, NewResource
 from clusters.domain.items import Resource
 from clusters.domain.messages import say
 
@@ -34,7 +35,7 @@ Planned = tuple[Resource, Mapping[str, Any]]
 async def add_resource(run: Run, command: AddResource) -> None:
     if command.resource_type is NewResource.DISK:
         run.remember("check", lambda: refuse(new_roles.refusal(run.state, command)))
-        await assign(run, command.runs, command.role)
+        await assign(run, command.runs, command.role, stop_gate(run, AssignDisk(command.runs, command.role)))
         return
 
     async def plan() -> tuple[tuple[Planned, ...], bool]:

@@ -4,18 +4,22 @@ import time
 from collections.abc import Sequence
 from contextlib import suppress
 
-from clusters.backends.windows.acting.calls import NO_OUTPUT, Call, step
+from clusters.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
 from clusters.backends.windows.acting.checks import View
-from clusters.backends.windows.acting.endings import Failed, Unknown
+from clusters.backends.windows.acting.endings import Cancelled, Failed, Unknown
 from clusters.backends.windows.acting.handlers import handles
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.history.records import MAX_RECORDS, OPERATIONAL, parse_records
+from clusters.backends.windows.procedures.drains import pause
+from clusters.backends.windows.procedures.failbacks import resume
 from clusters.backends.windows.procedures.membership import has_left, is_member, is_running, searching
+from clusters.backends.windows.procedures.stop_gate import require_only_roles, stop_gate
 from clusters.backends.windows.reads import Part, Read
 from clusters.backends.windows.tables import Malformed, parse_tables
-from clusters.domain.commands import ShutDownNode
+from clusters.domain.announced_stops import machines_of, movable_roles
+from clusters.domain.commands import Failback, PauseNode, ShutDownNode
 from clusters.domain.items import Node
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.states import DrainState
 
@@ -27,10 +31,12 @@ Position = tuple[int, bool]
 
 @handles(ShutDownNode)
 async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
-    node = run.original(Node, command.node)
+    node, gate = run.original(Node, command.node), stop_gate(run, command)
     others = run.remember("others", lambda: [n for n in run.state.nodes() if n.state in IN_SERVICE and n.id != node.id])
+    if not run.has_sent("call") and await run.step("needs drain", lambda: _needs_drain(run, command)):
+        await _drain(run, node)
     position = await run.step("log", lambda: read_joins(run, node, 0))
-    is_accepted = await send_shutdown(run, "call", node, restart=command.restart)
+    is_accepted = await send_shutdown(run, "call", node, gate, restart=command.restart)
     await run.step("left", lambda: _wait_until_gone(run, node, others, position, is_accepted=is_accepted))
     if not command.restart:
         return NOTHING
@@ -40,11 +46,49 @@ async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
     return NOTHING
 
 
-async def send_shutdown(run: Run, name: str, node: Node, *, restart: bool) -> bool:
+async def _needs_drain(run: Run, command: ShutDownNode) -> bool:
+    """Raises Failed if a drain would not be enough."""
+    await run.search()
+    roles = movable_roles(run.state, command)
+    if not any(machine.role in roles for machine in machines_of(run.state)):
+        return False
+    await require_only_roles(run, command)
+    return True
+
+
+async def _drain(run: Run, node: Node) -> None:
+    """Windows would drain the node itself, but then shut down also if a machine could not leave.
+
+    The node is paused afterwards only if it was before.
+    """
+
+    async def drain() -> tuple[bool, Message]:
+        """The result is stored: after a restart, the node may be resumed already."""
+        try:
+            await pause(run, PauseNode(node.id))
+        except (Cancelled, Failed) as ended:
+            return isinstance(ended, Cancelled), ended.message
+        return False, NOTHING
+
+    is_cancelled, failure = await run.step("drain before the shutdown", drain)
+    if run.remember("resumes", lambda: _is_paused_by_drain(run, node)):
+        await resume(run, node.id, Failback.NONE, "resume after the drain")
+    if is_cancelled or run.is_cancel_requested:
+        raise Cancelled(say("windows-shutdown-cancelled", node=node.id))
+    if failure:
+        raise Failed(say("windows-shutdown-needs-drain", node=node.id, why=to_parameter([failure])))
+
+
+def _is_paused_by_drain(run: Run, before: Node) -> bool:
+    node = run.state.find(Node, before.id)
+    return run.has_sent("drain") and not before.paused and bool(node and node.paused and node.state in IN_SERVICE)
+
+
+async def send_shutdown(run: Run, name: str, node: Node, gate: Gate, *, restart: bool) -> bool:
     """Return whether Windows has answered. It often ends the connection before."""
     steps = step("Restart-Computer" if restart else "Stop-Computer", Force=True, Confirm=False), NO_OUTPUT
     try:
-        await run.send(name, Call(steps, node=node.id, once=True))
+        await run.send(name, Call(steps, node=node.id, once=True, gate=gate))
     except Unknown:
         if node.state not in IN_SERVICE:
             raise

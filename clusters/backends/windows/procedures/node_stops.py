@@ -12,6 +12,7 @@ from clusters.backends.windows.acting.handlers import handles
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.procedures.cluster_reads import require
 from clusters.backends.windows.procedures.membership import STOP_S, has_left, is_running, searching, stop_service
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.domain.commands import StopCluster, StopNode
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
@@ -25,7 +26,7 @@ NOTE_UNANSWERED = searching(lambda view: UNANSWERED)
 
 @handles(StopNode)
 async def stop_node(run: Run, command: StopNode) -> None:
-    node = run.original(Node, command.node)
+    node, gate = run.original(Node, command.node), stop_gate(run, command)
 
     def has_ended(view: View) -> bool:
         if is_running(view) and not has_left(view, node):
@@ -33,7 +34,7 @@ async def stop_node(run: Run, command: StopNode) -> None:
         return has_left(view, node) or not is_running(view)
 
     run.report(say("windows-node-stopping"))
-    answer = await stop_service(run, node, NOTE_UNANSWERED, once=True)
+    answer = await stop_service(run, node, NOTE_UNANSWERED, once=True, gate=gate)
     await run.wait("end", searching(has_ended))
 
 

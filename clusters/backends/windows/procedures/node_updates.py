@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 
+from clusters.backends.windows.acting.calls import Gate
 from clusters.backends.windows.acting.endings import Cancelled, Declined, Ended, Failed, Unknown, Unread
 from clusters.backends.windows.acting.handlers import handles
 from clusters.backends.windows.acting.run import Run
@@ -13,6 +14,7 @@ from clusters.backends.windows.procedures.cluster_reads import COMPLETE
 from clusters.backends.windows.procedures.membership import has_left, is_member
 from clusters.backends.windows.procedures.node_shutdowns import SLOWER as SLOWER_SHUTDOWN
 from clusters.backends.windows.procedures.node_shutdowns import Position, read_joins, send_shutdown
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.backends.windows.procedures.update_task import Report, TaskState
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Node
@@ -31,7 +33,7 @@ Before = tuple[str, str, bool]
 @handles(PatchNode)
 async def patch_node(run: Run, command: PatchNode) -> Message:
     """Windows cannot stop an installation safely, so a cancellation takes effect when the round has ended."""
-    rounds = _Rounds(run, run.original(Node, command.node), command.return_minutes)
+    rounds = _Rounds(run, run.original(Node, command.node), command.return_minutes, stop_gate(run, command))
     try:
         async with run.cancellable():
             return with_installation(await rounds.install(), rounds.installation)
@@ -41,9 +43,9 @@ async def patch_node(run: Run, command: PatchNode) -> Message:
 
 
 class _Rounds:
-    def __init__(self, run: Run, node: Node, return_minutes: int) -> None:
+    def __init__(self, run: Run, node: Node, return_minutes: int, gate: Gate) -> None:
         self.installation = Installation()
-        self._run, self._node, self._minutes = run, node, return_minutes
+        self._run, self._node, self._minutes, self._gate = run, node, return_minutes, gate
         self._limit_s = run.timing.restart_s * return_minutes / RESTART_MINUTES
         self._earlier: tuple[Update, ...] = ()  # of the rounds that have ended
         self._was_down = False  # since the cause of the next restart
@@ -63,7 +65,10 @@ class _Rounds:
         self._show(Step.SEARCHING)
         position = await run.step(self._name("log"), partial(read_joins, run, node, 0))
         before = await run.step(self._name("before"), self._before)
-        await (run.adopt(self._name("running")) if before[2] else task.start_task(run, self._name("start"), node.id))
+        if before[2]:
+            await run.adopt(self._name("running"))
+        else:
+            await task.start_task(run, self._name("start"), node.id, self._gate)
         self._was_down = False
         result, text, rows = await run.step(self._name("result"), partial(self._follow, before))
         self._add(tuple(Update(title, Outcome(outcome), error) for title, outcome, error in rows))
@@ -71,7 +76,7 @@ class _Rounds:
         if result == task.NEEDS_RESTART:
             await self._require("may restart")
             self._was_down = False
-            is_accepted = await send_shutdown(run, self._name("restart"), node, restart=True)
+            is_accepted = await send_shutdown(run, self._name("restart"), node, self._gate, restart=True)
         if result in (task.RESTARTS, task.NEEDS_RESTART):
             await self._restart(position, is_accepted=is_accepted)
         elif result not in (task.UP_TO_DATE, task.INSTALLED):

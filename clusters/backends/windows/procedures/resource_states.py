@@ -3,13 +3,14 @@
 from collections.abc import Callable
 from typing import TypeVar
 
-from clusters.backends.windows.acting.calls import Call, Kind, pipeline
+from clusters.backends.windows.acting.calls import Call, Gate, Kind, pipeline
 from clusters.backends.windows.acting.checks import Check, View
 from clusters.backends.windows.acting.endings import Failed, Unknown
 from clusters.backends.windows.acting.handlers import handles
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.procedures.goals import CLUSTER, STORAGE, refuse, row_named, row_of
 from clusters.backends.windows.procedures.role_progress import Standstill
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.backends.windows.state.records import NO_RECORD, Record
 from clusters.backends.windows.state.resources import STATES
 from clusters.backends.windows.state.roles import QUEUED
@@ -44,7 +45,7 @@ async def bring_disk_online(run: Run, command: BringDiskOnline) -> None:
 
 @handles(TakeDiskOffline)
 async def take_disk_offline(run: Run, command: TakeDiskOffline) -> None:
-    await _switch_disk(run, run.original(Disk, command.disk), OFFLINE)
+    await _switch_disk(run, run.original(Disk, command.disk), OFFLINE, stop_gate(run, command))
 
 
 @handles(SimulateFailure)
@@ -75,12 +76,14 @@ async def fail_resource(run: Run, identity: str) -> None:
     await run.wait("after the failure", Check(lambda view: True, [role]))
 
 
-async def ensure_stopped(run: Run, step: str, resource: str, group: str) -> None:
+async def ensure_stopped(run: Run, step: str, resource: str, group: str, gate: Gate | None = None) -> None:
     """Prepare a resource for its move or removal. Windows may refuse to take a failed one offline, and need not."""
-    await switch(run, step, resource, group, OFFLINE, FAILED)
+    await switch(run, step, resource, group, OFFLINE, FAILED, gate=gate)
 
 
-async def switch(run: Run, step: str, resource: str, group: str, *goals: ResourceState) -> None:
+async def switch(
+    run: Run, step: str, resource: str, group: str, *goals: ResourceState, gate: Gate | None = None
+) -> None:
     """Bring a resource online or take it offline, and wait until its group accepts the next call.
 
     `group` is "" for a shared volume.
@@ -102,7 +105,7 @@ async def switch(run: Run, step: str, resource: str, group: str, *goals: Resourc
     standstill = Standstill()
     if (before := await run.step(f"{step}: before", state_before)) not in goals:
         cmdlet = "Start-ClusterResource" if ONLINE in goals else "Stop-ClusterResource"
-        call = Call(pipeline(Kind.RESOURCE if group else Kind.VOLUME, resource, cmdlet, Wait=0))
+        call = Call(pipeline(Kind.RESOURCE if group else Kind.VOLUME, resource, cmdlet, Wait=0), gate=gate)
         await run.send(step, call, of_group(group, has_begun))
         await run.wait(f"{step}: end", of_group(group, has_ended))
 
@@ -135,9 +138,9 @@ def is_changing(view: View, resource: Record) -> bool:
     return _state(resource) in PENDING or is_pending or bool(group.flags("StatusInformation") & QUEUED)
 
 
-async def _switch_disk(run: Run, disk: Disk, goal: ResourceState) -> None:
+async def _switch_disk(run: Run, disk: Disk, goal: ResourceState, gate: Gate | None = None) -> None:
     refuse(disk_changes.use_refusal(disk))
-    await switch(run, "disk", disk.id, group_of(run.state, disk), goal)
+    await switch(run, "disk", disk.id, group_of(run.state, disk), goal, gate=gate)
     await run.wait("storage", Check(lambda view: True, reads=[STORAGE]))
 
 

@@ -1,6 +1,6 @@
 """Removes roles other than virtual machines, and resources. Disks return to Available Storage."""
 
-from clusters.backends.windows.acting.calls import Call, Kind, pipeline
+from clusters.backends.windows.acting.calls import Call, Gate, Kind, pipeline
 from clusters.backends.windows.acting.checks import Check, View
 from clusters.backends.windows.acting.endings import Failed
 from clusters.backends.windows.acting.handlers import handles
@@ -11,6 +11,7 @@ from clusters.backends.windows.procedures.goals import achieve_removal, leaving,
 from clusters.backends.windows.procedures.group_removal import remove_group
 from clusters.backends.windows.procedures.resource_states import FAILED, OFFLINE, ensure_stopped
 from clusters.backends.windows.procedures.role_progress import Standstill
+from clusters.backends.windows.procedures.stop_gate import stop_gate
 from clusters.domain import role_removal
 from clusters.domain.commands import RemoveResource, RemoveRole
 from clusters.domain.items import Disk, Resource, Role
@@ -22,7 +23,7 @@ from clusters.domain.states import RoleState
 
 @handles(RemoveRole)
 async def remove_role(run: Run, command: RemoveRole) -> None:
-    role = run.original(Role, command.role)
+    role, gate = run.original(Role, command.role), stop_gate(run, command)
 
     async def plan() -> tuple[tuple[Disk, ...], tuple[Resource, ...]]:
         state = (await read_dependencies(run, role.id)).state
@@ -32,7 +33,7 @@ async def remove_role(run: Run, command: RemoveRole) -> None:
 
     disks, changed = await run.step("plan", plan)
     if not run.remember("was stopped", lambda: _is_stopped(run.state, role.id)):
-        await _stop(run, role.id)
+        await _stop(run, role.id, gate if disks else None)
     with leaving(say("windows-role-partly-removed", name=role.name)):
         await store_dependencies(run, changed)
         for disk in disks:
@@ -46,7 +47,7 @@ async def remove_role(run: Run, command: RemoveRole) -> None:
 async def remove_resource(run: Run, command: RemoveResource) -> None:
     resource = run.original(Resource, command.resource)
     if resource.type == "physical-disk":
-        await assign(run, resource.id, "")
+        await assign(run, resource.id, "", stop_gate(run, command))
         return
 
     async def plan() -> tuple[Resource, ...]:
@@ -64,7 +65,7 @@ async def remove_resource(run: Run, command: RemoveResource) -> None:
         await achieve_removal(run, "removal", call, is_gone)
 
 
-async def _stop(run: Run, role: str) -> None:
+async def _stop(run: Run, role: str, gate: Gate | None) -> None:
     def has_ended(view: View) -> bool:
         is_working = view.item(Role, role).state is RoleState.PENDING
         if not is_working and _is_stopped(view.state, role):
@@ -74,7 +75,7 @@ async def _stop(run: Run, role: str) -> None:
         return False
 
     standstill = Standstill()
-    await run.send("stop", Call(pipeline(Kind.GROUP, role, "Stop-ClusterGroup", Wait=0)))
+    await run.send("stop", Call(pipeline(Kind.GROUP, role, "Stop-ClusterGroup", Wait=0), gate=gate))
     await run.wait("stop: end", Check(has_ended, [role]))
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 
-from clusters.backends.windows.acting.calls import NO_OUTPUT, Call, step
+from clusters.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
 from clusters.backends.windows.acting.endings import Declined, Failed, Unknown, Unread
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.state.records import NO_RECORD, Record, records_of
@@ -80,10 +80,11 @@ async def read_report(run: Run, node: str) -> Report:
     return Report(task.text("started"), present, result, task.text("message", MAX_MESSAGE), tuple(updates))
 
 
-async def start_task(run: Run, name: str, node: str) -> None:
+async def start_task(run: Run, name: str, node: str, gate: Gate) -> None:
     """Raises Failed. If the answer is lost, the next reads show whether the task has started."""
+    steps = step("Start-ScheduledTask", TaskName=TASK), NO_OUTPUT
     with suppress(Unknown), _naming_the_task(node):
-        await run.send(name, Call((step("Start-ScheduledTask", TaskName=TASK), NO_OUTPUT), node=node, once=True))
+        await run.send(name, Call(steps, node=node, once=True, gate=gate))
 
 
 def _update(row: Record) -> Update:

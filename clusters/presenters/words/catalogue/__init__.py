@@ -5,6 +5,7 @@ An error says what happened, why, and what to do. A test finds codes without a s
 
 from clusters.presenters.words.catalogue import (
     alerts,
+    announced_stops,
     api,
     api_lists,
     api_tasks,
@@ -54,6 +55,7 @@ from clusters.presenters.words.catalogue import (
 
 __all__ = [
     "alerts",
+    "announced_stops",
     "api",
     "api_lists",
     "api_tasks",

@@ -2,6 +2,8 @@
 
 OTHER_COMMANDS = {
     ("patch-node", "Restart-Computer"): "The task leaves the restart to the console if it cannot read the cluster.",
+    ("shut-down-node", "Suspend-ClusterNode"): "Windows would also shut down after a drain that has failed.",
+    ("shut-down-node", "Resume-ClusterNode"): "The node must not stay paused after that drain.",
     ("set-vm", "Update-ClusterVirtualMachineConfiguration"): "The cluster must read the new configuration.",
     ("apply-checkpoint", "Update-ClusterVirtualMachineConfiguration"): "A checkpoint contains a configuration.",
     ("apply-checkpoint", "Checkpoint-VM"): "It keeps the present state.",

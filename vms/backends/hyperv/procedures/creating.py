@@ -45,7 +45,7 @@ async def create_machine(run: Run, command: CreateMachine) -> None:
         raise
     with _ending_as(lambda why: say("hyperv-created-incompletely", name=name, why=why)):
         # From here on, it is a role like any other.
-        await volume_files.delete_files(run, "complete", folder.file(new_files.mark_of(command)))
+        await volume_files.delete_marks(run, "complete", folder.file(new_files.mark_of(command)))
         await _show(run, folder)
         await _configure_role(run, command, role)
     if command.start:

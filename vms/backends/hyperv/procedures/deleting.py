@@ -17,6 +17,7 @@ from clusters.domain.state import State
 from vms.backends.hyperv.notes import MERGES
 from vms.backends.hyperv.power import STOPPED
 from vms.backends.hyperv.procedures import volume_files
+from vms.backends.hyperv.procedures.file_gate import Needed, Unproven, file_gate
 from vms.backends.hyperv.procedures.hyperv_jobs import has_jobs_table, is_running, jobs_of
 from vms.backends.hyperv.procedures.machine_reads import CONFIGURATION, MACHINE, Found, read_once
 from vms.backends.hyperv.procedures.machine_removal import remove_machine
@@ -47,7 +48,10 @@ async def delete_machine(run: Run, command: DeleteMachine) -> Message:
     except (Failed, Unknown) as ended:
         why = to_parameter([ended.message])
         raise Failed(say("hyperv-machine-not-deleted", name=machine.name, why=why)) from ended
-    kept = [*kept, *await _delete_files(run, found, own)]
+    in_use, doubt = await _delete_files(run, found, own)
+    kept = [*kept, *in_use]
+    if doubt:
+        return say("hyperv-files-kept-in-doubt", files=_listed(kept), why=to_parameter([doubt]))
     return say("hyperv-files-kept", files=_listed(kept)) if kept else NOTHING
 
 
@@ -71,12 +75,17 @@ async def _shared_disks(run: Run, found: Found) -> list[str]:
 
 
 async def _delete_checkpoints(run: Run, found: Found) -> None:
-    """Hyper-V would also merge them for a deleted machine, but then no table names its disks any more."""
+    """Hyper-V would also merge them for a deleted machine, but then no table names its disks any more.
+
+    A merge changes the disks, which would ruin a machine that has one of them as a parent.
+    """
     machine, rows = found.machine, found.tables["checkpoints"]
+    disks = [paths.without_checkpoint(path) for row in found.tables["drives"] if (path := exact(row, "Path"))]
+    gate = file_gate(run, disks, [machine.uuid], parents_of_roles=True)
     identities = {row.guid("Id") for row in rows}
     for first in (row.guid("Id") for row in rows if row.guid("ParentSnapshotId") not in identities):
         steps = pipeline(Kind.CHECKPOINT, first, "Remove-VMSnapshot", IncludeAllChildSnapshots=True, Confirm=False)
-        call = Call(steps, owner_of=machine.id, limit_s=volume_files.LONG_S)
+        call = Call(steps, owner_of=machine.id, limit_s=volume_files.LONG_S, gate=gate)
         await run.send(f"checkpoint {first}", call, _check(machine, partial(_is_gone, first)))
 
     def is_merged(view: View) -> bool:
@@ -128,12 +137,15 @@ def _is_own_folder(folder: str, found: Found) -> bool:
     return is_named or paths.compared(folder) == paths.compared(exact(found.first("hardware"), "Path"))
 
 
-async def _delete_files(run: Run, found: Found, files: Sequence[str]) -> list[str]:
-    """Delete the files, and return those that a node has found to be in use."""
-    kept = []
+async def _delete_files(run: Run, found: Found, files: Sequence[str]) -> tuple[list[str], Message]:
+    """Delete the files. Return those that other machines need or may need, and in the latter case why."""
+    kept, doubt = [], NOTHING
     for place, path in enumerate(files):
         try:
             await volume_files.delete_files(run, f"file {path}", path)
+        except (Needed, Unproven) as closed:
+            kept.append(path)
+            doubt = closed.message if isinstance(closed, Unproven) else doubt
         except (Failed, Unknown) as ended:
             if not isinstance(ended, Declined) or ended.error_id != volume_files.IN_USE:
                 why = to_parameter([ended.message])
@@ -147,7 +159,7 @@ async def _delete_files(run: Run, found: Found, files: Sequence[str]) -> list[st
             await volume_files.delete_folder(run, "folder", folder)
     listings = [volume_files.listing(*map(paths.folder_of, files))] if files else []
     await volume_files.show(run, *listings, Read(Part.STORAGE))
-    return kept
+    return kept, doubt
 
 
 def _listed(files: Sequence[str]) -> str:

@@ -8,7 +8,6 @@ from clusters.backends.windows.acting.checks import read_on
 from clusters.backends.windows.acting.endings import Unread
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.reads import Part
-from clusters.backends.windows.state.answers import Answer
 from clusters.backends.windows.state.records import Record
 from clusters.domain.items import Node
 from clusters.domain.messages import say
@@ -47,7 +46,7 @@ async def read_machines(run: Run, only: str = "") -> list[Placed]:
         reads = {read_on(run.state, node, Part.HOST): node for node in nodes}
         for answer in (await run.read(*reads)).answers:
             if answer.is_complete("hardware") and answer.is_complete("drives"):
-                found += _placed(answer, reads[answer.read])
+                found += placed(answer.records("hardware"), answer.records("drives"), reads[answer.read])
                 nodes.remove(reads[answer.read])
         if not nodes:
             read = {machine.uuid for machine in found}
@@ -72,10 +71,11 @@ def exact(row: Record, column: str) -> str:
     return value if isinstance(value, str) else ""
 
 
-def _placed(answer: Answer, node: str) -> Iterator[Placed]:
+def placed(hardware: Iterable[Record], drives: Iterable[Record], node: str) -> Iterator[Placed]:
+    """Yield the machines in these tables of a node."""
     disks = defaultdict(list)
-    for row in answer.records("drives"):
+    for row in drives:
         disks[row.guid("VMId")].append(exact(row, "Path"))
-    for row in answer.records("hardware"):
+    for row in hardware:
         uuid, is_role = row.guid("Id"), row.is_on("IsClustered") is not False
         yield Placed(uuid, row.text("Name"), node, is_role, tuple(disks[uuid]), exact(row, "Path"))

@@ -16,12 +16,13 @@ from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from vms.backends.hyperv.notes import DISK_MOVES
 from vms.backends.hyperv.procedures import volume_files
+from vms.backends.hyperv.procedures.file_gate import Needed, Unproven, file_gate
 from vms.backends.hyperv.procedures.hyperv_jobs import has_jobs_table, is_running, jobs_of
 from vms.backends.hyperv.procedures.machine_reads import read_once
 from vms.backends.hyperv.procedures.placed_machines import exact
 from vms.backends.hyperv.procedures.storage_plan import Plan
 from vms.domain import windows_paths as paths
-from vms.domain.items import VirtualMachine
+from vms.domain.items import Power, VirtualMachine
 
 MOVE_S = 24 * 3600.0
 PREPARATIONS = range(300, 305)  # values of JobType
@@ -61,11 +62,16 @@ class Move:
         """Send the call, and return why it has failed. The move may have succeeded nevertheless."""
         run, machine = self._run, self._machine
         steps = pipeline(Kind.MACHINE, machine.uuid, "Move-VMStorage", **self._plan.parameters, Confirm=False)
-        call = Call(steps, node=machine.owner, once=True, limit_s=MOVE_S)
+        # A disk to which a machine is writing cannot be a parent.
+        may_be_parent = machine.power is not Power.RUNNING or len(self._plan.sources) > len(self._plan.drives)
+        gate = file_gate(run, self._plan.sources, [machine.uuid], parents_of_roles=may_be_parent)
+        call = Call(steps, node=machine.owner, once=True, limit_s=MOVE_S, gate=gate if self._plan.sources else None)
         begun = Check(self._has_begun, [machine.id], lambda state: self._job_reads(state) + self._machine_reads(state))
         try:
             async with run.following(Check(self._show_progress, reads=self._job_reads)):
                 await run.send(f"{machine.id}: move", call, begun)
+        except (Needed, Unproven):
+            raise  # nothing was sent
         except (Failed, Unknown) as ended:
             return ended.message
         return NOTHING

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 
-from clusters.backends.windows.acting.calls import Call, step
+from clusters.backends.windows.acting.calls import Call, Gate, step
 from clusters.backends.windows.acting.checks import Check, View
 from clusters.backends.windows.acting.endings import Declined, Failed, Unread
 from clusters.backends.windows.acting.run import Run
@@ -12,6 +12,7 @@ from clusters.backends.windows.state.records import safe_text
 from clusters.domain.items import Disk
 from clusters.domain.messages import say
 from clusters.domain.state import State
+from vms.backends.hyperv.procedures.file_gate import file_gate
 from vms.backends.hyperv.procedures.placed_machines import exact
 from vms.domain import sizing
 from vms.domain import windows_paths as paths
@@ -63,8 +64,16 @@ async def require_unused(run: Run, path: str) -> None:
 
 
 async def delete_files(run: Run, name: str, *files: str) -> None:
-    """Delete all of these files or none, and the folders that are empty then. Raises Declined."""
-    await run.send(name, Call((step("Remove-WsfcFile", Path=list(files)),), limit_s=LONG_S))
+    """Delete all of these files or none, and the folders that are empty then.
+
+    Raises Declined, or Needed or Unproven if another machine needs one of them, or may.
+    """
+    await _delete(run, name, files, file_gate(run, files))
+
+
+async def delete_marks(run: Run, name: str, *marks: str) -> None:
+    """Delete files that only the console needs. Raises Declined."""
+    await _delete(run, name, marks, None)
 
 
 async def delete_folder(run: Run, name: str, folder: str) -> None:
@@ -74,7 +83,11 @@ async def delete_folder(run: Run, name: str, folder: str) -> None:
     """
     inner = (paths.joined(folder, f"{inner}\\{paths.MARKS[0]}") for inner in ("Virtual Machines", "Snapshots"))
     marks = (paths.joined(folder, mark + ending) for ending in (paths.PART, "") for mark in paths.MARKS)
-    await delete_files(run, name, *inner, *marks)
+    await delete_marks(run, name, *inner, *marks)
+
+
+async def _delete(run: Run, name: str, files: Iterable[str], gate: Gate | None) -> None:
+    await run.send(name, Call((step("Remove-WsfcFile", Path=list(files)),), limit_s=LONG_S, gate=gate))
 
 
 def _files(view: View) -> set[str]:

@@ -1,0 +1,24 @@
+"""What happens to the roles when a node of a real or simulated Windows cluster leaves."""
+
+from clusters.domain.items import Node
+from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.quorum import survives_without
+from clusters.domain.state import State
+from clusters.domain.windows_versions import windows_version
+
+
+def is_serving(state: State, node: str) -> bool:
+    """Return whether the node is in service, in a cluster with quorum."""
+    found = state.find(Node, node)
+    return found is not None and found.state in IN_SERVICE and state.cluster.has_quorum is True
+
+
+def stops_cluster(state: State, node: str) -> bool:
+    """Return whether the cluster runs, and stops without this node."""
+    return bool(windows_version(state.cluster)) and is_serving(state, node) and survives_without(state, node) is None
+
+
+def drains_on_shutdown(state: State, node: str) -> bool:
+    """Return whether the node is drained before its operating system shuts down."""
+    is_on = dict(state.cluster.properties).get("DrainOnShutdown", "0") == "1"
+    return is_on and is_serving(state, node) and not stops_cluster(state, node)

@@ -1,0 +1,19 @@
+"""What the console says before a command stops machines of a real or simulated Windows cluster."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import add
+
+ANNOUNCED_STOPS = {
+    "cluster-stops-with-node": lazy("The cluster has no quorum without %(node)s, so all roles on all nodes stop."),
+    "other-machines-lose-disks": lazy(
+        "Virtual machines that are not roles also stop if they have files on the disks of the cluster."
+    ),
+    "machines-still-use-disk": lazy(
+        "The console does not continue, because virtual machines on %(node)s would lose their files: %(machines)s. "
+        "Move their storage or shut them down first."
+    ),
+    "windows-shutdown-needs-drain": lazy("%(node)s keeps running, because it could not be drained. %(why)s"),
+    "windows-shutdown-cancelled": lazy("The drain was cancelled, so %(node)s keeps running."),
+}
+add({**ANNOUNCED_STOPS})

@@ -1,0 +1,138 @@
+"""Commands of the console stop no simulated machine unannounced, and delete no file of another one."""
+
+from collections import UserDict
+from dataclasses import replace
+
+import pytest
+
+from clusters.backends.simulator import gate
+from clusters.backends.simulator.backend import Simulator
+from clusters.backends.simulator.engine import checkpoint
+from clusters.domain.actions import registry
+from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
+from clusters.domain.items import Disk
+from clusters.domain.keys import Key
+from clusters.domain.messages import say
+from clusters.domain.operations import Phase
+from clusters.domain.states import DrainState, NodeState
+from tests.backends.harmful_commands import CLUSTER, HARMFUL, OUTSIDE
+from tests.backends.simulator.memory_store import MemoryStore, WallClock
+from tests.winlab.script import Script, lines_of
+from vms.backends.simulated import VIRTUAL_MACHINES, files
+from vms.domain.commands import DeleteMachine, MoveStorage
+from vms.domain.hosted_machines import hosted_machines
+from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
+
+HOUR_MS = 3_600_000
+DEPOT = """\
+cluster observed name=DEPOT profile=2022
+network lan
+node HV01 memory=64g
+node HV02 memory=64g
+csv vol1 on=HV02
+witness share
+unclustered-vm dc01 on=HV01 vm_memory=48g
+vm web on=HV02 memory=32g csv=vol1"""
+
+
+class Names(UserDict):
+    """In the simulator, names are ids."""
+
+    def __missing__(self, name):
+        return name
+
+
+def script_of(lines="", cluster=CLUSTER):
+    script = Script.of_scenario(f"{cluster}\n----\nok")
+    script.run(lines_of(f"{lines}\nsettle"))
+    return script
+
+
+def carry_out(engine, command):
+    gate.submit(engine, "task", command)
+    engine.run_until(engine.now + HOUR_MS)
+    return engine.tasks["task"]
+
+
+def running(engine):
+    return {(machine.name, machine.node) for machine in hosted_machines(engine.facts) if not machine.is_stopped}
+
+
+@pytest.mark.parametrize("case", HARMFUL, ids=lambda case: case.name)
+async def test_a_command_that_would_stop_a_machine_is_refused(case):
+    engine, command = script_of(case.before).cluster, case.command(Names())
+    before = running(engine)
+    backend = Simulator(lambda: engine, VIRTUAL_MACHINES, MemoryStore(), WallClock())
+    await backend.submit("task", command)
+    task = (await backend.observe("")).tasks["task"]
+    assert (task.phase, task.message) == (Phase.FAILED, say(case.code, node="N2", machines=case.machine))
+    engine.run_until(engine.now + HOUR_MS)
+    assert running(engine) == before
+
+
+@pytest.mark.parametrize("how", ["", "command"])
+def test_a_patching_run_does_not_restart_a_node_with_a_machine_that_is_no_role(how):
+    script = script_of(f"patch HV01 {how}\nrun 2m\nexpect patching asks", DEPOT)
+    assert script.patching.run.nodes[0].message == say("machines-still-run", node="HV01", machines="dc01")
+    assert script.cluster.facts.node("HV01").state is NodeState.PAUSED
+
+
+def test_a_node_keeps_running_if_its_drain_fails_also_after_a_restart_of_the_console():
+    engine = script_of("fail migration-fails web").cluster
+    gate.submit(engine, "task", ShutDownNode("N2", restart=True))
+    engine = checkpoint.restore(checkpoint.save(engine), VIRTUAL_MACHINES)
+    engine.run_until(engine.now + HOUR_MS)
+    assert engine.tasks["task"].message == say("machines-still-run", node="N2", machines="web")
+    node = engine.facts.node("N2")
+    assert (node.state, node.drain, ("web", "N2") in running(engine)) == (NodeState.UP, DrainState.NONE, True)
+    engine.submit("move", registry.command(registry.ACTIONS["move-role-best"], Key("role", "web"), {}))
+    engine.run_until(engine.now + HOUR_MS)
+    assert engine.facts.node("N2").state is NodeState.UP, "the restart was still armed"
+
+
+def test_a_machine_that_starts_during_the_updates_prevents_the_restart():
+    engine = script_of(f"turn-off dc01\nsettle\n{OUTSIDE}\npause N2 drain").cluster
+    gate.submit(engine, "task", PatchNode("N2"))
+    outside = engine.facts.find(UnclusteredMachine, "dc01")
+    engine.change(outside, machine=replace(outside.machine, power=Power.RUNNING))
+    engine.run_until(engine.now + HOUR_MS)
+    assert engine.tasks["task"].message == say("machines-still-run", node="N2", machines="dc01")
+
+
+@pytest.mark.parametrize("command", [StopNode("N2"), ShutDownNode("N2", restart=True)])
+def test_machines_that_can_leave_do_not_close_the_gate(command):
+    engine = script_of().cluster
+    assert carry_out(engine, command).phase is Phase.SUCCEEDED
+    assert {name for name, node in running(engine) if node != "N2"} == {"web", "dc01"}
+
+
+@pytest.mark.parametrize("name", ["stop-node", "shut-down-node", "restart-node"])
+def test_the_last_node_stops_because_its_dialog_says_that_all_roles_stop(name):
+    engine, action, key = (
+        script_of("stop-node N1\nsettle\nstop-node N3").cluster,
+        registry.ACTIONS[name],
+        Key("node", "N2"),
+    )
+    assert registry.consequences(action, engine.state(), [key])[0] == say("cluster-stops-with-node", node="N2")
+    assert carry_out(engine, registry.command(action, key, {})).phase is Phase.SUCCEEDED
+
+
+def with_shared_disk():
+    engine = script_of("turn-off web").cluster
+    web, other = (engine.facts.find(VirtualMachine, name) for name in ("web", "dc01"))
+    path = files.path_of(engine, "web", web.disks[0])
+    engine.change(other, disks=(*other.disks, replace(web.disks[0], id="shared", path=path.upper())))
+    return engine, path
+
+
+def test_a_disk_that_another_machine_has_is_not_deleted():
+    engine, path = with_shared_disk()
+    used_mb = engine.facts.find(Disk, "vol1").used_mb
+    task = carry_out(engine, DeleteMachine("web"))
+    assert (task.phase, task.message) == (Phase.SUCCEEDED, say("hyperv-files-kept", files=path))
+    assert engine.facts.find(Disk, "vol1").used_mb == used_mb
+
+
+def test_a_disk_that_another_machine_has_is_not_moved():
+    engine, path = with_shared_disk()
+    assert carry_out(engine, MoveStorage("web", "vol2")).message == say("hyperv-file-used-by", file=path, name="dc01")

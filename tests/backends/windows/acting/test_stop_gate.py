@@ -1,0 +1,153 @@
+"""No call stops a machine that its dialog does not announce. Only a new, complete answer of Hyper-V opens the gate."""
+
+import threading
+from contextlib import asynccontextmanager
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from clusters.backends.windows.acting import run
+from clusters.domain.commands import EvictNode, PatchNode, PauseNode, ShutDownNode, StopNode
+from clusters.domain.items import Disk, Node
+from clusters.domain.messages import say
+from clusters.domain.operations import Phase
+from clusters.domain.patching.updates import separated
+from clusters.domain.states import NodeState
+from tests.backends.harmful_commands import CLUSTER, HARMFUL, OUTSIDE, evict, restart, stop
+from tests.backends.windows.acting.controlled_lab import controlled
+from tests.backends.windows.acting.two_machines import codes
+from tests.winlab import errors, reads
+from tests.winlab.lab import Lab
+from tests.winlab.server.output import Error
+from vms.domain.hosted_machines import hosted_machines
+from vms.domain.items import Power, UnclusteredMachine
+
+simulation = pytest.mark.simulation
+OFF_OUTSIDE = f"turn-off dc01\nsettle\n{OUTSIDE}"
+EMPTY = f"{OFF_OUTSIDE}\npause N2 drain"
+
+
+@asynccontextmanager
+async def console_after(lines, cluster=CLUSTER, **timing):
+    lab = Lab.scenario(f"{cluster}\n----\nok")
+    lab.run(f"{lines}\nsettle")
+    async with controlled(lab, **timing) as console:
+        console.ids = {item.name: item.id for kind in (Node, Disk) for item in console.state.all(kind)}
+        yield console
+
+
+def running(console):
+    return {(found.name, found.node) for found in hosted_machines(console.lab.engine.facts) if not found.is_stopped}
+
+
+def start_outside(lab):
+    """Windows sends no notification for a machine that is no role."""
+    with lab.present():
+        outside = lab.engine.facts.find(UnclusteredMachine, "dc01")
+        lab.engine.change(outside, machine=replace(outside.machine, power=Power.RUNNING))
+        lab.publish()
+
+
+@pytest.mark.parametrize(
+    "case", [pytest.param(case, id=case.name, marks=[simulation] * bool(place)) for place, case in enumerate(HARMFUL)]
+)
+async def test_a_command_that_would_stop_a_machine_sends_nothing(case):
+    async with console_after(case.before) as console:
+        task = await console.carry_out(case.command(console.ids))
+        expected = say(case.code, node=console.ids["N2"], machines=case.machine)
+        assert (task.phase, separated(task.message)[0], console.lab.commands.calls) == (Phase.FAILED, expected, [])
+
+
+@simulation
+@pytest.mark.parametrize("command", [restart, stop, evict, lambda ids: PatchNode(ids["N2"])])
+@pytest.mark.parametrize(
+    "fault",
+    [*({"failing": {name}} for name in ("machines", "hardware", "drives", "Get-WsfcMachine")), {"denied": {"hyperv"}}],
+    ids=str,
+)
+async def test_a_failed_read_is_no_empty_node(command, fault):
+    async with console_after(EMPTY) as console:
+        console.lab.set(**fault)
+        task = await console.carry_out(command(console.ids))
+        assert separated(task.message)[0] == say("no-proof-of-empty-node", node=console.ids["N2"])
+        assert console.lab.commands.calls == []
+
+
+@simulation
+@pytest.mark.parametrize(("cluster", "phase"), [(CLUSTER, Phase.FAILED), ("cluster nodes=3", Phase.SUCCEEDED)])
+async def test_a_node_without_hyperv_is_empty_only_in_a_cluster_without_machines(cluster, phase, monkeypatch):
+    no_namespace = Error("Invalid namespace", f"HRESULT 0x8004100e,{errors.CIM}CimCmdlets.GetCimClassCommand")
+    async with console_after("pause N2 drain", cluster) as console:
+        monkeypatch.setattr(reads.errors, "wmi_failed", lambda german: no_namespace)
+        console.lab.set(failing={"machines", "Get-WsfcMachine"})
+        assert (await console.carry_out(StopNode(console.ids["N2"]))).phase is phase
+
+
+@simulation
+async def test_a_dead_node_can_be_evicted():
+    async with console_after("fail power N2\nrun 10m") as console:
+        assert (await console.carry_out(EvictNode(console.ids["N2"]))).phase is Phase.SUCCEEDED
+
+
+@simulation
+@pytest.mark.parametrize(("before", "state"), [("", NodeState.UP), ("pause N2", NodeState.PAUSED)])
+async def test_a_node_keeps_running_if_its_drain_fails(before, state):
+    async with console_after(f"fail migration-fails web\n{before}") as console:
+        task = await console.carry_out(restart(console.ids))
+        assert codes(task.message)[:2] == ["windows-shutdown-needs-drain", "windows-drain-stopped"]
+        assert (console.find(Node, "N2").state, ("web", "N2") in running(console)) == (state, True)
+        # What the page offers next must not complete the restart.
+        console.lab.run("heal")
+        assert (await console.carry_out(PauseNode(console.ids["N2"]))).phase is Phase.SUCCEEDED
+        await console.restart()
+        await console.read_everything()
+        assert console.lab.commands.count("Restart-Computer") == 0
+
+
+@simulation
+async def test_a_restart_can_be_cancelled_during_its_drain():
+    async with console_after("") as console:
+        key = await console.begin(restart(console.ids))
+        await console.until(lambda: key in console.tasks and console.tasks[key][-1].message.code == "draining")
+        await console.backend.cancel(key)
+        assert (await console.end(key, step_s=0)).phase is Phase.CANCELLED
+        assert (console.find(Node, "N2").state, console.lab.commands.count("Restart-Computer")) == (NodeState.UP, 0)
+
+
+@simulation
+async def test_a_restart_of_the_console_does_not_replay_an_answer():
+    async with console_after(OFF_OUTSIDE) as console:
+        key = await console.begin(ShutDownNode(console.ids["N2"], restart=True))
+        await console.until(lambda: console.lab.commands.count("Suspend-ClusterNode"))
+        await console.restart()
+        start_outside(console.lab)
+        assert (await console.end(key)).message == say("machines-still-run", node=console.ids["N2"], machines="dc01")
+        assert (console.find(Node, "N2").state, console.lab.commands.count("Restart-Computer")) == (NodeState.UP, 0)
+
+
+@simulation
+async def test_a_call_that_has_waited_passes_the_gate_again(monkeypatch):
+    monkeypatch.setattr(run, "FRESH_FOR", timedelta(0))
+    asked = threading.Event()
+
+    def start_after_the_first_answer(moment, node, steps):
+        if moment == "after" and steps[0][1].get("Part") == ["LocalMachines"] and not asked.is_set():
+            asked.set()
+            start_outside(node.lab)
+
+    async with console_after(EMPTY) as console:
+        console.wire = start_after_the_first_answer
+        task = await console.carry_out(restart(console.ids))
+        assert (task.message.code, console.lab.commands.calls) == ("machines-still-run", [])
+
+
+@simulation
+async def test_a_machine_that_starts_during_the_updates_prevents_the_restart():
+    async with console_after(EMPTY, longest_check_s=0.01) as console:
+        key = await console.begin(PatchNode(console.ids["N2"]))
+        await console.until(lambda: console.lab.nodes["N2"].updates.report)
+        start_outside(console.lab)
+        assert (await console.end(key, 20)).message.code == "machines-still-run"
+        console.lab.advance(600)
+        assert (console.lab.nodes["N2"].service_starts, console.lab.commands.count("Restart-Computer")) == (0, 0)
