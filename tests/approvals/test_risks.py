@@ -3,16 +3,20 @@
 import re
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.admin.bulk import PREFIX
+from clusters.domain.items import Resource
 from clusters.domain.keys import Key
 from clusters.domain.scopes import Scope
+from clusters.domain.states import ResourceState
 from clusters.models import Approval, Claim, Grant, Operation
 from clusters.operations import protecting
 from tests.api.api_client import ApiClient
 from tests.api.conftest import user_with
 from tests.approvals.conftest import HTMX, PAGE, decide, outcome_of, with_hardware
+from tests.web import sample_cluster
 from vms.domain.items import OfflineAction
 from vms.models import VirtualMachine
 
@@ -149,3 +153,11 @@ def test_a_form_says_what_its_answers_interrupt_before_it_requests_them(alice, r
     assert "DC-02: loses memory while running" in warned.text
     assert not Operation.objects.exists()
     assert alice.post(address, fields | hidden(warned, "effects-read")).status_code == 204
+
+
+def test_the_page_of_a_network_warns_of_roles_that_lose_their_address(alice, cluster):
+    address = Resource("ip", "Address", "sofs-01", "ip-address", ResourceState.ONLINE, setting="10.1.0.50")
+    sample_cluster.store(cluster, instead=(address,))
+    summary = f"{reverse('network-changes', args=['ams'])}?network=net-1"
+    assert "an IP address on this network goes offline" in alice.post(summary, {"use": "cluster"}).text
+    assert "goes offline" not in alice.post(summary, {"name": "Clients"}).text

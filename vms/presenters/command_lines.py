@@ -40,8 +40,9 @@ def _settings(
     command: commands.SetMachine | commands.SetOfflineAction | commands.ChangeOutside, state: State, names: Names
 ) -> Iterator[Line]:
     machine, role = state.find(VirtualMachine, command.role), state.find(Role, command.role)
-    is_action = isinstance(command, commands.SetOfflineAction)
-    for name, text in [("offline_action", str(int(command.action)))] if is_action else command.values:
+    if isinstance(command, commands.SetOfflineAction):
+        command = commands.SetMachine(command.role, (("offline_action", str(int(command.action))),))
+    for name, text in command.values:
         setting = BY_NAME[name]
         if machine is None or role is None or name in unknown_settings(machine):
             before = str(values.NOT_READ)

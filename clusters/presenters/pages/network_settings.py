@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
+from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import CLUSTER, Command, SetMigrationNetworks, SetNetwork
 from clusters.domain.items import Interface, Network, Role, key_of
@@ -116,9 +117,10 @@ def summarize(state: State, network: Network, seen: Settings, entered: Settings)
         for name, label in _labels()
         if getattr(seen, name) != getattr(entered, name)
     )
-    refused = next(filter(None, (refusal(state, command) for command in commands(network, seen, entered))), None)
-    reason = sentence(refused, names_of(state)) if refused else ""
-    return Summary(changes, tuple(_slow_networks(state, entered.migration)), reason)
+    wanted, names = commands(network, seen, entered), names_of(state)
+    refused = next(filter(None, (refusal(state, command) for command in wanted)), None)
+    effects = () if refused else (sentence(effect, names) for effect in content_effects(wanted, state))
+    return Summary(changes, (*effects, *_slow_networks(state, entered.migration)), sentence(refused, names))
 
 
 def present_page(
