@@ -7,11 +7,9 @@ from clusters.presenters.words.sentences import Sentences, add
 LOSSES: Sentences = {
     "offline-action-turns-off": lazy("%(names)s: the offline action is Turn off. Data can be lost, as in a power cut."),
     "offline-action-will-turn-off": lazy(
-        "%(names)s: Take offline and Move then act like a power cut. Data can be lost."
+        "%(names)s: Take offline and Move are then like a power cut. Data can be lost."
     ),
-    "stop-action-will-turn-off": lazy(
-        "%(names)s: a shutdown of the host then acts like a power cut. Data can be lost."
-    ),
+    "stop-action-will-turn-off": lazy("%(names)s: a shutdown of the host is then like a power cut. Data can be lost."),
     "running-machine-loses-memory": lazy("%(names)s: loses memory while running. Applications can fail."),
     "running-machine-loses-disk": lazy("%(names)s: loses the disk %(name)s while running. Applications can fail."),
     "running-machine-loses-network": lazy("%(names)s: loses network connections while running."),

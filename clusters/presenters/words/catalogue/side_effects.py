@@ -9,7 +9,7 @@ SIDE_EFFECTS: Sentences = {
     "roles-must-leave": lazy("%(names)s: may be stopped, or moved to another node."),
     "running-role-loses-disk": lazy("%(names)s: loses the disk while running."),
     "roles-lose-address": lazy("%(names)s: an IP address on this network goes offline. Clients lose the connection."),
-    "failure-turns-off": lazy("%(names)s: the failure acts like a power cut. Data can be lost."),
+    "failure-turns-off": lazy("%(names)s: the failure is like a power cut. Data can be lost."),
     "destroying-not-permitted": lazy("Your permissions do not include changes that cannot be undone. %(why)s"),
 }
 
