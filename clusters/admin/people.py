@@ -11,11 +11,11 @@ from django.contrib.auth.forms import AdminPasswordChangeForm, UserChangeForm
 from django.contrib.auth.models import Group, User
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.utils.translation import gettext as _
 
-from clusters.access import administrators, company_accounts
+from clusters.access import administrators, company_accounts, permissions
 from clusters.admin.readonly import BySuperusers, InPlainWords
 from clusters.models import CompanyAccount, GroupGrant, HiddenColumns, RefusedSignIn, SavedQuery, WrongTries
 from clusters.presenters.access.right_words import last_administrator
@@ -98,6 +98,12 @@ class PersonAdmin(BySuperusers, People):
             super().delete_queryset(request, queryset)
 
 
+def _without_hidden_clusters(request: HttpRequest, rows: QuerySet[Any]) -> QuerySet[Any]:
+    """Return the rows of the clusters that the user may read, and those for all clusters."""
+    reads = permissions.audience(request.user).reads
+    return rows if reads is None else rows.filter(Q(cluster=None) | Q(cluster__in=reads))
+
+
 class GroupGrantInline(BySuperusers, Inline):
     """The permissions of a group on clusters."""
 
@@ -105,12 +111,21 @@ class GroupGrantInline(BySuperusers, Inline):
     extra = 1
     autocomplete_fields = ("cluster",)
 
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
+        return _without_hidden_clusters(request, super().get_queryset(request))
+
 
 @admin.register(Group)
 class PeopleGroupAdmin(BySuperusers, GroupAdmin):
     """Groups: which clusters and which administration pages their members may see."""
 
     inlines = (GroupGrantInline,)
+
+    def history_view(self, request: HttpRequest, *args: Any, **options: Any) -> HttpResponse:
+        """Refuse people who may not read all clusters, because the history names the cluster of each permission."""
+        if permissions.audience(request.user).reads is not None:
+            raise PermissionDenied
+        return super().history_view(request, *args, **options)
 
 
 class ConsoleRecords(BySuperusers, InPlainWords):
@@ -166,3 +181,6 @@ class SavedQueryAdmin(ConsoleRecords):
     list_display = ("name", "user", "cluster", "query")
     search_fields = ("name", "user__username")
     list_select_related = ("user", "cluster")
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
+        return _without_hidden_clusters(request, super().get_queryset(request))
