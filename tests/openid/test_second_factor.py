@@ -77,6 +77,17 @@ def test_a_code_confirms_once(google):
     assert ApiToken.objects.count() == 1
 
 
+def test_the_code_of_a_sign_in_confirms_and_the_provider_is_not_offered_later(google):
+    google.signed_in()
+    give_app(anna())
+    browser = google.signed_in()
+    browser.post(reverse("factor"), {"code": code()})
+    assert is_confirmed(browser)
+    make_old(browser)
+    page = browser.get(reverse("token-new")).text
+    assert ('name="confirmation_code"' in page, CONFIRM in page) == (True, False)
+
+
 def test_a_passkey_confirms(google):
     browser, device = google.signed_in(), Device()
     device.add(browser)

@@ -7,6 +7,7 @@ Their people confirm with a second factor, and set up the first one directly aft
 from datetime import UTC, datetime, timedelta
 
 from django.conf import settings
+from django.contrib.auth import SESSION_KEY
 from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
@@ -32,7 +33,8 @@ def remember(request: HttpRequest, provider: OpenIdProvider, identity: Claims, n
     A provider that still knows the browser asks for nothing. That must not replace a confirmation.
     """
     reported = seconds_of(identity, "auth_time")
-    entrance.remember_earlier_proof(request, reported)
+    if SESSION_KEY in request.session:  # otherwise the second factor follows, which is a proof
+        entrance.remember_earlier_proof(request, reported)
     if reported is None:
         request.session[WITHOUT_TIME] = {"provider": provider.pk, "at": int(now.timestamp())}
 

@@ -3,7 +3,6 @@
 import logging
 from typing import cast
 
-from django.contrib.auth import SESSION_KEY
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
 from django.shortcuts import get_object_or_404, render
 from django.utils import timezone
@@ -117,8 +116,7 @@ def _finish_sign_in(
     admission.keep_renewing(provider, user, tokens.refresh, now)
     response = entrance.sign_in(request, user, SignInWay.OPENID, has_second_factor(identity), attempt.next_url)
     sign_out.remember(request, provider, identity)
-    if SESSION_KEY in request.session:
-        sign_in_time.remember(request, provider, identity, now)
+    sign_in_time.remember(request, provider, identity, now)
     request.session.clear_expired()
     return response
 
