@@ -28,11 +28,20 @@ def comparable_group(source: str, identifier: str) -> str:
 def _comparable_part(part: str) -> str:
     """Return one part of a distinguished name. Servers write a comma in a value as `\\,` or as `\\2C`."""
     attribute, equals, value = part.partition("=")
+    escaped = _unescaped(value).replace("\\", "\\\\").replace(",", "\\,")
+    return f"{attribute.strip()}{equals}{escaped}".lower()
+
+
+def first_value(distinguished_name: str) -> str:
+    """Return "Operators" for "CN=Operators,DC=example,DC=org"."""
+    return _unescaped(NAME_PART.findall(distinguished_name)[0].partition("=")[2])
+
+
+def _unescaped(value: str) -> str:
     plain = ESCAPED.sub(
         lambda match: bytes.fromhex(match[1].decode()) if match[1][1:] else match[1], value.strip().encode()
     )
-    escaped = plain.decode(errors="replace").replace("\\", "\\\\").replace(",", "\\,")
-    return f"{attribute.strip()}{equals}{escaped}".lower()
+    return plain.decode(errors="replace")
 
 
 def user_names(wanted: str) -> Iterator[str]:

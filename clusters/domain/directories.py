@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from clusters.domain.company_names import GUID, first_value
+
 SERVER = re.compile(
     r"(?:(?P<scheme>ldaps?)://)?(?P<host>[a-z0-9_][a-z0-9_.-]{0,252}|\[[0-9a-f:.]{2,45}\])(?::(?P<port>[0-9]{1,5}))?/?"
 )
@@ -30,6 +32,7 @@ class Schema:
 
     people: str
     groups: str
+    group_classes: str  # what tells a group from other entries with its name
     name: str
     full_name: str  # the attribute for names with "@"
     identifier: str
@@ -41,6 +44,7 @@ SCHEMAS: Mapping[DirectoryKind, Schema] = {
         people="(objectCategory=person)(objectClass=user)",
         # Only security groups: people can often join distribution groups themselves.
         groups="(&(objectClass=group)(groupType:1.2.840.113556.1.4.803:=2147483648))",
+        group_classes="(objectClass=group)",
         name="sAMAccountName",
         full_name="userPrincipalName",
         identifier="objectGUID",
@@ -49,6 +53,7 @@ SCHEMAS: Mapping[DirectoryKind, Schema] = {
     DirectoryKind.LDAP: Schema(
         people="(|(objectClass=person)(objectClass=posixAccount))",
         groups="(objectClass=*)",
+        group_classes="(|(member=*)(uniqueMember=*)(objectClass=groupOfNames)(objectClass=posixGroup))",
         name="uid",
         full_name="mail",
         identifier="entryUUID",
@@ -109,6 +114,37 @@ def name_filter(schema: Schema, typed: str, domain: str, short_domain: str) -> s
             terms.append((schema.name, own))
     alternatives = "".join(f"({attribute}={escaped(value)})" for attribute, value in terms)
     return f"(&{schema.people}(|{alternatives}))"
+
+
+def identifies_group(text: str) -> bool:
+    """Whether the text is a distinguished name or a GUID. A mapping with any other text never matches."""
+    return bool(GUID.fullmatch(text.strip()) or re.match(r"\s*[A-Za-z][A-Za-z0-9-]*\s*=.+,.+=", text))
+
+
+def identifier_term(kind: DirectoryKind, identifier: str) -> str:
+    """Return the part of a filter that finds the entry with this GUID."""
+    value = _windows_bytes(identifier) if kind == DirectoryKind.ACTIVE_DIRECTORY else identifier
+    return f"({SCHEMAS[kind].identifier}={escaped(value)})"
+
+
+def _windows_bytes(guid: str) -> bytes:
+    """Windows stores the first three parts of a GUID with their lowest byte first."""
+    parts = [bytes.fromhex(part) for part in guid.split("-")]
+    return b"".join([part[::-1] for part in parts[:3]] + parts[3:])
+
+
+def group_filter(kind: DirectoryKind, typed: str, domains: Sequence[str]) -> str:
+    r"""Return the filter for a GUID, "Operators", "EXAMPLE\Operators", or the first part of a distinguished name."""
+    schema = SCHEMAS[kind]
+    if guid := GUID.fullmatch(typed):
+        term = identifier_term(kind, guid[1].lower())
+    elif identifies_group(typed):
+        term = f"({typed.partition('=')[0].strip()}={escaped(first_value(typed))})"
+    else:
+        prefix, _backslash, name = typed.partition("\\")
+        name = escaped(name if name and prefix.lower() in {domain.lower() for domain in domains if domain} else typed)
+        term = f"(|(cn={name})({schema.name}={name}))"
+    return f"(&{schema.groups}{schema.group_classes}{term})"
 
 
 def is_disabled(attributes: Mapping[str, Sequence[str]], now: datetime) -> bool:

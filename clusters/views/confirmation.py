@@ -1,6 +1,7 @@
 """Checks what people enter to confirm that it is them. The tag `confirm_identity` shows the fields."""
 
 from django.contrib.auth.models import User
+from django.core.exceptions import ValidationError
 from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -39,6 +40,8 @@ def password_error(request: HttpRequest) -> str:
         return wait_message(wait.seconds)
     except SourceUnavailable as unavailable:
         return str(unavailable)
+    except ValidationError as refusal:
+        return refusal.messages[0]
     return ""
 
 

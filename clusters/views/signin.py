@@ -11,7 +11,7 @@ from django.conf import settings
 from django.contrib.auth.forms import AuthenticationForm, PasswordChangeForm
 from django.contrib.auth.password_validation import password_validators_help_texts
 from django.contrib.auth.views import LoginView, PasswordChangeDoneView, PasswordChangeView, redirect_to_login
-from django.core.exceptions import ValidationError
+from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.core.signing import BadSignature
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, HttpResponseRedirect
@@ -26,9 +26,11 @@ from clusters.access import company_accounts, passwords, signin, token_lists, to
 from clusters.access.company_accounts import SourceUnavailable
 from clusters.access.signin import SignInWay
 from clusters.access.throttle import Attempt, MustWait
-from clusters.audit.refusals import record_refused_sign_in
+from clusters.domain.directories import DirectoryKind
 from clusters.models import ApiToken
 from clusters.people import entrance, ways
+from clusters.people.directory import configuration
+from clusters.people.directory.backend import record_unidentified
 from clusters.people.factors import passkeys
 from clusters.views.confirmation import wait_message
 from clusters.views.content_policy import allow_also
@@ -70,7 +72,7 @@ class SignInForm(AuthenticationForm):
         except SourceUnavailable as unavailable:
             raise ValidationError(str(unavailable), code=UNAVAILABLE) from unavailable
         except MustWait as wait:
-            record_refused_sign_in(name, "too many wrong passwords")
+            record_unidentified(name, "too many wrong passwords")
             log.warning(
                 "too many wrong passwords from %s: the next attempt is possible in %s s", attempt.address, wait.seconds
             )
@@ -90,6 +92,7 @@ class SignIn(LoginView):
         context |= {
             "buttons": buttons,
             "has_directory": SignInWay.DIRECTORY in company,
+            "names_restrictions": _names_restrictions(context["form"]),
             "offers_passkey": passkeys.any_for_sign_in(),
             "asks_password": not buttons or context["form"].is_bound or "local" in self.request.GET,
         }
@@ -121,6 +124,12 @@ class SignIn(LoginView):
             if error.code == WAIT and error.params:
                 response.status_code, response["Retry-After"] = 429, str(error.params["seconds"])
         return response
+
+
+def _names_restrictions(form: AuthenticationForm) -> bool:
+    """Whether to say what else a domain refuses. Every refused name gets this hint, so it reveals no account."""
+    directory = configuration.current() if form.has_error(NON_FIELD_ERRORS, "invalid_login") else None
+    return directory is not None and directory.kind == DirectoryKind.ACTIVE_DIRECTORY
 
 
 class CheckedPasswordForm(PasswordChangeForm):

@@ -74,12 +74,10 @@ def _connect(page: "Page", server: DirectoryServer, name: str) -> None:
         control = page.locator(f".directory-form [name={field}]")
         control.select_option(value) if field in ("kind", "outage_minutes") else control.fill(value)
     _test(page, name, "Failed")
-    page.get_by_role("button", name="Save").click()
 
 
 def _map(page: "Page", group: str) -> None:
-    page.get_by_role("link", name="Mapped groups").click()
-    page.fill("[name=identifier]", group)
+    page.get_by_role("button", name=f"Save and map… {group}").click()
     page.select_option("[name=group]", label="Night operators")
     page.get_by_role("button", name="Save mapping").click()
     page.get_by_role("link", name="Night operators", exact=True).wait_for()

@@ -7,7 +7,7 @@ from django.contrib.auth.models import Group, User
 from django.test import Client
 from django.urls import reverse
 
-from clusters.models import Directory, DirectoryGroup
+from clusters.models import AuditEntry, Directory, DirectoryGroup
 from clusters.people.directory import worker
 from tests.directories.server import PASSWORD, DirectoryServer
 
@@ -40,6 +40,21 @@ def attempt(name: str, password: str = PASSWORD) -> tuple[Client, str]:
     """Try to sign in. Return the browser and the page that follows."""
     client = Client()
     return client, html.unescape(client.post(reverse("login"), {"username": name, "password": password}).text)
+
+
+def last_refusal() -> tuple[str, str]:
+    """Return the person and the reason of the last refused sign-in."""
+    entry = AuditEntry.objects.filter(event="sign-in-refused").latest("pk")
+    return entry.person, entry.details["reason"]
+
+
+def save_mapping(typed: str) -> tuple[str, str]:
+    """Map a group on the page. Return the stored value or "", and the page that follows."""
+    group = Group.objects.create(name=f"group {Group.objects.count()}")
+    fields = {"identifier": typed, "group": group.pk}
+    page = administrator().post(reverse("mapped-groups", args=["directory-1"]), fields, follow=True).text
+    stored = DirectoryGroup.objects.filter(group=group).first()
+    return stored.identifier if stored else "", html.unescape(page)
 
 
 def user_of(client: Client) -> User | None:

@@ -118,7 +118,7 @@ def test_a_test_sign_in_shows_the_rights_and_changes_nothing(signer, root):
     signer.claims["groups"], signer.gives_refresh_token = ["operators", "<i>"], False
     page = signer.visit(root, address("test", signer), sign_in="")
     assert {"Resulting rights": "good", "Renewal": "warn", "Second factor": "warn"}.items() <= tones(page).items()
-    assert "operators, &lt;i&gt;" in page.text
+    assert all(f'<code translate="no">{group}</code>' in page.text for group in ("operators", "&lt;i&gt;"))
     assert [str(user.pk) for user in User.objects.all()] == [root.session[SESSION_KEY]]
 
 
@@ -169,3 +169,12 @@ def test_people_without_a_mapped_group_learn_nothing_about_addresses(signer, roo
     signer.claims |= {"email": "root@example.org", "groups": ["others"]}
     assert "None of your groups" in signer.visit(client).text
     assert not OpenIdLinkRequest.objects.exists()
+
+
+def test_the_groups_of_a_test_sign_in_can_be_mapped(signer, root):
+    signer.claims["groups"] = ["R&D team"]
+    mapping = reverse("mapped-groups", args=[signer.provider.source])
+    page = signer.visit(root, reverse("openid-test", args=[signer.provider.pk]), sign_in="1").text
+    assert f'href="{mapping}?identifier=R%26D%20team"' in page
+    page = root.get(mapping, {"identifier": "R&D team"}).text
+    assert ('name="identifier" value="R&amp;D team"' in page, '<option value="R&amp;D team">' in page) == (True, True)

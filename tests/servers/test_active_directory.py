@@ -1,16 +1,18 @@
 """Signing in at a real Samba domain controller."""
 
+import re
 from itertools import count
 from types import SimpleNamespace
 from uuid import UUID
 
 import pytest
 
-from clusters.models import CompanyAccount
+from clusters.models import ApiToken, CompanyAccount
 from tests.directories import in_browser, people
 from tests.directories.people import WRONG, attempt, check_everybody, map_group, sign_in, steps, user_of
 from tests.directories.samba import DISABLED, DISTRIBUTION_GROUP, Samba
 from tests.directories.server import BASE, PASSWORD
+from tests.factors.steps import create_token, make_old
 
 pytestmark = pytest.mark.lab
 NUMBERS = count()
@@ -92,6 +94,79 @@ def test_an_expired_password_is_named_only_to_its_owner(samba, anna):
     samba.change(anna.entry, pwdLastSet="0")
     assert "password has expired" in attempt(anna.name)[1]
     assert WRONG in attempt(anna.name, "wrong")[1]
+
+
+def protect(samba, anna):
+    samba.change(f"cn=Protected Users,cn=Users,{BASE}", member=[anna.team])
+
+
+def lock(samba, anna):
+    samba.change(BASE, lockoutThreshold="1")
+    attempt(anna.name, "wrong")
+
+
+def having(**attributes):
+    return lambda samba, anna: samba.change(anna.entry, **attributes)
+
+
+REFUSALS = {
+    # how it comes about; what its owner reads; the audit log; the test of the connection, and its last step
+    "52f": (protect, WRONG, "Protected Users (data 52f)", "member of Protected Users", False),
+    "530": (having(logonHours=bytes(21)), "at this time", "hours of the account (data 530)", "logon hours", True),
+    "531": (having(userWorkstations="PC1"), "certain computers", "computers (data 531)", "certain computers", True),
+    "533": (having(userAccountControl=DISABLED), WRONG, "is disabled", "is disabled", None),
+    "701": (having(accountExpires="130000000000000000"), WRONG, "has expired", "has expired", None),
+    "773": (having(pwdLastSet="0"), "password has expired", "(data 773)", "must change it", False),
+    "775": (lock, WRONG, "locked in the directory (data 775)", "is locked", False),
+    "smart card": (having(userAccountControl="262656"), WRONG, "(data 52e)", "needs a smart card", False),
+}
+
+
+def visible(page):
+    return re.sub(r"<[^>]+>", "", page)
+
+
+@pytest.mark.parametrize("case", REFUSALS)
+def test_administrators_learn_the_cause_of_a_refusal_and_strangers_nothing(samba, anna, case, request):
+    request.addfinalizer(lambda: samba.change(BASE, lockoutThreshold="0"))
+    restrict, sentence, reason, warning, last_step = REFUSALS[case]
+    assert sign_in(anna.name)
+    restrict(samba, anna)
+    browser, page = attempt(f"COMPANY\\{anna.name}")
+    assert (user_of(browser), sentence in page) == (None, True)
+    person, recorded = people.last_refusal()
+    assert (person, reason in recorded) == (anna.name, True), recorded
+    assert visible(attempt(anna.name, "wrong")[1]) == visible(attempt("nobody", "wrong")[1])
+    results, page = steps(samba, person=anna.name, group_base="" if case != "52f" else anna.team)
+    assert (results[-1], warning in page) == (last_step, True)
+
+
+def test_every_refused_name_gets_the_hint_about_protected_users(anna):
+    assert "Protected Users" in attempt("nobody")[1]
+
+
+def test_a_person_who_confirms_learns_that_the_domain_refuses_the_account(samba, anna):
+    browser = attempt(anna.name)[0]
+    protect(samba, anna)
+    make_old(browser)
+    assert "as for members of Protected Users" in create_token(browser, password=PASSWORD).text
+    assert not ApiToken.objects.exists()
+
+
+def test_a_group_is_looked_up_when_it_is_mapped(samba, anna):
+    name = f"Ops, (100%) {anna.name}"
+    entry = samba.add_group(name.replace(",", "\\,"), anna.entry)
+    samba.change(entry, sAMAccountName=f"ops-{anna.name}")
+    for typed in (name, name.upper(), entry, f"COMPANY\\ops-{anna.name}", guid_of(samba, entry).upper()):
+        stored, page = people.save_mapping(typed)
+        assert stored, typed
+        assert "primary group" not in page
+    assert sign_in(anna.name).groups.count() == 6
+    mail = samba.add_group(f"Mail of {anna.name}", anna.entry, kind=DISTRIBUTION_GROUP)
+    for typed in (mail, f"Mail of {anna.name}", anna.name, f"OTHER\\ops-{anna.name}", "*"):
+        stored, page = people.save_mapping(typed)
+        assert (stored, "no such group" in page) == ("", True), typed
+    assert "primary group of some people" in people.save_mapping("Domain Users")[1]
 
 
 def test_the_test_shows_each_step(samba, anna):

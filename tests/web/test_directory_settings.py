@@ -10,9 +10,19 @@ from django.urls import reverse
 
 from clusters.access import signin
 from clusters.domain import directories
+from clusters.domain.directory_refusals import AFTER_RIGHT_PASSWORD, Refusal, refusal_of
 from clusters.models import CompanyAccount, Directory
 from clusters.people.directory import configuration, connection_test, status
-from tests.directories.people import LOCAL_PASSWORD, administrator, attempt, check_everybody, sign_in
+from tests.directories.people import (
+    LOCAL_PASSWORD,
+    administrator,
+    attempt,
+    check_everybody,
+    last_refusal,
+    map_group,
+    save_mapping,
+    sign_in,
+)
 from tests.winlab.server import certificates
 
 pytestmark = pytest.mark.django_db
@@ -47,6 +57,54 @@ def test_a_package_that_was_lost_counts_as_a_directory_that_is_down():
     assert sign_in("admin", LOCAL_PASSWORD)
     check_everybody()
     assert "is not installed" in administrator().get(reverse("access-sign-in")).text
+
+
+def test_while_the_directory_is_down_only_groups_that_can_match_are_mapped():
+    save()
+    stored, page = save_mapping("Cluster Ops")
+    assert (stored, "cannot look up this name" in page) == ("", True)
+    for typed in ("CN=Cluster Ops,DC=example,DC=org", "{0f8fad5b-d9cb-469f-a165-70867728950e}"):
+        stored, page = save_mapping(typed)
+        assert (stored, "could not look up the group" in page, "plain name" in page) == (typed, True, False)
+
+
+def test_a_stored_plain_name_is_marked():
+    save()
+    map_group("Cluster Ops")
+    assert "plain name gives no access" in administrator().get(reverse("mapped-groups", args=["directory-1"])).text
+
+
+def test_while_the_directory_is_down_no_account_is_blamed_for_a_typed_name():
+    save()
+    account = {"source": "openid-1", "identifier": "1", "checked_at": NOW}
+    CompanyAccount.objects.create(user=User.objects.create_user("ivo"), **account)
+    attempt("ivo")
+    assert last_refusal() == ("", "the directory does not respond, entered name: ivo")
+    attempt("my password")
+    assert last_refusal() == ("", "the directory does not respond")
+
+
+@pytest.mark.parametrize(
+    ("code", "refusal", "is_told"),
+    [
+        ("525", Refusal.UNKNOWN_PERSON, False),
+        ("52e", Refusal.WRONG_PASSWORD, False),
+        ("52F", Refusal.RESTRICTED, False),
+        ("530", Refusal.HOURS, True),
+        ("531", Refusal.WORKSTATION, True),
+        ("532", Refusal.PASSWORD_EXPIRED, True),
+        ("533", Refusal.DISABLED, False),
+        ("568", Refusal.TOO_MANY_GROUPS, False),
+        ("569", Refusal.NO_LOGON_RIGHT, False),
+        ("701", Refusal.DISABLED, False),
+        ("773", Refusal.PASSWORD_EXPIRED, True),
+        ("775", Refusal.LOCKED, False),
+        ("5320", Refusal.OTHER, False),
+    ],
+)
+def test_the_codes_of_active_directory(code, refusal, is_told):
+    answer = f"80090308: LdapErr: DSID-0C0903A9, comment: AcceptSecurityContext error, data {code}, v1db1"
+    assert (refusal_of(answer), refusal in AFTER_RIGHT_PASSWORD) == ((refusal, code.lower()), is_told)
 
 
 def test_ordinary_spellings_are_accepted():

@@ -1,7 +1,6 @@
 """Checks passwords at the directory, after Django has tried the local ones."""
 
 import logging
-import re
 from typing import Any
 
 from django.contrib.auth.backends import BaseBackend
@@ -11,18 +10,31 @@ from django.db import connection as database
 from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
 from django.views.decorators.debug import sensitive_variables
 
 from clusters.access.company_accounts import NoMappedGroup, SourceUnavailable
 from clusters.audit.origin import working_as
 from clusters.audit.refusals import record_refused_sign_in
 from clusters.domain.audit_events import Way
+from clusters.domain.directory_refusals import AFTER_RIGHT_PASSWORD, Refusal, refusal_of
 from clusters.models import CompanyAccount, Directory
 from clusters.people.directory import accounts, configuration, searches
 from clusters.people.directory.connection import connect
 from clusters.people.directory.problems import DirectoryError
 
-PASSWORD_EXPIRED = re.compile(r"\bdata (532|773)\b")  # Active Directory says this only if the password is right
+SENTENCES = {
+    Refusal.PASSWORD_EXPIRED: lazy("Your company password has expired. Change it, then sign in again."),
+    Refusal.HOURS: lazy("Your company account may not sign in at this time. Ask an administrator of the domain."),
+    Refusal.WORKSTATION: lazy(
+        "Your company account may sign in only at certain computers. Ask an administrator of the domain."
+    ),
+    Refusal.LOCKED: lazy("Your company account is locked. Try again later, or ask an administrator of the domain."),
+    Refusal.RESTRICTED: lazy(
+        "The domain accepts no password of your account here, as for members of Protected Users. Ask an administrator "
+        "of the console."
+    ),
+}
 
 log = logging.getLogger(__name__)
 
@@ -36,26 +48,19 @@ class DirectoryBackend(BaseBackend):
     ) -> User | None:
         """Return the user, or None for a wrong name or password. Raises SourceUnavailable.
 
-        At a sign-in, raises ValidationError with the reason if the password is right but does not give access.
+        Raises ValidationError with the reason of another refusal, if the password is right or the person is signed in.
         """
         directory = configuration.current()
-        if directory is None or not username or not password:
-            return None
-        # Passwords of local accounts never go to the directory, and wrong ones are counted also while it is down.
-        if User.objects.filter(username=username, company_account=None).exists():
+        if directory is None or not username or not password or not _goes_to_directory(username):
             return None
         confirming = _signed_in_account(request, directory, username)
         try:
             return _check(directory, username, password, confirming)
         except DirectoryError as error:
             log.warning("the directory cannot check a password: %s", error)
-            record_refused_sign_in(username, "the directory does not respond")
+            (record_refused_sign_in if confirming else record_unidentified)(username, "the directory does not respond")
             text = _("The directory does not respond, so your password could not be checked. Try again later.")
             raise SourceUnavailable(text) from error
-        except ValidationError:
-            if confirming:
-                return None
-            raise
 
 
 def _signed_in_account(request: HttpRequest | None, directory: Directory, name: str) -> CompanyAccount | None:
@@ -78,14 +83,17 @@ def _check(directory: Directory, name: str, password: str, confirming: CompanyAc
             people = searches.by_name(connection, directory, name, now)
         if len(people) > 1:
             log.warning("sign-in refused: one name fits %s", [person.distinguished_name for person in people[:5]])
+            record_refused_sign_in("", f"the name fits {len(people)} people of the directory")
+        elif people and people[0].is_disabled:
+            _record_refusal(directory, people[0], Refusal.DISABLED)
+        elif not people and not confirming:
+            record_unidentified(name, "the directory does not know the name")
         if len(people) != 1 or people[0].is_disabled:
             return None
         groups = searches.groups_of(connection, directory, people[0])
-        refusal = connection.refusal(people[0].distinguished_name, password)  # last: it ends the search account's use
-    if PASSWORD_EXPIRED.search(refusal):
-        _record_refusal(directory, people[0], "the password has expired in the directory")
-        raise ValidationError(_("Your company password has expired. Change it, then sign in again."))
-    if refusal:
+        answer = connection.refusal(people[0].distinguished_name, password)  # last: it ends the search account's use
+    if answer:
+        _report(directory, people[0], answer, confirming is not None)
         return None
     try:
         with working_as(Way.DIRECTORY):
@@ -94,11 +102,41 @@ def _check(directory: Directory, name: str, password: str, confirming: CompanyAc
         _record_refusal(directory, people[0], "no mapped group")
         text = _("None of your groups has access to this console. Ask an administrator of the console for access.")
         raise ValidationError(text) from error
+    if not user.is_active:
+        _record_refusal(directory, people[0], "the account is disabled in the console")
     return user if user.is_active else None
 
 
+def _report(directory: Directory, person: searches.Person, answer: str, is_signed_in: bool) -> None:
+    """Record why the directory has refused. Raises ValidationError if the person may learn it."""
+    refusal, code = refusal_of(answer)
+    _record_refusal(directory, person, f"{refusal} (data {code})" if code else refusal)
+    if refusal is not Refusal.WRONG_PASSWORD and code:
+        log.warning("the directory refuses %r: %s (data %s)", person.distinguished_name, refusal, code)
+    if refusal in SENTENCES and (is_signed_in or refusal in AFTER_RIGHT_PASSWORD):
+        raise ValidationError(SENTENCES[refusal])
+
+
 def _record_refusal(directory: Directory, person: searches.Person, reason: str) -> None:
-    """Record it for the person's own account, because a local account can have the same name."""
+    """Record it for the person's own account, because another account can have the typed name."""
     accounts_here = CompanyAccount.objects.filter(source=directory.source, identifier=person.identifier)
     name = accounts_here.values_list("user__username", flat=True).first() or ""
     record_refused_sign_in(name, f"{reason}: {person.distinguished_name}")
+
+
+def record_unidentified(typed: str, reason: str) -> None:
+    """Record a refused password for which the directory has named no person.
+
+    The account with the typed name may be that of somebody else, so it is only mentioned.
+    """
+    if not _goes_to_directory(typed) or configuration.current() is None:
+        record_refused_sign_in(typed, reason)
+    elif User.objects.filter(username__iexact=typed).exists():  # other texts may be passwords
+        record_refused_sign_in("", f"{reason}, entered name: {typed}")
+    else:
+        record_refused_sign_in("", reason)
+
+
+def _goes_to_directory(name: str) -> bool:
+    """Passwords of local accounts never do, so wrong ones are counted also while the directory is down."""
+    return not User.objects.filter(username=name, company_account=None).exists()

@@ -92,6 +92,17 @@ class Connection:
         """Return the matching entries below the base."""
         return self._search(base, self._ldap.SCOPE_SUBTREE, query, attributes)
 
+    def has_entry(self, base: str, query: str) -> bool:
+        """Whether an entry below the base matches, also if more do than the server would return."""
+        with directory_errors(base):
+            try:
+                results = self.raw.search_ext_s(
+                    base, self._ldap.SCOPE_SUBTREE, query, ["objectClass"], sizelimit=1, timeout=LIMIT_SECONDS
+                )
+            except self._ldap.SIZELIMIT_EXCEEDED:
+                return True
+        return any(name is not None for name, _entry in results)
+
     def read(self, name: str, attributes: Sequence[str] = ("objectClass",)) -> dict[str, list[bytes]]:
         """Return attributes of one entry."""
         entries = self._search(name, self._ldap.SCOPE_BASE, "(objectClass=*)", attributes)

@@ -14,7 +14,7 @@ from django.views.decorators.debug import sensitive_variables
 from clusters.access import company_accounts, given_rights
 from clusters.domain.directories import Server, parse_server
 from clusters.models import CompanyAccount, Directory
-from clusters.people.directory import accounts, certificates, searches
+from clusters.people.directory import accounts, certificates, restrictions, searches
 from clusters.people.directory.connection import LIMIT_SECONDS, Connection
 from clusters.people.directory.problems import DirectoryError, Problem, explanation
 from clusters.people.directory.searches import Person
@@ -42,6 +42,7 @@ class Step:
     text: str = ""
     lines: tuple[str, ...] = ()
     groups: tuple[tuple[str, list[str]], ...] = ()
+    warnings: tuple[str, ...] = ()
 
     @property
     def title(self) -> str:
@@ -58,6 +59,8 @@ class Step:
     def mark(self) -> StateMark:
         if self.passed is None:
             return StateMark("off", "calm", _("Not tested"))
+        if self.passed and self.warnings:
+            return StateMark("warn", "warn", _("Warning"))
         return StateMark("good", "good", _("Passed")) if self.passed else StateMark("crit", "crit", _("Failed"))
 
 
@@ -116,11 +119,15 @@ def _person_steps(connection: Connection, directory: Directory, name: str, now: 
     text = _("One person has this name.")
     if User.objects.filter(username=name, company_account=None).exists():
         text = _("A local account has this name, too. This person must add the domain to the name when signing in.")
-    yield Step(StepName.PERSON, True, text, found)
+    own = restrictions.of(connection, directory, people[0])
+    yield Step(StepName.PERSON, True, text, found, warnings=own.obstacles + own.limits)
     groups = searches.groups_of(connection, directory, people[0])
     text = ngettext("Member of %(count)s group.", "Member of %(count)s groups.", len(groups)) % {"count": len(groups)}
     yield Step(StepName.GROUPS, bool(groups), text, tuple(sorted(groups)))
-    yield _rights_step(directory, people[0], accounts.mappable(groups), now)
+    if own.obstacles:
+        yield Step(StepName.RIGHTS, False, _("This person cannot sign in, because the domain refuses the password."))
+    else:
+        yield _rights_step(directory, people[0], accounts.mappable(groups), now)
 
 
 def _person_refusal(people: list[Person]) -> str:

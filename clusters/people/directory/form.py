@@ -156,6 +156,12 @@ class DirectoryForm(forms.Form):
             )
         return values
 
+    def is_saved(self) -> bool:
+        """Whether the valid form has the stored settings."""
+        values, stored = self.cleaned_data, self._stored
+        is_same = stored is not None and all(values[name] == getattr(stored, name) for name in SETTINGS)
+        return is_same and not values["search_password"]
+
     def directory(self) -> Directory:
         """Return the entered settings, without storing them."""
         return Directory(**{name: self.cleaned_data[name] for name in SETTINGS})

@@ -33,9 +33,8 @@ def by_name(connection: Connection, directory: Directory, typed: str, now: datet
 
 def by_identifier(connection: Connection, directory: Directory, identifier: str, now: datetime) -> list[Person]:
     """Return the person with this identifier, if the person is still below the search base."""
-    schema = _schema(directory)
-    value = UUID(identifier).bytes_le if directory.kind == DirectoryKind.ACTIVE_DIRECTORY else identifier
-    return _people(connection, directory, f"(&{schema.people}({schema.identifier}={escaped(value)}))", now)
+    term = directories.identifier_term(DirectoryKind(directory.kind), identifier)
+    return _people(connection, directory, f"(&{_schema(directory).people}{term})", now)
 
 
 def groups_of(connection: Connection, directory: Directory, person: Person) -> dict[str, str]:
@@ -50,6 +49,23 @@ def groups_of(connection: Connection, directory: Directory, person: Person) -> d
     with directory_errors(base):
         groups = [group for kind in kinds for group in kind.user_groups(member, search)]
     return {name: _identifier(directory, entry.get(schema.identifier, [b""])[0]) for name, entry in groups}
+
+
+def groups_named(connection: Connection, directory: Directory, typed: str) -> list[str]:
+    """Return the distinguished names of the groups with this name or GUID that can give access."""
+    domains = (directories.domain_of(directory.base), _short_domain(connection, directory)) if "\\" in typed else ()
+    query = directories.group_filter(DirectoryKind(directory.kind), typed, domains)
+    return [name for name, _entry in connection.search(directory.group_base or directory.base, query, ("objectClass",))]
+
+
+def is_primary_group(connection: Connection, directory: Directory, group: str) -> bool:
+    """Whether the group is the primary group of somebody, who is then not listed as its member."""
+    entry = connection.read(group, ("objectSid", "gidNumber"))
+    if directory.kind == DirectoryKind.ACTIVE_DIRECTORY:
+        terms = [f"(primaryGroupID={int.from_bytes(sid[-4:], 'little')})" for sid in entry.get("objectsid", ())]
+    else:
+        terms = [f"(gidNumber={escaped(number)})" for number in entry.get("gidnumber", ())]
+    return any(connection.has_entry(directory.base, f"(&{_schema(directory).people}{term})") for term in terms)
 
 
 @dataclass(frozen=True, slots=True)

@@ -28,12 +28,13 @@ Tone = Literal["good", "warn", "crit"]
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One line of a test. `detail` is what the provider sent."""
+    """One line of a test. `detail` is what the provider sent, and `groups` are values that can be mapped."""
 
     title: str
     tone: Tone
     text: str
     detail: str = ""
+    groups: tuple[str, ...] = ()
 
 
 def failed(title: str, refusal: NotConfirmed) -> Step:
@@ -83,7 +84,7 @@ def sign_in_steps(request: HttpRequest, provider: OpenIdProvider, attempt: attem
     except NotConfirmed as refusal:
         yield failed(title, refusal)
         return
-    yield Step(title, "good", _("The groups claim contains these values."), ", ".join(groups) or "-")
+    yield Step(title, "good", _("The groups claim contains these values."), "" if groups else "-", groups)
     yield _rights_step(provider, groups)
     renews = _("The provider gives a refresh token. The console checks people every 15 minutes.")
     yield _either(_("Renewal"), bool(tokens.refresh), renews, str(SENTENCES[Problem.NO_RENEWAL]))

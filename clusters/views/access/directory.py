@@ -5,7 +5,7 @@ from typing import Any
 
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import path
+from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters, sensitive_variables
@@ -14,23 +14,33 @@ from django.views.decorators.http import require_http_methods
 from clusters.access import signin
 from clusters.models import CompanyAccount, Directory, DirectoryGroup
 from clusters.people.directory import configuration, connection_test, status
+from clusters.people.directory.connection_test import StepName
 from clusters.people.directory.form import DirectoryForm
 from clusters.people.directory.problems import DirectoryError, explanation
 from clusters.views.access.frame import identity_error, manages_access, render_access_page
+from clusters.views.access.mapped_groups import suggest
 from clusters.views.frame import UserRequest
+
+SOURCE = Directory(pk=Directory.ONLY_ID).source
 
 
 @manages_access
 @require_http_methods(["GET", "HEAD", "POST"])
 @sensitive_post_parameters()
 def page(request: UserRequest) -> HttpResponse:
-    """Show the settings. A POST with "test" tries the entered ones without storing them; any other stores them."""
+    """Show the settings. A POST with "test" tries the entered ones without storing them; any other stores them.
+
+    With "map", the page for mapping that group follows.
+    """
     stored = configuration.current()
     if request.method != "POST" or not configuration.is_installed():
         return _render(request, stored, DirectoryForm(None, stored))
     form = DirectoryForm(request.POST, stored)
     if "test" in request.POST:
-        result = {"form": form, "tested": True, "results": _test(form)}
+        results = _test(form)
+        steps = (step for steps in results.values() for step in steps if step.name is StepName.GROUPS)
+        suggest(request, SOURCE, (group for step in steps for group in step.lines))
+        result = {"form": form, "tested": True, "results": results, "saved": results and form.is_saved() and stored}
         if request.htmx:  # only the result, so that the entered password stays in its field
             return render(request, "access/directory/_test.html", result)
         return _render(request, stored, form, result)
@@ -39,6 +49,8 @@ def page(request: UserRequest) -> HttpResponse:
     if error := identity_error(request):
         return _render(request, stored, form, {"confirmation_errors": [error]}, 422)
     configuration.save(form.directory(), form.cleaned_data["search_password"], request.user)
+    if group := request.POST.get("map"):
+        return redirect(reverse("mapped-groups", args=[SOURCE], query={"identifier": group}))
     return redirect("directory")
 
 

@@ -1,6 +1,6 @@
 """The editor of the mapped groups of one directory, provider or proxy. Only an administrator creates a group here."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django import forms
@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
@@ -18,13 +19,16 @@ from django.views.decorators.http import require_http_methods
 from clusters.access import company_accounts, given_rights, signin
 from clusters.access.rights_overview import is_member
 from clusters.domain.company_names import comparable_group
+from clusters.domain.directories import identifies_group
 from clusters.models import CompanyAccount, DirectoryGroup
+from clusters.people.directory import configuration, group_lookup
 from clusters.presenters.access.right_words import right_text, some_of
 from clusters.views.access.frame import identity_error, manages_access, render_access_page
 from clusters.views.access.sources import source_names
 from clusters.views.frame import UserRequest
 
 MAX_SUGGESTIONS = 500
+TESTED = "tested_groups"  # in the session: by source, the groups that tests have shown
 
 
 class MappingForm(forms.Form):
@@ -39,7 +43,19 @@ class MappingForm(forms.Form):
         initial = {"identifier": mapping.identifier, "group": mapping.group_id}
         super().__init__(data, initial={**initial, "makes_superuser": mapping.makes_superuser})
         self.mapping = mapping
+        self.caution: group_lookup.Caution | None = None
         self.fields["group"].widget.attrs["class"] = "input"
+
+    def clean_identifier(self) -> str:
+        """Look up a group of the directory. The mapping of a deleted one can be changed. Raises ValidationError."""
+        typed: str = self.cleaned_data["identifier"]
+        directory = configuration.current()
+        is_kept = self.mapping.pk and typed == self.mapping.identifier and identifies_group(typed)
+        if directory is None or directory.source != self.mapping.source or is_kept:
+            return typed
+        found = group_lookup.find(directory, typed)
+        self.caution = found.caution
+        return found.identifier
 
     def clean(self) -> None:
         """Refuse a second group with the same name, and a mapping that exists. Raises ValidationError."""
@@ -74,24 +90,29 @@ class MappingForm(forms.Form):
 def page(request: UserRequest, source: str, number: int | None = None) -> HttpResponse:
     """Show the mapped groups, and add or change one."""
     name = _name_of(source)
-    mapping = DirectoryGroup(source=source) if number is None else _stored(source, number)
+    proposed = request.GET.get("identifier", "")
+    mapping = DirectoryGroup(source=source, identifier=proposed) if number is None else _stored(source, number)
     form = MappingForm(request.POST if request.method == "POST" else None, mapping)
     if form.is_valid() and (error := identity_error(request)):
         form.add_error(None, error)
     if form.is_valid():
         form.save()
         company_accounts.apply_mappings(source, timezone.now())
-        return redirect("mapped-groups", source)
+        return redirect(reverse("mapped-groups", args=[source], query={"note": form.caution} if form.caution else None))
     accounts = list(CompanyAccount.objects.filter(source=source, removed_at=None))
     mappings = DirectoryGroup.objects.filter(source=source).select_related("group").order_by("identifier", "pk")
+    known = {group for account in accounts for group in account.source_groups}
+    tested = request.session.get(TESTED, {}).get(source, [])
+    kind = source.partition("-")[0]
     content = {
         "source": source,
         "source_name": name,
-        "kind": source.partition("-")[0],
+        "kind": kind,
+        "unmatched": [own.pk for own in mappings if kind == "directory" and not identifies_group(own.identifier)],
         "form": form,
         "is_new": number is None,
         "lines": [(own, sum(is_member(account, own) for account in accounts), _rights(own.group)) for own in mappings],
-        "suggestions": sorted({group for account in accounts for group in account.source_groups})[:MAX_SUGGESTIONS],
+        "suggestions": list(dict.fromkeys((*tested, *sorted(known))))[:MAX_SUGGESTIONS],
         "needs_password": signin.is_password_entry_old(request),
     }
     status = 422 if form.is_bound else 200
@@ -121,6 +142,13 @@ def remove(request: UserRequest, source: str, number: int) -> HttpResponse:
     }
     title, status = _("Remove mapping"), 422 if error else 200
     return render_access_page(request, "access/removemapping.html", "sign-in", title, content, status)
+
+
+def suggest(request: UserRequest, source: str, groups: Iterable[str]) -> None:
+    """Keep the groups that a test has shown, to suggest them in this session."""
+    tested = request.session.get(TESTED, {})
+    names = list(dict.fromkeys((*groups, *tested.get(source, ()))))[:MAX_SUGGESTIONS]
+    request.session[TESTED] = {**tested, source: names}
 
 
 def _name_of(source: str) -> str:

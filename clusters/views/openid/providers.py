@@ -20,6 +20,7 @@ from clusters.people.openid.diagnosis import Step
 from clusters.people.openid.provider_form import NameForm, ProviderForm
 from clusters.people.openid.sentences import SENTENCES
 from clusters.views.access.frame import manages_access, render_access_page
+from clusters.views.access.mapped_groups import suggest
 from clusters.views.confirmation import password_error
 from clusters.views.frame import UserRequest
 
@@ -73,7 +74,9 @@ def run_test(request: UserRequest, number: int) -> HttpResponse:
 @manages_access
 def show_test_sign_in(request: UserRequest, provider: OpenIdProvider, attempt: Attempt) -> HttpResponse:
     """Show what the provider has sent. The superuser stays signed in as before."""
-    return _settings_page(request, provider, diagnosis.sign_in_steps(request, provider, attempt))
+    steps = list(diagnosis.sign_in_steps(request, provider, attempt))
+    suggest(request, provider.source, (group for step in steps for group in step.groups))
+    return _settings_page(request, provider, steps)
 
 
 @shows_form
