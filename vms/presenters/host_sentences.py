@@ -108,6 +108,9 @@ REFUSALS = {
 }
 
 KEPT_FILES = {
+    "needed-files-stay": lazy(
+        "Files that another virtual machine needs are kept. While a node does not respond, all files are kept."
+    ),
     "file-is-needed": lazy("%(file)s was not deleted, because it is needed by: %(machines)s."),
     "files-kept-for-nodes": lazy(
         "These files were not deleted: %(files)s. Other virtual machines may need them, and these nodes did not "

@@ -7,6 +7,7 @@ from functools import partial
 import pytest
 
 from clusters.backends.pacemaker.backend import Pacemaker
+from clusters.backends.simulator.copies.from_state import engine_from_state
 from clusters.backends.ssh.transport import Finished
 from clusters.domain import protections
 from clusters.domain.actions.definition import ActionContext
@@ -20,8 +21,10 @@ from tests.backends.libvirt.test_offers import definition, storage
 from tests.backends.pacemaker.recordings import NODES
 from vms.backends.libvirt.backend import Libvirt
 from vms.backends.libvirt.storage import Storage
+from vms.backends.simulated import VIRTUAL_MACHINES
+from vms.domain.actions.effects import deletion_effects
 from vms.domain.actions.storage import evacuation_effects
-from vms.domain.commands import DeleteMachine, SetMachine
+from vms.domain.commands import DeleteMachine, EvacuateVolume, SetMachine
 from vms.domain.conditions import volume_has_machines
 from vms.domain.hardware import NewDisk
 from vms.domain.items import StoredFile, UnclusteredMachine, VirtualMachine
@@ -109,6 +112,21 @@ async def test_after_a_restart_without_the_volume_machines_may_have_files_everyw
     assert state.find(VirtualMachine, "vm1").disks
     known = unread.with_changes([(key_of(vm), vm) for vm in state.all(VirtualMachine)])
     assert not [one.field for one in differences(unread, known) if not one.is_unread]
+
+
+async def test_the_dialog_of_a_deletion_says_what_is_unknown_and_what_stays(cluster):
+    cluster.mount_on(())
+    effects = deletion_effects(await cluster.observe(), Key("role", "vm1"))
+    assert [effect.code for effect in effects] == ["machine-is-deleted", "deletes-unread-disks", "needed-files-stay"]
+
+
+async def test_a_copy_does_not_report_a_volume_as_empty_while_disks_are_unknown(cluster):
+    await cluster.observe()
+    cluster.answer = lambda argv, stdin: finished("<domain>") if argv[-1].endswith(".xml") else storage(argv, stdin)
+    copy = engine_from_state(await cluster.observe(), cluster.now, VIRTUAL_MACHINES)
+    assert not any(vm.is_hardware_known for vm in copy.facts.all(VirtualMachine))
+    copy.submit("evacuate", EvacuateVolume("storage"))
+    assert copy.tasks["evacuate"].message.code == "evacuation-incomplete"
 
 
 async def test_a_damaged_definition_makes_the_disks_unknown(cluster):

@@ -79,4 +79,6 @@ def deletion_effects(state: State, key: Key) -> tuple[Message, ...]:
     checkpoints = (say("deletes-checkpoints", count=count),) if count else ()
     if machine and not machine.is_hardware_known:
         files = (say("deletes-unread-disks"),)
-    return say("machine-is-deleted"), *files, *checkpoints, *([say("shared-disks-stay")] if is_windows else ())
+    kept = [say("shared-disks-stay")] if is_windows else []
+    kept += [say("needed-files-stay")] if Trait.MACHINE_FILES in state.cluster.traits else []
+    return say("machine-is-deleted"), *files, *checkpoints, *kept
