@@ -203,7 +203,10 @@ STORAGE = {
     ),
     "witness-disk-stays": lazy("The disk is the witness. Choose another witness first."),
     "unshare-disk-first": lazy("The disk is a Cluster Shared Volume. Remove it from Cluster Shared Volumes first."),
-    "disk-has-machines": lazy("The disk contains files of virtual machines (%(machines)s). Move their storage first."),
+    "disk-has-machines": lazy(
+        "These virtual machines have files on the disk, or their disks are unknown: %(machines)s. Move their "
+        "storage first."
+    ),
     "disk-not-on-all-nodes": lazy("These nodes cannot reach the disk: %(nodes)s. Restore their storage paths first."),
     "disk-has-not-failed": lazy("Only a disk that has failed can be replaced."),
     "replacement-too-small": lazy("The new disk must have at least %(size_mb)s."),
