@@ -76,22 +76,23 @@ KEPT = (
         "clusters",
         "Cluster Copy Credential Secret Directory OpenIdProvider ApprovalRule Protection AlertAddress "
         "AlertAddress_clusters AlertRule QuietHours AcceptedLoss Wall Wall_clusters MaskedNumber HiddenColumns "
-        "SavedQuery",
+        "SavedQuery GeneralApprovalRule",
     ),
     Kept(
         OBSERVED,
         "clusters",
         "ClusterInfo Limits ActiveFault Node Network Interface Role Resource GroupSet AffinityRule Disk "
-        "UnclusteredDisk StoragePool VolumeAccess Witness Source Gauge Incident",
+        "UnclusteredDisk StoragePool VolumeAccess Witness Source Gauge Incident UnconfirmedRole",
     ),
     Kept(OBSERVED, "vms", "VirtualMachine GuestService StoredFile UnclusteredMachine HostOffer"),
     Kept(
         "They only describe the past",
         "clusters",
-        "Change ChangeCount Transition LogEntry StoredState Outage Sample Total RefusedSignIn RefusalCount",
+        "Change ChangeCount Transition LogEntry StoredState Outage Sample Total RefusedSignIn RefusalCount EndedRole",
     ),
     Kept("They only describe the past", "admin", "LogEntry"),
     Kept("Their work runs on a simulation, never on the cluster", "clusters", "DrillRun NightlyDrill Recording"),
+    Kept("Revoking a refresh token twice changes nothing", "clusters", "OpenIdRevocation"),
     Kept("The counters run out by themselves", "clusters", "WrongTries"),
     Kept("`clusters.audit.restoring` adds the newer entries", "clusters", "AuditEntry AuditChain"),
     Kept("Receivers recognise an entry that arrives twice by its number", "clusters", "AuditReceiver"),

@@ -25,7 +25,7 @@ def not_confirmed(row: PatchingRun) -> Message:
         return NOTHING
     is_removed = CompanyAccount.objects.filter(user=user, disabled_by_removal=True).exists()
     provider = _provider_of(user) if is_removed else ""
-    return say(NOT_CONFIRMED, user=user.get_username(), provider=provider) if provider else NOTHING
+    return say("patching-user-not-confirmed", user=user.get_username(), provider=provider) if provider else NOTHING
 
 
 def warning(user: User) -> Message:

@@ -32,6 +32,14 @@ class ClusterApi:
             while not self.send(f"operations/{operation['id']}?wait=30")["ended"]:
                 assert time.monotonic() < end, "the clock was not set"
 
+    def lose_node(self, name: str) -> None:
+        """Cut the power of a simulated node, and return when the console shows it as down."""
+        self.send("actions/break-power", {"objects": [name]})
+        end = time.monotonic() + MAX_SECONDS
+        while self.send(f"nodes/{name}")["state"] != "down":
+            assert time.monotonic() < end, "the node did not fail"
+            time.sleep(0.1)
+
     def owners(self) -> dict[str, tuple[str, str]]:
         """Return the node and the state of each machine."""
         return {machine["name"]: (machine["owner_name"], machine["power"]) for machine in self.items("machines")}

@@ -2,12 +2,11 @@
 
 import json
 import sys
-import time
 from functools import partial
 
 import pytest
 
-from tests.clients.ansible_collection.cluster_api import MAX_SECONDS, ClusterApi
+from tests.clients.ansible_collection.cluster_api import ClusterApi
 from tests.source_code import ROOT
 
 pytestmark = pytest.mark.clients
@@ -15,8 +14,7 @@ pytestmark = pytest.mark.clients
 BREAK_POWER = """
 import os, sys
 from tests.clients.ansible_collection.cluster_api import ClusterApi
-from tests.clients.ansible_collection.test_refusals import lose_node
-lose_node(ClusterApi(os.environ["CCON_URL"], os.environ["CCON_TOKEN"], sys.argv[1]))
+ClusterApi(os.environ["CCON_URL"], os.environ["CCON_TOKEN"], sys.argv[1]).lose_node("HV03")
 """
 
 
@@ -34,14 +32,6 @@ def three(served, add_cluster):
     api.set_clock(0)
 
 
-def lose_node(cluster):
-    cluster.send("actions/break-power", {"objects": ["HV03"]})
-    end = time.monotonic() + MAX_SECONDS
-    while cluster.send("nodes/HV03")["state"] != "down":
-        assert time.monotonic() < end, "the node did not fail"
-        time.sleep(0.1)
-
-
 def patch(ansible, cluster, *arguments, **variables):
     variables = json.dumps({"patch_cluster": cluster.id, "patch_restart": True, **variables})
     inventory = ansible.inventory(cluster.id, nodes=True)
@@ -55,7 +45,7 @@ def by_playbook(cluster):
 
 
 def test_the_playbook_touches_no_node_that_the_quorum_needs_unless_it_is_forced(ansible, three):
-    lose_node(three)
+    three.lose_node("HV03")
     done = patch(ansible, three)
     assert done.returncode != 0
     assert "Without HV01, the cluster would lose its quorum." in done.stdout
@@ -75,7 +65,7 @@ def test_the_playbook_does_not_restart_a_node_if_another_one_fails_during_its_up
 
 
 def test_the_module_refuses_unless_the_task_says_otherwise(ansible, three, served):
-    lose_node(three)
+    three.lose_node("HV03")
     drain = partial(ansible.module, "node_drained", cluster=three.id, name="HV01")
     for refused in (drain(check=True, token=served.read_token), drain(), drain(ignore_refusals=["another-code"])):
         assert (refused["failed"], refused["changed"], refused["code"]) == (True, False, "patching-costs-quorum")
