@@ -163,7 +163,7 @@ def step(row: PatchingRun) -> None:
     _correct_beginning(row, snapshot, now)
     at, state = clocks.present_time(row.cluster_id, snapshot, now), snapshot.state
     if services.connection_error(row.cluster):  # nothing is known about the nodes now
-        RUNS.change(row, lambda run: continue_unseen(run, state, at))
+        RUNS.change(row, lambda run: continue_unseen(run, state, results, at))
         return
     run = RUNS.change(row, lambda run: continue_run(run, state, results, at))
     if not run.has_ended and at >= run.begins_at:

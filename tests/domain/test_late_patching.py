@@ -40,9 +40,9 @@ def test_a_run_is_not_late_before_its_time():
 
 
 def test_a_run_is_also_late_while_its_cluster_does_not_respond():
-    assert waits_for(continue_unseen(run_of(), Site().state, START - NIGHT)) == []
-    assert waits_for(continue_unseen(run_of(), Site().state, START + MAX_DELAY)) == []
-    assert waits_for(continue_unseen(run_of(), Site().state, START + NIGHT)) == ["patching-late"]
+    assert waits_for(continue_unseen(run_of(), Site().state, {}, START - NIGHT)) == []
+    assert waits_for(continue_unseen(run_of(), Site().state, {}, START + MAX_DELAY)) == []
+    assert waits_for(continue_unseen(run_of(), Site().state, {}, START + NIGHT)) == ["patching-late"]
 
 
 @pytest.mark.parametrize("unattended", [False, True])
@@ -67,12 +67,12 @@ def test_a_run_that_was_interrupted_at_any_step_waits_and_can_be_resumed(minutes
     assert sum("restarting" in token or "patching" in token for token in site.results) == len(NAMES)
 
 
-def about_to_restart(site):
+def about_to_restart(site, step=continue_run):
     """Return a run that was interrupted for the night between the drain of N1 and the request for its restart."""
     run = continue_run(site.pass_minutes(run_of(restarts=True), 1), site.state, site.results, site.now)
     assert stages(run)[0] == "restarting"
     site.now += NIGHT
-    return site.pass_minutes(run, 1)
+    return step(run, site.state, site.results, site.now)
 
 
 def test_a_resumed_run_checks_the_quorum_again_before_a_restart():
@@ -85,9 +85,10 @@ def test_a_resumed_run_checks_the_quorum_again_before_a_restart():
     assert len(site.results) == 1
 
 
-def test_stopping_a_late_run_returns_the_drained_node_without_a_restart():
+@pytest.mark.parametrize("step", [continue_run, continue_unseen])
+def test_stopping_a_late_run_returns_the_drained_node_without_a_restart(step):
     site = Site()
-    run = decide(about_to_restart(site), "stop", site)
+    run = decide(about_to_restart(site, step), "stop", site)
     assert [type(request.command) for request in requests(run)] == [ResumeNode]
     run = site.pass_minutes(run, 5)
     assert run.has_ended

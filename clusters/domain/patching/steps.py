@@ -72,9 +72,20 @@ def continue_run(run: Run, state: State, results: Results, now: datetime) -> Run
     return noted_as_active(after, now) if _is_at_work(after, results) else after
 
 
-def continue_unseen(run: Run, state: State, now: datetime) -> Run:
+def continue_unseen(run: Run, state: State, results: Results, now: datetime) -> Run:
     """Return the run of a cluster that does not respond. `state` is the last known one."""
-    return held_for_delay(run) if is_late(run, now, state.cluster.speed) and not _is_at_rest(run) else run
+    if is_late(run, now, state.cluster.speed) and not _is_at_rest(run):
+        run = held_for_delay(run)
+    return _without_pending_restarts(run, results, now)
+
+
+def _without_pending_restarts(run: Run, results: Results, now: datetime) -> Run:
+    """If the run is held, take back the restarts that are not requested yet. Their nodes pass all checks again."""
+    pending = {request.node for request in _needed_requests(run) if request.token not in results}
+    for work in run.nodes:
+        if run.is_held and work.node in pending and work.stage in (Stage.PATCHING, Stage.RESTARTING):
+            run = run.with_node(work.at(Stage.DRAINING, now))
+    return run
 
 
 def _is_at_rest(run: Run) -> bool:
@@ -89,6 +100,7 @@ def _is_at_work(run: Run, results: Results) -> bool:
 
 
 def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
+    run = _without_pending_restarts(run, results, now)
     for work in run.nodes:
         run = run.with_node(_continue(run, work, state, results, now))
     failed = [work for work in run.nodes if work.has_failed]
@@ -134,9 +146,6 @@ def _continue(run: Run, work: NodeWork, state: State, results: Results, now: dat
     token = next((request.token for request in _needed_requests(run) if request.node == work.node), "")
     result, is_up = results.get(token), node.state in IN_SERVICE
     match work.stage:
-        # After the run is resumed, the node passes all checks again.
-        case Stage.PATCHING | Stage.RESTARTING if run.is_held and token and result is None:
-            return work.at(Stage.DRAINING, now)
         case Stage.DRAINING if not work.needs_person and not run.is_held:
             return _drain(run, work, node, state, result, now)
         case Stage.DRAINED:
