@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
@@ -110,6 +111,8 @@ def test_a_bulk_edit_waits_if_it_turns_one_machine_off(root, cluster, only_destr
 
 def test_a_csv_file_that_takes_memory_from_a_running_machine_waits(root):
     text = "Name,Memory\nDC-02,1 GB\n"
+    preview = root.post("/admin/vms/virtualmachine/import/", {"file": SimpleUploadedFile("a.csv", text.encode())})
+    assert "DC-02: loses memory while running" in preview.text
     root.post("/admin/vms/virtualmachine/import/", {"text": text, "agreed": "1", "token": "click"})
     assert (Approval.objects.count(), Operation.objects.count()) == (1, 0)
     assert "Memory: 16 GB → 1 GB" in root.get(PAGE).text

@@ -1,5 +1,6 @@
 """Export and import of the settings of virtual machines as a CSV file, with a preview of old and new values."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from typing import Any
 from uuid import uuid4
@@ -18,11 +19,14 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.access import permissions, selectors
 from clusters.access.permissions import Denied
 from clusters.admin.result import RefusedObject, show_result, show_waiting
+from clusters.domain.actions.command_risks import content_effects
+from clusters.domain.commands import Command
 from clusters.domain.form_tokens import form_token
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.operations import batches
 from clusters.operations.approvals import AwaitsApproval
+from clusters.presenters.current_state import state_of
 from clusters.presenters.sheets.sheets import csv_text
 from clusters.presenters.words.sentences import sentence
 from vms.forms.settings_sheet import SheetLine, decoded, read_lines, sheet
@@ -68,10 +72,21 @@ def upload(page: "ModelAdmin[Any]", request: HttpRequest) -> HttpResponse:
         "form": form,
         "lines": lines,
         "changing": [line for line in lines if line.is_change],
+        "effects": _effects(lines),
         "refused": [line for line in lines if line.error],
         "token": uuid4().hex,
     }
     return TemplateResponse(request, "admin/settingssheet.html", context)
+
+
+def _effects(lines: Sequence[SheetLine]) -> list[str]:
+    """Return what the changes interrupt or destroy."""
+    commands = defaultdict[Cluster, list[Command]](list)
+    for line in lines:
+        if line.cluster and line.command and line.is_change:
+            commands[line.cluster].append(line.command)
+    found = (content_effects(wanted, state_of(cluster)) for cluster, wanted in commands.items())
+    return [sentence(effect) for effects in found for effect in effects]
 
 
 def _request(
