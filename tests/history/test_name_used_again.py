@@ -2,8 +2,10 @@
 
 import csv
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.contrib.auth.models import User
 
 from clusters.access import permissions
@@ -11,7 +13,7 @@ from clusters.backends.simulator.scenario import runner
 from clusters.backends.simulator.scenario.language import parse
 from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
-from clusters.models import AuditEntry, Grant, Incident, LimitedPermission, Operation, Transition
+from clusters.models import AuditEntry, EndedRole, Grant, Incident, LimitedPermission, Operation, Transition
 from clusters.operations import undoing
 from clusters.presenters.details.why import transitions
 from tests.history.observed_cluster import ObservedCluster, texts
@@ -63,9 +65,13 @@ def test_the_permission_for_a_machine_ends_with_it(run):
     assert permissions.audience(anna).rights(run.cluster.pk) is Tier.READER
 
 
-def test_compare_shows_one_machine_removed_and_one_added(run):
+@pytest.mark.parametrize("before_upgrade", [False, True])
+def test_compare_shows_one_machine_removed_and_one_added(run, before_upgrade):
     since = run.at
     carry_out(run, "delete test", "create test size=80g")
+    if before_upgrade:
+        EndedRole.objects.all().delete()
+        import_module("clusters.migrations.0064_roles_deleted_earlier").record_deletions(apps, None)
     assert compared(run, since) == [
         ("Added and removed", "test", "Virtual Machine", "Existed", "Removed", "admin-lab"),
         ("Added and removed", "test", "Virtual Machine", "–", "Added", "admin-lab"),

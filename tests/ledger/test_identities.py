@@ -40,7 +40,6 @@ from clusters.operations.controller import Controller
 from clusters.presenters.words.approvals import outcome_mark
 from tests.ledger.conftest import N1, N2, NOON, after
 from tests.ledger.fake_cluster import FakeBackend, FakeCluster
-from tests.source_code import ROOT
 from vms.domain.commands import DeleteMachine, RemoveMachine
 from vms.domain.items import VirtualMachine
 
@@ -255,7 +254,6 @@ def test_another_machine_has_not_moved_but_was_added(books, cluster, observation
 def test_an_upgrade_finds_the_machines_that_are_missing(guarded, cluster, bob, items, is_same):
     see(guarded, MISSING)
     UnconfirmedRole.objects.all().delete()
-    (name,) = (path.stem for path in ROOT.glob("clusters/migrations/*_roles_deleted_earlier.py"))
-    import_module(f"clusters.migrations.{name}").record_missing_roles(apps, None)
+    import_module("clusters.migrations.0064_roles_deleted_earlier").record_missing_roles(apps, None)
     see(guarded, items)
     assert (may_use(bob, cluster), is_protected(cluster)) == (is_same, is_same)
