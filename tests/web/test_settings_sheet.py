@@ -101,6 +101,7 @@ def test_an_exported_file_changes_nothing(root: Client) -> None:
         (b"Name,Processors\nDC-02,\xb2", "is not valid."),
         (b"Cluster,Memory\nhv-ams,4", "The first line must have the headings"),
         (b"Name,Colour\nDC-02,red", "No column has settings."),
+        (b"Name,Memory\n,\n", "The file has only headings."),
         (b"\n \n", "The file is empty."),
         (b"PK\x03\x04\0\0", "This is not a CSV file."),
         (b"x" * 2_200_000, "The file is larger than 2 MB."),

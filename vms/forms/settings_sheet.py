@@ -92,6 +92,8 @@ def read_lines(text: str, clusters: Sequence[Cluster]) -> list[SheetLine]:
         raise ValidationError(_("The file is empty."))
     (_number, head), *body = numbered
     columns = _columns(head)
+    if not body:
+        raise ValidationError(_("The file has only headings. Add a line for each virtual machine."))
     machines, first_lines = _machines(clusters), dict[tuple[int, str], int]()
     return [_line(number, dict(zip(columns, row, strict=False)), machines, first_lines) for number, row in body]
 
