@@ -25,7 +25,7 @@ NOT_SAVED_BY_PEOPLE = frozenset(
     clustermgr.start.notes clustermgr.start.static_files clustermgr.upgrades.shared_files clustermgr.upgrades.version
     clusters.backends.windows.endpoint.files clusters.backends.windows.endpoint.roles
     clusters.backends.windows.remoting.runspace clusters.ledger.processes clusters.presenters.documents.library
-    clusters.presenters.documents.terms clusters.rehearsals.low_priority
+    clustermgr.backups.sqlite clusters.presenters.documents.terms clusters.rehearsals.low_priority
     """.split()
 )
 """Modules that read only what programs have written."""

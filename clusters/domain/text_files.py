@@ -46,7 +46,7 @@ def text_of(raw: bytes) -> str:
 
 
 def encoding_of(beginning: bytes) -> str:
-    """Return the encoding for a file that is too large to be read at once. Windows-1252 counts as UTF-8."""
+    """Return the encoding for a file that is too large for the memory. Windows-1252 counts as UTF-8."""
     marked = (encoding for mark, encoding in MARKS.items() if beginning.startswith(mark))
     unmarked = (encoding for encoding, pattern in WITHOUT_MARK.items() if pattern.match(beginning))
     return next(marked, "") or next(unmarked, "utf-8")
