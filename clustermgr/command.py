@@ -15,7 +15,7 @@ def main() -> None:
     collect_seldom()
     keep_compiled_dataclasses()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", OWN_SETTINGS)
+    settings_module = os.environ.setdefault("DJANGO_SETTINGS_MODULE", OWN_SETTINGS)
     from django.core.management import execute_from_command_line
 
     from clustermgr.environment import SettingError
@@ -25,7 +25,7 @@ def main() -> None:
 
     name = "".join(sys.argv[1:2])
     try:
-        if os.environ["DJANGO_SETTINGS_MODULE"] == OWN_SETTINGS and "--settings" not in " ".join(sys.argv):
+        if settings_module == OWN_SETTINGS and "--settings" not in " ".join(sys.argv):
             require_installation(sys.argv[1:])
         with coming_from(Origin() if name in SERVERS else Origin(Way.COMMAND, command=name)):
             execute_from_command_line(sys.argv)
