@@ -16,7 +16,7 @@ PLAN = "/clusters/ams/patching/"
 
 
 @pytest.fixture
-def anna(signer, cluster):
+def anna(cluster, signer):  # in this order: the sample cluster needs an empty database
     GroupGrant.objects.create(group=Group.objects.get(name="Team"), cluster=cluster, tier=2)
     return signer.signed_in()
 
