@@ -8,6 +8,11 @@ from clustermgr.garbage_collection import collect_seldom
 
 OWN_SETTINGS = "clustermgr.settings"  # other settings may keep the data elsewhere
 SERVERS = frozenset({"run", "serve", "runcontroller"})  # their work is that of the console, not of who started them
+CHANGING = frozenset(
+    "addcluster backup changepassword copycluster createsuperuser createtoken createvm resetcluster resetfactor "
+    "rotatekeys".split()
+)
+"""Commands whose refusals are recorded. A refused `restore` or `migrate` must leave the database as it is."""
 
 
 def main() -> None:
@@ -16,21 +21,34 @@ def main() -> None:
     keep_compiled_dataclasses()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
     settings_module = os.environ.setdefault("DJANGO_SETTINGS_MODULE", OWN_SETTINGS)
-    from django.core.management import execute_from_command_line
-
     from clustermgr.environment import SettingError
     from clustermgr.installation import require_installation
-    from clusters.audit.origin import Origin, coming_from
-    from clusters.domain.audit_events import Way
 
-    name = "".join(sys.argv[1:2])
     try:
         if settings_module == OWN_SETTINGS and "--settings" not in " ".join(sys.argv):
             require_installation(sys.argv[1:])
-        with coming_from(Origin() if name in SERVERS else Origin(Way.COMMAND, command=name)):
-            execute_from_command_line(sys.argv)
+        execute(sys.argv)
     except SettingError as error:
         sys.exit(f"Error in a setting. {error}.")
+
+
+def execute(arguments: list[str]) -> None:
+    """Run a command, and tell the audit log which one it is, and if it was refused."""
+    from django.core.management import CommandError, execute_from_command_line
+
+    from clusters.audit.origin import Origin, coming_from
+    from clusters.domain.audit_events import Way
+
+    name = "".join(arguments[1:2])
+    with coming_from(Origin() if name in SERVERS else Origin(Way.COMMAND, command=name, reasons=[])):
+        try:
+            execute_from_command_line(arguments)
+        except SystemExit as ending:
+            if name in CHANGING and isinstance(ending.__context__, CommandError) and "--check" not in arguments:
+                from clusters.audit.commands import record_refused_command
+
+                record_refused_command(name)
+            raise
 
 
 if __name__ == "__main__":

@@ -9,6 +9,8 @@ from django.contrib.auth.signals import user_logged_in, user_logged_out
 from django.db.models.signals import m2m_changed, post_delete, post_save, pre_delete
 from django.utils.translation import gettext_lazy as _
 
+from clusters.domain.audit_events import AuditEvent
+
 
 class ClustersConfig(AppConfig):
     """The app in Django."""
@@ -48,6 +50,7 @@ class ClustersConfig(AppConfig):
             changed.connect(planned_work.show_change, sender=models.Silence)
         m2m_changed.connect(sessions.check_pages_on_group_change, sender=get_user_model().groups.through)
         audit_signals.connect()
+        post_save.connect(_report_entry, sender=models.AuditEntry)
         mapping.register(items.ClusterInfo, models.ClusterInfo, volatile=("updating",))
         mapping.register(items.Node, models.Node, volatile=("memory_used_mb",))
         mapping.register(items.Network, models.Network)
@@ -70,3 +73,12 @@ def _report_request(approval: Any, **also: object) -> None:
     from clusters.approvals import notices  # late, because the modules for alerts are slow to load
 
     notices.report_request(approval)
+
+
+def _report_entry(instance: Any, created: bool, raw: bool, **also: object) -> None:
+    is_broken = instance.event in (AuditEvent.SEAL_BROKEN, AuditEvent.CHAIN_BROKEN)
+    is_receiver = instance.event == AuditEvent.SETTING_CHANGED and instance.details.get("object") == "audit receiver"
+    if created and not raw and (is_broken or is_receiver):
+        from clusters.alerts import audit_alarms
+
+        audit_alarms.report(instance)

@@ -35,6 +35,7 @@ class Token(HttpBearer):
 
     def authenticate(self, request: HttpRequest, token: str) -> Caller:
         only_checks = self._route.can_check and request.GET.get("check", "").lower() in YES
+        vars(request)["only_checks"] = only_checks  # for the audit log
         caller = identify(request, Scope.READ if only_checks else self._route.scope, self._route.accepts_limits)
         if request.resolver_match and (slug := request.resolver_match.kwargs.get("cluster")):
             caller.cluster(slug)

@@ -18,12 +18,13 @@ from clusters.access import permissions
 from clusters.access.signin import address_of
 from clusters.audit import origin, refusals
 from clusters.audit.origin import Origin, Person
-from clusters.audit.recording import Detail, record
+from clusters.audit.recording import Detail, record, record_refused_change
 from clusters.domain.audit_events import AuditEvent, Way
 from clusters.live.consumers import FORBIDDEN
 from clusters.models import Cluster
 
 MAX_OBJECTS = 20
+REFUSING = frozenset({400, 404, 409, 410, 412, 413, 415, 422})
 PROBLEM = "application/problem+json"
 
 log = logging.getLogger(__name__)
@@ -34,12 +35,12 @@ def record_requests(respond: Callable[[HttpRequest], HttpResponseBase]) -> Calla
 
     def answer(request: HttpRequest) -> HttpResponseBase:
         way = Way.TOKEN if request.path_info.startswith("/api/") else Way.PAGE
-        source = Origin(way, address_of(request), lambda: _user_of(request), refusals=[])
+        source = Origin(way, address_of(request), lambda: _user_of(request), refusals=[], reasons=[])
         with origin.coming_from(source):
             response = respond(request)
-            if not source.refusals and response.status_code >= HTTPStatus.UNAUTHORIZED:
+            if not source.refusals:
                 try:
-                    _note_refusal(request, response, way)
+                    _note_refusal(request, response, source)
                 except Error as error:
                     log.error("A refusal could not be stored in the audit log: %s", error)
             refusals.store(source.refusals or ())
@@ -55,24 +56,52 @@ def _user_of(request: HttpRequest) -> Person:
     return person
 
 
-def _note_refusal(request: HttpRequest, response: HttpResponseBase, way: Way) -> None:
-    status, found = response.status_code, request.resolver_match.kwargs if request.resolver_match else {}
+def _note_refusal(request: HttpRequest, response: HttpResponseBase, source: Origin) -> None:
+    """Record refused access, and every change that a known person has requested in vain."""
+    status, user, is_api = response.status_code, _user_of(request), source.way is Way.TOKEN
     # For pages, 401 only says that the session has ended.
-    if status not in (403, 404) and not (way is Way.TOKEN and status in (401, 429)):
+    is_denied = status == HTTPStatus.FORBIDDEN or (is_api and status in (401, 429))
+    is_in_vain = _is_change(request) and bool(source.reasons or _is_refusal(response))
+    if not (is_denied or is_in_vain or status == HTTPStatus.NOT_FOUND):
         return
-    user, slug = _user_of(request), found.get("cluster" if way is Way.TOKEN else "slug")
-    has_cluster = user and user.is_authenticated and slug and "/clusters/" in request.path_info
+    is_known = bool(user and user.is_authenticated)
+    slug = request.resolver_match.kwargs.get("cluster" if is_api else "slug") if request.resolver_match else None
+    has_cluster = is_known and slug and "/clusters/" in request.path_info
     cluster = Cluster.objects.filter(slug=slug).first() if has_cluster else None
-    details: dict[str, Detail] = {"status": status}
-    if status == HTTPStatus.NOT_FOUND:  # also the answer for a cluster that the user may not see
-        if not user or not cluster or permissions.audience(user).may_read(cluster.pk):
-            return
-        details["reason"] = "no-access"
-    elif isinstance(response, HttpResponse) and response.get("Content-Type") == PROBLEM:
-        details["reason"] = json.loads(response.content)["code"]
-    if cluster and (keys := vars(request).get("_post", {}) and request.POST.getlist("key")):
-        details["objects"] = keys[:MAX_OBJECTS]
-    record(AuditEvent.ACCESS_REFUSED, user, f"{request.method} {request.path}", cluster, **details)
+    subject, details = f"{request.method} {request.path}", _details(request, response, has_objects=bool(cluster))
+    # 404 is also the answer for a cluster that the user may not see.
+    if status == HTTPStatus.NOT_FOUND and user and cluster and not permissions.audience(user).may_read(cluster.pk):
+        is_denied, details["reason"] = True, "no-access"
+    if is_denied:
+        if source.reasons:
+            details.setdefault("reason", source.reasons[-1].message.code)
+        record(AuditEvent.ACCESS_REFUSED, user, subject, cluster, **details)
+    elif is_in_vain and is_known:
+        details.setdefault("reason", "not-found" if status == HTTPStatus.NOT_FOUND else "not-accepted")
+        record_refused_change(subject, cluster, source.reasons or (), **details)
+
+
+def _is_change(request: HttpRequest) -> bool:
+    """Return whether the request asks an existing address to change something."""
+    only_checks = vars(request).get("only_checks", False)
+    return request.method not in refusals.READING and request.resolver_match is not None and not only_checks
+
+
+def _is_refusal(response: HttpResponseBase) -> bool:
+    """Return whether the answer refuses the request. Django's own forms do that with the status 200."""
+    shown = getattr(response, "context_data", None) or {}
+    has_errors = any(shown.get(name) for name in ("errors", "protected")) or getattr(shown.get("form"), "errors", None)
+    return bool(has_errors) or response.status_code in REFUSING
+
+
+def _details(request: HttpRequest, response: HttpResponseBase, *, has_objects: bool) -> dict[str, Detail]:
+    details: dict[str, Detail] = {"status": response.status_code}
+    objects = request.POST.getlist("key") if has_objects and vars(request).get("_post") else []
+    if isinstance(response, HttpResponse) and response.get("Content-Type") == PROBLEM:
+        problem = json.loads(response.content)
+        details["reason"] = problem["code"]
+        objects = [str(refused["object"]) for refused in problem.get("refused", ())]
+    return details | ({"objects": objects[:MAX_OBJECTS]} if objects else {})
 
 
 class RecordedSockets:

@@ -14,6 +14,7 @@ from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Value
 from django.utils import timezone
 
+from clusters.audit.origin import note_refusal
 from clusters.domain.actions import permits
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import LimitKind, Permit, Rights
@@ -36,11 +37,12 @@ LIMITED = 0
 
 
 class Denied(Exception):
-    """The user has no permission. The message says why."""
+    """The user has no permission. The message says why. The audit log gets it, also if this is caught."""
 
     def __init__(self, message: Message) -> None:
         super().__init__(message.code)
         self.message = message
+        note_refusal(message, is_about_rights=True)
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,6 +20,7 @@ from clusters.access.permissions import Denied
 from clusters.admin.bulkform import PREFIX, Consent, Questions, is_about_one_cluster
 from clusters.admin.preview import Preview, PreviewLine, preview
 from clusters.admin.result import RefusedObject, show_result, show_waiting
+from clusters.audit.origin import note_refusal
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.actions.conditions import GONE
@@ -27,6 +28,7 @@ from clusters.domain.actions.definition import Action
 from clusters.domain.amounts import is_between
 from clusters.domain.form_tokens import form_token
 from clusters.domain.keys import Key
+from clusters.domain.messages import say
 from clusters.ledger import snapshots
 from clusters.models import Observed, Operation
 from clusters.operations import batches
@@ -73,6 +75,9 @@ def _perform(
     # The preview was computed again, so that objects that refuse the action by now are left out.
     if agreed and answers is not None and shown.changing and consent.is_valid():
         return _request(page, request, action, shown, questions, answers, consent.cleaned_data["reason"])
+    if agreed:
+        for line in shown.refused:
+            note_refusal(line.refusal or say("needs-operator"), is_about_rights=not line.refusal)
     return _page(page, request, action, shown, questions, answers, None if answers is None else consent)
 
 

@@ -1,6 +1,6 @@
 """The entries of the audit log."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Literal
 
 from django.http import HttpResponse
@@ -15,12 +15,18 @@ from clusters.api.reading.lists import Page, Paging, list_response, page_of, ref
 from clusters.api.routes import route
 from clusters.api.schemas import Output
 from clusters.audit import entries, searching
+from clusters.audit.recording import record
+from clusters.domain import pauses
 from clusters.domain.audit.formats import fields_of
 from clusters.domain.audit_events import AuditEvent, Way
 from clusters.domain.messages import say
 from clusters.domain.periods import Period
 from clusters.domain.scopes import Scope
+from clusters.models import AuditEntry
 from clusters.presenters.lists.conditions import Conditions, problem
+
+SUBJECT = "api"
+RECORDED_EVERY = timedelta(hours=1)
 
 
 class AuditEntryData(Output):
@@ -65,9 +71,20 @@ def list_audit_entries(request: ApiRequest, query: Query[AuditQuery]) -> HttpRes
         if not (query.after.isascii() and query.after.isdecimal() and len(query.after) < 19):
             raise Problem(422, say("not-a-value", value=query.after[:50]), field="after")
         rows = rows.filter(**{"number__gt" if is_rising else "number__lt": int(query.after)})
+    _record_reading(request, query)
     read = entries.read(rows.order_by("number" if is_rising else "-number")[: query.limit + 1])
     found, after = page_of(read, query.limit, lambda entry: entry.number)
     return list_response(map(fields_of, found), after)
+
+
+def _record_reading(request: ApiRequest, query: AuditQuery) -> None:
+    """Record it once an hour for each token and filter. Otherwise, a program that follows the log would fill it."""
+    user, asked = request.caller.user, query.model_dump(exclude={"after", "limit", "order"})
+    values = [f"{name}: {text}" for name, text in asked.items() if text]
+    own = AuditEntry.objects.filter(event=AuditEvent.AUDIT_EXPORTED, person=entries.name_of(user), subject=SUBJECT)
+    recent = own.filter(token=entries.token_of(user), at__range=pauses.begun(RECORDED_EVERY, timezone.now()))
+    if not recent.filter(details={"values": values}).exists():
+        record(AuditEvent.AUDIT_EXPORTED, user, SUBJECT, values=values)
 
 
 def _filter(query: AuditQuery) -> searching.Filter:

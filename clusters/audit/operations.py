@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db.models.signals import post_save
 
-from clusters.audit import entries
+from clusters.audit import entries, run_details
 from clusters.domain.audit_events import AuditEvent
 from clusters.ledger.endings import operation_ended
 from clusters.models import Operation, PatchingRun, ValidationRun
@@ -43,7 +43,7 @@ def _run_saved(instance: StoredRun, created: bool, raw: bool, **also: Any) -> No
         return
     subject = f"{'patching' if isinstance(instance, PatchingRun) else 'validation'} {instance.pk}"
     event, reason = (AuditEvent.RUN_STARTED, instance.reason) if created else (AuditEvent.RUN_ENDED, "")
-    _store(event, instance, subject, {"reason": reason})
+    _store(event, instance, subject, {"reason": reason, **run_details.of_run(instance, is_new=created)})
 
 
 def _store(event: AuditEvent, row: Operation | StoredRun, subject: str, details: Mapping[str, object]) -> None:

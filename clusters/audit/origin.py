@@ -4,10 +4,11 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from clusters.domain.audit.entry import Entry
 from clusters.domain.audit_events import Way
+from clusters.domain.messages import Message
 
 if TYPE_CHECKING:  # the command line imports this before Django has its settings
     from django.contrib.auth.models import AbstractBaseUser, AnonymousUser
@@ -24,6 +25,14 @@ class Origin:
     user: Callable[[], Person] = lambda: None
     command: str = ""
     refusals: list[Entry] | None = None  # of a request: stored at its end, outside its transactions
+    reasons: list["Reason"] | None = None  # of a request or command: why parts of it were refused
+
+
+class Reason(NamedTuple):
+    """Why something was refused. `is_about_rights`: the person lacks a permission."""
+
+    message: Message
+    is_about_rights: bool
 
 
 _BY_ITSELF = Origin()
@@ -33,6 +42,12 @@ _current = ContextVar("audit origin", default=_BY_ITSELF)
 def current() -> Origin:
     """Return the origin of the present work."""
     return _current.get()
+
+
+def note_refusal(message: Message, *, is_about_rights: bool = False) -> None:
+    """Note that the present request or command was refused, wholly or in part. At its end, it gets an entry."""
+    if (reasons := current().reasons) is not None:
+        reasons.append(Reason(message, is_about_rights))
 
 
 @contextmanager

@@ -1,6 +1,9 @@
 """Records refused sign-ins and refused access, but only so many that strangers cannot fill the disk.
 
-Each account has limits of its own, so that many attempts with other names do not hide an attack on it. What exceeds
+Each account has limits of its own, so that many attempts with other names do not hide an attack on it. Sign-ins,
+changes and reading are counted apart, so that one kind cannot use up the entries of another.
+
+What exceeds
 a limit is counted, and the count becomes one entry after the hour.
 """
 
@@ -15,12 +18,14 @@ from django.db.models import F
 
 from clusters.audit import entries, origin
 from clusters.domain.audit.entry import Entry
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit_events import AuditEvent, Way
 from clusters.models import RefusalCount
 
-STRANGERS = "strangers"
-PER_HOUR = {"sign-in": 30, "account": 60, "address": 20, STRANGERS: 100}
-"""The most entries: for the sign-ins with one name, the requests of one account, one address, and all strangers."""
+STRANGERS, CHANGES, SIGN_INS = "strangers", "(changes)", "(sign-ins)"
+READING = frozenset({"GET", "HEAD", "OPTIONS", "websocket"})
+"""How the subject begins if a refused request would have changed nothing."""
+PER_HOUR = {"sign-in": 30, "account": 60, CHANGES: 600, "address": 20, STRANGERS: 100}
+"""The most entries: for the sign-ins with one name, one account, its changes, one address, and all strangers."""
 NOT_ACCEPTED = "name or password not accepted"
 IPV6_SITE_BITS = 64
 
@@ -66,13 +71,19 @@ def record_counts(now: datetime) -> None:
 
 
 def _is_within_limits(entry: Entry) -> bool:
-    hour = _hour(entry.at)
+    hour, is_sign_in = _hour(entry.at), entry.event == AuditEvent.SIGN_IN_REFUSED
+    if entry.way == Way.COMMAND:  # whoever runs commands can fill the disk anyway
+        return True
+    if entry.person and is_sign_in:
+        return _count(hour, f"sign-in {entry.person}")
     if entry.person:
-        return _count(hour, f"{'sign-in' if entry.event == AuditEvent.SIGN_IN_REFUSED else 'account'} {entry.person}")
-    address = f"address {_network(entry.address)}"
-    is_full = RefusalCount.objects.filter(hour=hour, source=STRANGERS, count__gte=PER_HOUR[STRANGERS]).exists()
+        is_change = entry.subject.partition(" ")[0] not in READING
+        return _count(hour, f"account {entry.person} {CHANGES}" if is_change else f"account {entry.person}")
+    kind = f" {SIGN_INS}" if is_sign_in else ""
+    address, everybody = f"address {_network(entry.address)}{kind}", f"{STRANGERS}{kind}"
+    is_full = RefusalCount.objects.filter(hour=hour, source=everybody, count__gte=PER_HOUR[STRANGERS]).exists()
     # Then further addresses get no counters, which would fill the disk, too.
-    return (is_full or _count(hour, address)) and _count(hour, STRANGERS)
+    return (is_full or _count(hour, address)) and _count(hour, everybody)
 
 
 def _count(hour: datetime, source: str) -> bool:
@@ -84,7 +95,7 @@ def _count(hour: datetime, source: str) -> bool:
 
 
 def _limit(source: str) -> int:
-    return PER_HOUR[source.partition(" ")[0]]
+    return PER_HOUR[CHANGES if source.endswith(f" {CHANGES}") else source.partition(" ")[0]]
 
 
 def _hour(at: datetime) -> datetime:

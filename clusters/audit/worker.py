@@ -7,9 +7,10 @@ from datetime import datetime, timedelta
 
 from django.utils import timezone
 
-from clusters.audit import refusals, sealing
+from clusters.audit import alarms, refusals, sealing
 from clusters.audit.checking import Check
 from clusters.domain import pauses
+from clusters.domain.audit.seals import Link
 from clusters.ledger import lease
 from clusters.ledger.database_threads import in_database_thread
 from clusters.models import AuditChain
@@ -30,13 +31,19 @@ class AuditWorker:
     def __init__(self, are_ages_right: Callable[[datetime], bool]) -> None:
         self._are_ages_right = are_ages_right
         self._deleted_at: datetime | None = None
+        self._seen = Link()
 
     async def run(self) -> None:
         """Work until cancelled."""
         async with asyncio.TaskGroup() as group:
             group.create_task(_repeat(_seal, SEAL_SECONDS))
-            group.create_task(_repeat(check_if_due, LOOK_SECONDS))
+            group.create_task(_repeat(self.look, LOOK_SECONDS))
             group.create_task(_repeat(self._clean_up, CLEAN_UP_SECONDS))
+
+    async def look(self) -> None:
+        """Report if the log no longer has the last seal that this process saw, and check the log if that is due."""
+        self._seen = await in_database_thread(alarms.follow_end, self._seen)
+        await check_if_due()
 
     async def _clean_up(self) -> None:
         now = await in_database_thread(lease.clock)
@@ -77,6 +84,7 @@ async def check_if_due() -> None:
     await _in_parts(check.advance)
     await in_database_thread(lambda: check.store(lease.clock()))
     if check.inspection.findings:
+        await in_database_thread(alarms.record_findings, check.inspection.findings)
         log.error("The audit log was changed, or its key is missing. `manage.py checkaudit` shows the entries.")
 
 

@@ -33,6 +33,7 @@ class AuditEvent(StrEnum):
     CLUSTER_CHANGED = "cluster-changed"
     ADMINISTRATION_CHANGED = "administration-changed"
     ACCESS_REFUSED = "access-refused"
+    CHANGE_REFUSED = "change-refused"
     REFUSALS_COUNTED = "refusals-counted"
     SCREEN_SHOWN = "screen-shown"
     RUN_STARTED = "run-started"
@@ -42,6 +43,11 @@ class AuditEvent(StrEnum):
     CLUSTER_COPIED = "cluster-copied"
     AUDIT_EXPORTED = "audit-exported"
     ENTRIES_DELETED = "entries-deleted"
+    BACKUP_WRITTEN = "backup-written"
+    KEYS_ROTATED = "keys-rotated"
+    DELIVERY_REQUESTED = "delivery-requested"
+    CHECK_REQUESTED = "check-requested"
+    SEAL_BROKEN = "seal-broken"
     BACKUP_RESTORED = "backup-restored"
     CHAIN_BROKEN = "chain-broken"
     LAST_SEAL = "last-seal"
@@ -56,8 +62,9 @@ class AuditEvent(StrEnum):
     APPROVAL_SKIPPED = "approval-skipped"
 
 
-REFUSALS = frozenset({AuditEvent.SIGN_IN_REFUSED, AuditEvent.ACCESS_REFUSED})
-ALARMING = REFUSALS | {
+REFUSALS = frozenset({AuditEvent.SIGN_IN_REFUSED, AuditEvent.ACCESS_REFUSED, AuditEvent.CHANGE_REFUSED})
+ALARMING = (REFUSALS - {AuditEvent.CHANGE_REFUSED}) | {
+    AuditEvent.SEAL_BROKEN,
     AuditEvent.REFUSALS_COUNTED,
     AuditEvent.EMERGENCY_SIGN_IN,
     AuditEvent.APPROVAL_SKIPPED,

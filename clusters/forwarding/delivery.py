@@ -1,12 +1,15 @@
 """Decides what a receiver gets next, and stores its position. An entry may arrive twice, but is never skipped."""
 
 import logging
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from socket import gethostname
 from uuid import uuid4
 
 from django.db.models import QuerySet
+from django.utils import timezone
 
 from clusters.audit import entries, sealing
 from clusters.connecting import stored_secrets
@@ -114,6 +117,19 @@ def deliver(receiver: AuditReceiver) -> None:
     """Make one attempt now, also during the pause after a failure, but not beside another attempt."""
     if not (receiver.sender and _must_wait(receiver, lease.clock())) and (parcel := claim(receiver)):
         finish(parcel, send(parcel))
+
+
+@contextmanager
+def last_delivery(receiver: AuditReceiver) -> Iterator[None]:
+    """After a block that removes the receiver, try once to send it the newest entries, with that of its removal."""
+    target, position = _target(receiver), receiver.position
+    yield
+    sealing.seal_all(timezone.now())
+    newest = AuditEntry.objects.filter(number__gt=position).order_by("-number")[:BATCH]
+    form, host = Format(receiver.format), gethostname()
+    content = b"".join(framed(entry, form, host) for entry in reversed(entries.read(newest)))
+    if error := send(Parcel(receiver, content, position, has_seal=False, target=target)):
+        log.warning("The removed receiver %s did not get its last entries: %s", receiver.name, error.failure)
 
 
 def _own(receiver: AuditReceiver) -> QuerySet[AuditReceiver]:

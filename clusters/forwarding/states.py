@@ -65,6 +65,9 @@ def seal_state(now: datetime) -> SealState:
         text = _("New entries are not sealed. Check that a process of the console runs with its controllers.")
     elif ends.checked_at is None or now - ends.checked_at > 2 * CHECK_INTERVAL:
         mark, text = StateMark("unknown", "unk", _("Not checked")), _("The seals have not been checked recently.")
+    elif not ends.checked_number:
+        mark = StateMark("unknown", "unk", _("Empty"))
+        text = _("The last check found no sealed entries. The log is new, or its entries were removed.")
     else:
         mark = StateMark("good", "good", _("Intact"))
         text = _("No entry up to number %(number)s was changed, removed or inserted.") % {"number": ends.checked_number}

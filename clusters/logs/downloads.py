@@ -11,7 +11,9 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef, QuerySet
 
 from clusters.access import permissions
+from clusters.audit.recording import record
 from clusters.domain import codec, pauses
+from clusters.domain.audit_events import AuditEvent
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import Node
 from clusters.domain.log_downloads import MAX_MINUTES, RECORDED_AS, LogDownload, NodeLogs, Stage
@@ -59,6 +61,7 @@ def cancel(cluster: Cluster, token: str, user: User, now: datetime) -> None:
     with transaction.atomic():
         if (download := _locked(cluster, now)) and download.token == token and not download.has_ended:
             _store(cluster, replace(download, failure=say("logs-cancelled", user=user.get_username())), now)
+            record(AuditEvent.CANCEL_REQUESTED, user, cluster.name, cluster, action=RECORDED_AS)
     _end_operation_if_over(cluster, now)
 
 

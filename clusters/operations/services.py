@@ -15,6 +15,7 @@ from django.utils import timezone
 from clusters.access import copies, permissions
 from clusters.access.permissions import User
 from clusters.audit import recording
+from clusters.audit.origin import note_refusal
 from clusters.backends.base import MAIN_SOURCE
 from clusters.domain import codec, protections, undo
 from clusters.domain.actions import admission
@@ -38,11 +39,12 @@ _latest_context: dict[int, ActionContext] = {}
 
 
 class Refused(Exception):
-    """The request cannot be accepted now. The message says why."""
+    """The request cannot be accepted now. The message says why. The audit log gets it, also if this is caught."""
 
     def __init__(self, message: Message) -> None:
         super().__init__(message.code)
         self.message = message
+        note_refusal(message)
 
 
 class Busy(Refused):

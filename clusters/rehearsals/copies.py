@@ -83,7 +83,7 @@ def create_copy(
     with transaction.atomic():
         added = add_copy(origin, user, name, original.time_zone)
         copies.take_over(original, added)
-        _record(original, user, added.name, taken_at, replace_names)
+        record_copy(original, user, added.name, taken_at, replace_names)
     return added
 
 
@@ -112,7 +112,7 @@ def setup_file(original: Cluster, user: User, at: datetime | None, replace_names
     setup, taken_at = setup_of(original, at, replace_names)
     local = taken_at.astimezone(ZoneInfo(original.time_zone))
     name = f"{REPLACED_NAME.lower() if replace_names else original.slug}-{local:%Y%m%d-%H%M%S}.txt"
-    _record(original, user, name, taken_at, replace_names)
+    record_copy(original, user, name, taken_at, replace_names)
     headers = {"Content-Disposition": content_disposition_header(True, name) or ""}
     return HttpResponse(setup, "text/plain; charset=utf-8", headers=headers)
 
@@ -187,6 +187,7 @@ def _free_slug(name: str) -> str:
     return next(slug for slug in slugs if slug not in used)
 
 
-def _record(original: Cluster, user: User, target: str, at: datetime, replace_names: bool) -> None:
+def record_copy(original: Cluster, user: User | None, target: str, at: datetime, replace_names: bool) -> None:
+    """Store in the audit log where the state of that moment was copied to."""
     names = "replaced" if replace_names else "kept"
     record(AuditEvent.CLUSTER_COPIED, user, original.name, original, to=target, moment=write_moment(at), names=names)

@@ -1,5 +1,6 @@
 """Stores the end of a run together with its alert, so that the alert is sent once, and deletes old runs."""
 
+from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime
 from functools import partial
@@ -10,7 +11,9 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.alerts.announcements import Words, tell_receivers
+from clusters.audit import entries
 from clusters.domain import codec
+from clusters.domain.audit_events import AuditEvent
 from clusters.domain.drills.comparison import is_worse, last_known
 from clusters.domain.drills.results import Outcome, Report
 from clusters.domain.messages import Message
@@ -32,7 +35,19 @@ def end(row: DrillRun, own: QuerySet[DrillRun], result: Report | Message, now: d
             _store_report(row, result, now)
         else:
             _store_error(row, result, now)
+        _record_end(row, result)
         _delete_old(row.cluster)
+
+
+def _record_end(row: DrillRun, result: Report | Message) -> None:
+    details: dict[str, object] = {"result": "failed"}
+    if isinstance(result, Report):
+        counts = Counter(str(outcome.verdict) for outcome in result.outcomes)
+        details = {"result": "done", "values": [f"{verdict}: {count}" for verdict, count in sorted(counts.items())]}
+    else:
+        details["cause"] = result.code
+    subject = f"rehearsals {row.pk}"
+    entries.store(entries.compose(AuditEvent.RUN_ENDED, row.requested_by_name, "", subject, row.cluster.slug, details))
 
 
 def _store_report(row: DrillRun, report: Report, now: datetime) -> None:

@@ -94,8 +94,8 @@ def request_job(row: Recording, user: User) -> None:
         known_snapshot(row.cluster)
     with transaction.atomic():
         idle = Recording.objects.filter(Q(job="") | Q(has_job_failed=True), pk=row.pk)
-        if idle.update(job=job, job_seen_at=None, has_job_failed=False) and job == Recording.Job.REPEAT:
-            _record(row, row.name, user, "repeated")
+        if idle.update(job=job, job_seen_at=None, has_job_failed=False):
+            _record(row, row.name, user, "repeated" if job == Recording.Job.REPEAT else "evaluated again")
 
 
 def delete(row: Recording, user: User) -> None:

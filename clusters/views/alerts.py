@@ -15,7 +15,9 @@ from clusters.alerts import outbox, page, quiet, trial
 from clusters.alerts.channels import SERVICES
 from clusters.alerts.forms import AddressForm, QuietForm, SilenceForm, places, read_rules
 from clusters.alerts.rules import Settings
+from clusters.audit.recording import record
 from clusters.connecting.keyring import Unreadable
+from clusters.domain.audit_events import AuditEvent
 from clusters.models import AlertAddress, AlertMessage, Cluster, QuietHours, Silence
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import Crumb, UserRequest, themes
@@ -70,7 +72,9 @@ def address(request: UserRequest, number: int | None = None) -> HttpResponse:
 @administrators_only
 def test(request: UserRequest, number: int) -> HttpResponse:
     """Send a test message. The page then shows its result."""
-    trial.send(get_object_or_404(AlertAddress, pk=number), timezone.now())
+    stored = get_object_or_404(AlertAddress, pk=number)
+    record(AuditEvent.DELIVERY_REQUESTED, request.user, stored.name, object="test message")
+    trial.send(stored, timezone.now())
     return redirect(f"{reverse('alerts')}#address-{number}")
 
 
@@ -114,7 +118,9 @@ def silences(request: UserRequest) -> HttpResponse:
 @administrators_only
 def retry(request: UserRequest, number: int) -> HttpResponse:
     """Send an undelivered message again as soon as possible."""
-    outbox.retry(get_object_or_404(AlertMessage, pk=number), timezone.now())
+    message = get_object_or_404(AlertMessage, pk=number)
+    record(AuditEvent.DELIVERY_REQUESTED, request.user, message.subject, object="alert")
+    outbox.retry(message, timezone.now())
     return redirect(f"{reverse('alerts')}#log")
 
 

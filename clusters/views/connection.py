@@ -16,12 +16,14 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from django_htmx.http import HttpResponseClientRedirect
 
 from clusters.access import signin
+from clusters.audit.recording import record
 from clusters.backends.access_checks import JUMP
 from clusters.backends.base import BackendError
 from clusters.connecting import credentials, drafts, registration
 from clusters.connecting.forms import PACEMAKER, WINDOWS
 from clusters.connecting.time_zones import zones_with
 from clusters.domain import protections
+from clusters.domain.audit_events import AuditEvent
 from clusters.domain.patching.command import MAX_LENGTH, InvalidCommand, arguments
 from clusters.domain.profiles import PROFILES
 from clusters.models import Cluster
@@ -47,6 +49,7 @@ def page(request: UserRequest, slug: str) -> HttpResponse:
 def test(request: UserRequest, slug: str) -> HttpResponse:
     """Test the stored connection."""
     cluster = get_object_or_404(Cluster, slug=slug)
+    record(AuditEvent.CHECK_REQUESTED, request.user, "connection", cluster)
     if cluster.backend == WINDOWS:
         found = windows_connection.test_results(cluster)
         return render(request, windows_connection.FINDINGS, found) if request.htmx else _show(request, cluster, found)

@@ -9,8 +9,10 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRefresh
 
+from clusters.audit.recording import record
 from clusters.connecting import self_tests
 from clusters.connecting.self_test_worker import is_running
+from clusters.domain.audit_events import AuditEvent
 from clusters.models import Cluster, SelfTestRun
 from clusters.presenters.pages.self_test import result_groups, summary
 from clusters.presenters.words.sentences import sentence
@@ -48,10 +50,13 @@ def progress(request: UserRequest, slug: str) -> HttpResponse:
 @superuser_view
 def switch(request: UserRequest, slug: str) -> HttpResponse:
     """Start a test, or cancel it."""
+    cluster = _cluster(slug)
     if "cancel" in request.POST:
-        self_tests.cancel(_cluster(slug))
+        self_tests.cancel(cluster)
+        record(AuditEvent.RUN_DECIDED, request.user, "self-test", cluster, decision="cancel")
     else:
-        self_tests.request(_cluster(slug), request.user, timezone.now())
+        self_tests.request(cluster, request.user, timezone.now())
+        record(AuditEvent.RUN_STARTED, request.user, "self-test", cluster)
     return redirect("connection-self-test", slug)
 
 

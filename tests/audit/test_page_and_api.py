@@ -59,8 +59,8 @@ FILTERS = [
 
 def test_the_page_and_the_api_find_the_same_entries(root, sample):
     api = ApiClient(User.objects.get(username="root"), Scope.ADMIN)
-    AuditEntry.objects.filter(number=None).delete()
     for query, expected in FILTERS:
+        AuditEntry.objects.filter(number=None).delete()
         assert numbers(root.get(PAGE, query)) == expected, query
         assert [entry["number"] for entry in api.get("audit", **query).json()["items"]] == expected, query
 

@@ -124,5 +124,5 @@ def test_strangers_cannot_fill_the_disk_nor_hide_an_attack_on_an_account(monkeyp
         assert RefusalCount.objects.exists()
         refusals.record_counts(now + timedelta(hours=1))
     counts = {entry.subject: entry.details["count"] for entry in counted}
-    assert counts == {"address 2001:db8::/64": 8, "strangers": 17, "sign-in anna": 1}
+    assert counts == {"address 2001:db8::/64 (sign-ins)": 8, "strangers (sign-ins)": 17, "sign-in anna": 1}
     assert not RefusalCount.objects.exists()

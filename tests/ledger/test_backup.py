@@ -92,7 +92,7 @@ def test_a_restore_keeps_the_newer_entries_of_the_audit_log(tmp_path: Path) -> N
     assert "keeps its newer entries" in manage("restore", tmp_path / "copy")
     assert AuditEntry.objects.exclude(key__in=keys).get().event == "backup-restored"
     sealing.seal_all(timezone.now())
-    assert "Sealed entries: 7." in manage("checkaudit", "--seal", seal)
+    assert "Sealed entries: 8." in manage("checkaudit", "--seal", seal)
 
 
 def test_a_restore_over_another_audit_log_names_its_last_seal(tmp_path: Path) -> None:

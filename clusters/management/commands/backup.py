@@ -10,10 +10,12 @@ from typing import Any
 
 from django.conf import settings
 from django.core.management.base import BaseCommand
-from django.db import connection
+from django.db import DatabaseError, connection
 
 from clustermgr.backups import postgresql, sqlite
 from clustermgr.environment import text
+from clusters.audit.recording import record
+from clusters.domain.audit_events import AuditEvent
 
 
 class Command(BaseCommand):
@@ -29,6 +31,10 @@ class Command(BaseCommand):
             sqlite.save(Path(connection.settings_dict["NAME"]), backup)
         else:
             postgresql.save(connection.settings_dict, backup)
+        try:
+            record(AuditEvent.BACKUP_WRITTEN, None, str(backup.absolute()))
+        except DatabaseError as error:  # a backup is made before an upgrade, and of a database on a full disk
+            self.stderr.write(f"The backup could not be recorded in the audit log: {error}")
         self.stdout.write(
             f"The backup is in {backup} ({backup.stat().st_size / 1e6:.1f} MB). Its integrity was checked."
         )

@@ -9,6 +9,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Any
 
+from django.contrib.auth.models import User
 from django.core.management.base import BaseCommand, CommandError
 
 from clusters.audit.checking import check_all
@@ -20,6 +21,11 @@ from clusters.domain.legible import legible
 from clusters.domain.text_files import BEGINNING_BYTES, encoding_of
 from clusters.models import AuditEntry
 from clusters.presenters.words.audit import finding_text
+
+EMPTY = (
+    "The audit log is empty, although there are accounts. Its entries were removed, unless nobody has signed in since "
+    "an upgrade from a version without an audit log. To find out, use --copy or --seal."
+)
 
 
 class Command(BaseCommand):
@@ -57,7 +63,10 @@ class Command(BaseCommand):
             for entry in AuditEntry.objects.filter(event=AuditEvent.BACKUP_RESTORED).order_by("-pk")[:1]:
                 self.stdout.write(f"A backup was restored on {entry.at:%Y-%m-%d %H:%M} UTC.")
             raise CommandError("The audit log is not intact.")
-        self.stdout.write(f"The audit log is intact. Sealed entries: {check.inspection.count}.")
+        if not check.last.number and not AuditEntry.objects.exists() and User.objects.exists():
+            raise CommandError(EMPTY)
+        intact = f"The audit log is intact. Sealed entries: {check.inspection.count}."
+        self.stdout.write(intact if check.last.number else "The audit log has no sealed entries, so nothing is proven.")
         if waiting := AuditEntry.objects.filter(number=None).count():
             self.stdout.write(f"Entries that a running console has yet to seal: {waiting}.")
         if check.last.number:

@@ -14,6 +14,7 @@ from clusters.domain.state import State
 from clusters.ledger import past, snapshots
 from clusters.models import Cluster
 from clusters.presenters.words.sentences import sentence
+from clusters.rehearsals import copies
 
 
 class Command(BaseCommand):
@@ -31,6 +32,7 @@ class Command(BaseCommand):
         if not state.nodes():
             raise CommandError(_("The cluster has not responded yet."))
         name = NEUTRAL_NAME if options["replace_names"] else state.cluster.name or cluster.name
+        copies.record_copy(cluster, None, "standard output", at, options["replace_names"])
         self.stdout.write(write_setup(state, at, ZoneInfo(cluster.time_zone), name, options["replace_names"]))
         for difference in differences(state):
             if difference.matters:

@@ -10,6 +10,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.db import transaction
 
+from clusters.audit.changes import record_change
 from clusters.ledger import ledger
 from clusters.models import Cluster
 from clusters.operations import services
@@ -36,6 +37,7 @@ class Command(BaseCommand):
                 _reset(cluster)
             else:
                 ledger.start_new_history(cluster.pk)
+            record_change(cluster, "reset" if options["world"] else "new history", {})
             self.stdout.write(f"{cluster}: a new history was started.")
 
 

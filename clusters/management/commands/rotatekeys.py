@@ -13,7 +13,9 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
 from clusters.alerts import addresses
+from clusters.audit.recording import record
 from clusters.connecting import credentials, keyring, stored_secrets
+from clusters.domain.audit_events import AuditEvent
 from clusters.presenters.words.sentences import sentence
 
 STORES = (credentials, addresses, stored_secrets)
@@ -39,6 +41,7 @@ class Command(BaseCommand):
             fixed = True
         results = [store.encrypt_again() for store in STORES]
         done, lost = sum(count for count, _lost in results), [one for _count, some in results for one in some]
+        record(AuditEvent.KEYS_ROTATED, None, count=done, unreadable=len(lost), keeps_old_keys=keep_old or fixed)
         self.stdout.write(_("Credentials encrypted with the new key: %(count)s") % {"count": done})
         for stored, reason in lost:
             self.stderr.write(f"{stored}: {sentence(reason)}")

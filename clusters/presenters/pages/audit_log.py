@@ -23,6 +23,7 @@ LABELS = {
     "reason": lazy("Reason"),
     "values": lazy("Values"),
     "objects": lazy("Objects"),
+    "nodes": lazy("Nodes"),
 }
 """The details that a row shows in this order. The others open on request."""
 SUMMARY = ("object", "change", "list", "method", "decision", "count")

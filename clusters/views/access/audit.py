@@ -92,6 +92,7 @@ def export(request: UserRequest, kind: str) -> HttpResponseBase:
 @reads_audit_log
 def check(request: UserRequest) -> HttpResponse:
     """Request a check of all seals."""
+    record(AuditEvent.CHECK_REQUESTED, request.user, "audit log")
     worker.request_check()
     return redirect("audit-log")
 
@@ -104,7 +105,8 @@ def receiver(request: UserRequest, number: int | None = None) -> HttpResponse:
     stored = None if number is None else get_object_or_404(AuditReceiver, pk=number)
     title = _("Change %(name)s") % {"name": stored.name} if stored else _("Add a receiver")
     if stored and "remove" in request.POST:
-        forms.remove(stored)
+        with delivery.last_delivery(stored):
+            forms.remove(stored)
         return redirect("audit-log")
     form = forms.ReceiverForm(request.POST if request.method == "POST" else None, stored)
     if form.is_valid():
@@ -123,7 +125,9 @@ def receiver(request: UserRequest, number: int | None = None) -> HttpResponse:
 @reads_audit_log
 def send(request: UserRequest, number: int) -> HttpResponse:
     """Try a delivery now. The page then shows its result."""
-    delivery.deliver(get_object_or_404(AuditReceiver, pk=number))
+    stored = get_object_or_404(AuditReceiver, pk=number)
+    record(AuditEvent.DELIVERY_REQUESTED, request.user, stored.name, object="audit receiver")
+    delivery.deliver(stored)
     return redirect("audit-log")
 
 
