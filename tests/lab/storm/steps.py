@@ -115,7 +115,7 @@ class Steps:
             values = [option["value"] for option in question["options"] or () if option["possible"]]
             if values and question["type"] == "array":
                 answers[question["name"]] = self._dice.sample(values, min(len(values), self._dice.choice([1, 1, 2])))
-            elif values and (question["required"] or self._dice.random() < 0.5):
+            elif values and (question["required"] or self._dice.random() < 0.2):
                 answers[question["name"]] = self._dice.choice(values)
             elif question["required"]:
                 return None
