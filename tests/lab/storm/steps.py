@@ -124,6 +124,9 @@ class Steps:
     def _has_spare_vote(self) -> bool:
         return sum(node["current_vote"] for node in self._pages.items("nodes")) > MIN_NODES
 
+    def _is_member(self, node: str) -> bool:
+        return bool(self._pages.call(f"nodes/{node}")["current_vote"])
+
     def _type_command(self, truth: Truth) -> Step | None:
         if not truth.nodes:
             return None
@@ -142,7 +145,7 @@ class Steps:
         options = manage if verb.endswith("manage") else (f"--{verb}",)
         node = truth.nodes[machine][0]
         self._lab.run("exec", node, "crm_resource", f"--resource={machine}", *options, exit_codes=tuple(range(256)))
-        is_barred = world.is_barred(self._lab, machine, node)
+        is_barred = self._is_member(node) and world.is_barred(self._lab, machine, node)
         return Step(f"typed: {verb} {machine}", may_stop={machine} if is_barred else set())
 
     def _change_weather(self, truth: Truth) -> Step:

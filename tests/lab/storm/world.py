@@ -31,7 +31,7 @@ def typed(lab: Lab, *words: str) -> None:
 
 def is_barred(lab: Lab, machine: str, node: str) -> bool:
     """Return whether the possible owners of the machine exclude the node."""
-    constraints = re.findall(r"<rsc_location [^>]*>", lab.constraints())
+    constraints = re.findall(r"<rsc_location [^>]*>", lab.run("exec", node, "cibadmin", "--query", "-o", "constraints"))
     return any(all(word in text for word in (f'"{machine}"', f'"{node}"', "-INFINITY")) for text in constraints)
 
 
