@@ -10,9 +10,9 @@ from clusters.backends.pacemaker.parsing.node_bans import Purpose
 from clusters.backends.pacemaker.parsing.node_views import View, find_node, node_name
 from clusters.backends.pacemaker.state import emptying, fencing
 from clusters.backends.pacemaker.state.affinity_rules import SITE
-from clusters.backends.pacemaker.state.nodes import drain_state, why_down, why_held
+from clusters.backends.pacemaker.state.nodes import blocked_on_target, drain_state, why_down
 from clusters.backends.pacemaker.state.overrides import Argv
-from clusters.backends.pacemaker.state.staying_roles import endangered_roles
+from clusters.backends.pacemaker.state.staying_roles import endangered_roles, really_on
 from clusters.domain import commands
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import RUNNING, SUCCEEDED, Phase, Task
@@ -200,7 +200,9 @@ def node_stop_task(command: commands.StopNode, view: View) -> Task:
     if node is None or not is_waiting or node.shutdown or drain_state(node, view)[0] is not DrainState.FAILED:
         return task
     roles = endangered_roles(node.id, view)
-    return Task(Phase.FAILED, message=why_held("service-not-stopped", node, roles, view)) if roles else task
+    if present := really_on(node.id, roles, view):
+        return Task(Phase.FAILED, message=say("service-not-stopped", node=node.name, roles=present))
+    return Task(Phase.FAILED, message=blocked_on_target(node, roles)) if roles else task
 
 
 def against_stopping(identity: str, view: View) -> Message:
@@ -208,7 +210,9 @@ def against_stopping(identity: str, view: View) -> Message:
     node, roles = find_node(identity, view), endangered_roles(identity, view)
     if node is None or node.online is not True:
         return say("node-not-online", node=node.name if node else identity)
-    return why_held("service-needed", node, roles, view) if roles else NOTHING
+    if present := really_on(node.id, roles, view):
+        return say("service-needed", node=node.name, roles=present)
+    return blocked_on_target(node, roles) if roles else NOTHING
 
 
 def against_fencing(identity: str, view: View) -> Message:

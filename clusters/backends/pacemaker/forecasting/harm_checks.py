@@ -54,7 +54,9 @@ class HarmChecks:
         except NO_PLAN:
             if draining:
                 return move_checks.against_draining_without_plan(leaving, view)
-            return await self._against(side_effects.without_plan(command, view), "may-stop-machines")
+            worst = side_effects.without_plan(command, view)
+            machines = await self._running(worst.off)
+            return say("may-stop-machines", machines=machines) if machines else await self._against(worst)
         if isinstance(command, STOPS):
             effects = replace(effects, off={}, restarted={})
         return await self._against(replace(effects, restarted={}) if draining and may_restart else effects)
@@ -119,14 +121,12 @@ class HarmChecks:
         _, unchanged = await plan_commands(cib, [], self._transports[view.node], view, at)
         return effects.without(side_effects.of_plan(unchanged, view))
 
-    async def _against(self, effects: SideEffects, code: str = "would-stop-machines") -> Message:
+    async def _against(self, effects: SideEffects) -> Message:
         """Return which running machines these effects would harm."""
-        for machines, reason in ((effects.off, code), (effects.restarted, "would-restart-machines")):
-            nodes = {*machines.values()}
-            proofs = await asyncio.gather(*(self._proof(node, self._among(machines)) for node in nodes))
-            if closed := harm_gate.check(nodes, proofs, self._now()):
-                uncertain = [role for role, node in machines.items() if node in closed.unanswered]
-                return say(reason, machines=", ".join(sorted({*closed.machines, *uncertain})))
+        if machines := await self._running(effects.off):
+            return say("would-stop-machines", machines=machines)
+        if machines := await self._running(effects.restarted):
+            return say("would-restart-machines", machines=machines)
         questions = {node: self._using(folders, effects.leaving) for node, folders in effects.unmounted.items()}
         proofs = await asyncio.gather(*(self._proof(node, question) for node, question in questions.items()))
         closed = harm_gate.check(questions, proofs, self._now())
@@ -134,12 +134,20 @@ class HarmChecks:
             return say("would-remove-storage", machines=", ".join(closed.machines))
         return say("no-proof-of-unused-storage", nodes=", ".join(closed.unanswered)) if closed else NOTHING
 
-    def _among(self, machines: Collection[str]) -> Question:
-        async def ask(transport: Transport) -> frozenset[str] | None:
+    async def _running(self, machines: Mapping[str, str]) -> str:
+        """Return the names of those of the machines that run, or whose node (the value) does not answer."""
+
+        async def among_them(transport: Transport) -> frozenset[str] | None:
             running = await self.hypervisor.running(transport)
             return None if running is None else running.intersection(machines)
 
-        return ask
+        nodes = {*machines.values()}
+        proofs = await asyncio.gather(*(self._proof(node, among_them) for node in nodes))
+        closed = harm_gate.check(nodes, proofs, self._now())
+        if closed is None:
+            return ""
+        uncertain = (role for role, node in machines.items() if node in closed.unanswered)
+        return ", ".join(sorted({*closed.machines, *uncertain}))
 
     def _using(self, folders: Collection[str], ignored: Collection[str]) -> Question:
         return lambda transport: self.hypervisor.using(transport, folders, ignored)

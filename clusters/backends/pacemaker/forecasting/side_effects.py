@@ -12,6 +12,7 @@ from clusters.backends.pacemaker.state.clones import configured_id
 from clusters.backends.pacemaker.state.exclusions import exclusions
 from clusters.backends.pacemaker.state.mounts import folders_of
 from clusters.backends.pacemaker.state.roles import is_virtual_machine, is_wanted
+from clusters.backends.pacemaker.state.staying_roles import is_movable
 from clusters.domain import commands
 from clusters.domain.commands import Command
 
@@ -58,8 +59,11 @@ def can_have_side_effects(command: Command, view: View) -> bool:
 
 def _can_displace(view: View) -> bool:
     """Return whether a role that starts can take the place of another one."""
-    keeps_apart = any(pair.score < 0 for pairs in view.cib.constraints.colocations.values() for pair in pairs)
-    return keeps_apart or view.cib.options.get("placement-strategy", "default") != "default"
+    pairs = (pair for pairs in view.cib.constraints.colocations.values() for pair in pairs)
+    leaders = ((pair.score, view.unit_of(pair.leader)) for pair in pairs)
+    # A role can pull its leader to another node. Clones, such as shared volumes, stay where they are.
+    are_tied = any(score < 0 or leader is None or is_movable(leader) for score, leader in leaders)
+    return are_tied or view.cib.options.get("placement-strategy", "default") != "default"
 
 
 def _releases(command: Command) -> bool:

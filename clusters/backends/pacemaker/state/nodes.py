@@ -17,7 +17,7 @@ from clusters.backends.pacemaker.parsing.votes import Votes
 from clusters.backends.pacemaker.state import fencing, quorum_options
 from clusters.backends.pacemaker.state.affinity_rules import SITE
 from clusters.backends.pacemaker.state.remarks import of_cluster, of_node
-from clusters.backends.pacemaker.state.staying_roles import blocked_elsewhere, held_roles, roles_on, staying_roles
+from clusters.backends.pacemaker.state.staying_roles import held_roles, really_on, roles_on, staying_roles
 from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import DrainState, NodeState, QuorumModel
@@ -157,7 +157,7 @@ def drain_state(node: ReportedNode, view: View) -> tuple[DrainState, Message]:
     unmanaged = {role for role, member in present if member.managed is False or member.blocked is True}
     if not present or unmanaged != {role for role, _ in present}:
         return DrainState.DRAINING, NOTHING
-    return DrainState.FAILED, why_held("drain-held", node, unmanaged, view)
+    return DrainState.FAILED, _drain_held(node, unmanaged, view)
 
 
 def _drain_before_standby(node: ReportedNode, view: View) -> tuple[DrainState, Message]:
@@ -165,15 +165,17 @@ def _drain_before_standby(node: ReportedNode, view: View) -> tuple[DrainState, M
     present = {unit.id for unit in roles_on(node.id, view)}
     if not present or present - staying_roles(node.id, view):
         return DrainState.DRAINING, NOTHING
-    return DrainState.FAILED, why_held("drain-held", node, held_roles(node.id, view), view)
+    return DrainState.FAILED, _drain_held(node, held_roles(node.id, view), view)
 
 
-def why_held(code: str, node: ReportedNode, roles: Collection[str], view: View) -> Message:
-    """Return the message that these roles cannot leave, unless they only failed to arrive."""
-    elsewhere = {*roles} & {*blocked_elsewhere(node.id, view)}
-    if present := {*roles} - elsewhere:
-        return say(code, node=node.name, roles=", ".join(sorted(present)))
-    return say("blocked-on-target", node=node.name, roles=", ".join(sorted(elsewhere)))
+def _drain_held(node: ReportedNode, roles: Collection[str], view: View) -> Message:
+    present = really_on(node.id, roles, view)
+    return say("drain-held", node=node.name, roles=present) if present else blocked_on_target(node, roles)
+
+
+def blocked_on_target(node: ReportedNode, roles: Iterable[str]) -> Message:
+    """Return that Pacemaker counts these roles on the node only because their live migration to it has failed."""
+    return say("blocked-on-target", node=node.name, roles=", ".join(sorted(roles)))
 
 
 def why_down(node: ReportedNode, view: View) -> Message:

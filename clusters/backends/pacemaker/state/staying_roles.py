@@ -1,5 +1,7 @@
 """Finds the roles of a node that a drain cannot move, and those that must stay with them. Pure."""
 
+from collections.abc import Iterable
+
 from clusters.backends.pacemaker.parsing.constraints import constraints_of
 from clusters.backends.pacemaker.parsing.monitor import Instance, Unit
 from clusters.backends.pacemaker.parsing.node_views import View
@@ -56,13 +58,12 @@ def resources_to_stop(node: str, view: View) -> list[Instance]:
     return [member for unit in view.monitor.units for member in unit.members if _would_stop(member, node)]
 
 
-def blocked_elsewhere(node: str, view: View) -> list[str]:
-    """Return the held roles that never arrived: after a failed live migration, Pacemaker also counts them on its
-    target until their failures are cleaned up."""
+def really_on(node: str, roles: Iterable[str], view: View) -> str:
+    """Return the names of those of the roles that run on the node. After a failed live migration, Pacemaker also counts
+    a role on its target, until the failure is cleaned up."""
     name = view.cib.node_names.get(node, node)
-    return [
-        unit.id for unit in roles_on(node, view) if all(_has_not_arrived(member, name, view) for member in unit.members)
-    ]
+    absent = (unit for unit in roles_on(node, view) if all(_has_not_arrived(one, name, view) for one in unit.members))
+    return ", ".join(sorted({*roles} - {unit.id for unit in absent}))
 
 
 def _has_not_arrived(member: Instance, node: str, view: View) -> bool:
