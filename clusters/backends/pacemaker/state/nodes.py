@@ -173,7 +173,7 @@ def _drain_held(node: ReportedNode, roles: Collection[str], view: View) -> Messa
     return say("drain-held", node=node.name, roles=present) if present else blocked_on_target(node, roles)
 
 
-def blocked_on_target(node: ReportedNode, roles: Iterable[str]) -> Message:
+def blocked_on_target(node: ReportedNode, roles: Collection[str]) -> Message:
     """Return that Pacemaker counts these roles on the node only because their live migration to it has failed."""
     return say("blocked-on-target", node=node.name, roles=", ".join(sorted(roles)))
 
