@@ -1,6 +1,7 @@
 """Keeps a restore from returning access that was ended or used up after the backup.
 
-A token, screen or recovery code works only if the previous database confirms it, or if the backup is trusted.
+Access that has ended in the previous database stays ended. Access that is missing there ends, too, if that database
+continued the backup. On a new computer nothing is known, and only the administrator can decide.
 Each function returns the lines that `restore` prints.
 """
 
@@ -15,8 +16,10 @@ from clusters.models import ApiToken, Screen
 from clusters.people.factors.stored import RECOVERY
 from clusters.walls import screens
 
-UNCONFIRMED = (
-    "The previous database does not confirm them. If the backup is up to date, restore it again with --trust-backup."
+UNCONFIRMED = "They may have been ended after the backup."
+NOT_KNOWN = (
+    "Warning: the console cannot know which tokens, screens, recovery codes and silences were ended or used after "
+    "the backup. Those work again. To end them all, restore the backup again with --end-access."
 )
 
 
@@ -28,11 +31,11 @@ def keep_present_sessions(restore: Restore) -> Iterator[str]:
 
 def end_tokens(restore: Restore) -> Iterator[str]:
     known, unconfirmed = restore.previous.tokens, 0
-    for token in () if restore.trusts_backup else ApiToken.objects.filter(ended_at=None):
-        if token.key not in known:
+    for token in ApiToken.objects.filter(ended_at=None):
+        if token.key not in known and restore.ends_unconfirmed:
             tokens.end(token, restore.now)
             unconfirmed += token.expires_at > restore.now
-        elif ended_at := known[token.key]:
+        elif ended_at := known.get(token.key):
             ApiToken.objects.filter(pk=token.pk).update(ended_at=ended_at)
     if unconfirmed:
         yield f"Ended tokens for the API: {unconfirmed}. {UNCONFIRMED}"
@@ -42,11 +45,11 @@ def end_tokens(restore: Restore) -> Iterator[str]:
 
 def revoke_screens(restore: Restore) -> Iterator[str]:
     known, unconfirmed = restore.previous.screens, 0
-    for screen in () if restore.trusts_backup else Screen.objects.filter(revoked_at=None):
-        if screen.key_digest not in known:
+    for screen in Screen.objects.filter(revoked_at=None):
+        if screen.key_digest not in known and restore.ends_unconfirmed:
             screens.revoke(screen, restore.now)
             unconfirmed += 1
-        elif revoked_at := known[screen.key_digest]:
+        elif revoked_at := known.get(screen.key_digest):
             Screen.objects.filter(pk=screen.pk).update(revoked_at=revoked_at)
     if unconfirmed:
         yield f"Revoked screens of status walls: {unconfirmed}. {UNCONFIRMED}"
@@ -56,7 +59,7 @@ def revoke_screens(restore: Restore) -> Iterator[str]:
 
 def remove_recovery_codes(restore: Restore) -> Iterator[str]:
     without_codes = 0
-    for row in () if restore.trusts_backup else Authenticator.objects.filter(type=RECOVERY):
+    for row in Authenticator.objects.filter(type=RECOVERY) if restore.ends_unconfirmed else ():
         unused = [digest for digest in row.data["digests"] if digest in restore.previous.recovery_codes]
         if unused != row.data["digests"]:
             Authenticator.objects.filter(pk=row.pk).update(data={**row.data, "digests": unused})

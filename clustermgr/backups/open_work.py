@@ -77,6 +77,6 @@ def delete_unconfirmed_silences(restore: Restore) -> Iterator[str]:
     """A silence that was ended early would hide failures again."""
     remaining = Silence.objects.filter(ends_at__gt=restore.now).values_list(*SILENCE)
     unconfirmed = [row[0] for row in remaining if row not in restore.previous.silences]
-    if unconfirmed and not restore.trusts_backup:
+    if unconfirmed and restore.ends_unconfirmed:
         Silence.objects.filter(pk__in=unconfirmed).delete()
         yield f"Silences that may have been ended after the backup, and are deleted: {len(unconfirmed)}."

@@ -1,10 +1,11 @@
 """Reads from the database that a restore replaces what has happened since the backup."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
 from allauth.mfa.models import Authenticator
+from django.contrib.auth.models import User
 from django.contrib.sessions.models import Session
 from django.db import DatabaseError
 from django.db.models import QuerySet
@@ -15,6 +16,7 @@ from clusters.models.run import StoredRun
 from clusters.people.factors.stored import RECOVERY
 
 DECISION = ("outcome", "decided_by_name", "decided_at", "answer", "is_seen")
+ACCOUNT = ("pk", "date_joined")
 SILENCE = ("pk", "cluster_id", "node", "begins_at", "ends_at")
 
 
@@ -33,6 +35,15 @@ class Previous:
     decisions: dict[str, dict[str, Any]] = field(default_factory=dict)
     ended_runs: dict[tuple[type[StoredRun], int, datetime], dict[str, Any]] = field(default_factory=dict)
     silences: frozenset[tuple[Any, ...]] = frozenset()
+    accounts: frozenset[tuple[int, datetime]] = frozenset()
+
+    def is_same_installation(self) -> bool:
+        """Return whether the restored database has one of these accounts, created at the same moment."""
+        return not self.accounts.isdisjoint(User.objects.values_list(*ACCOUNT))
+
+    def without_access(self) -> "Previous":
+        """Return the same as if it confirmed no token, screen, recovery code or silence."""
+        return replace(self, tokens={}, screens={}, recovery_codes=frozenset(), silences=frozenset())
 
 
 def read(now: datetime) -> Previous:
@@ -51,6 +62,7 @@ def read(now: datetime) -> Previous:
             for row in _rows(model.objects.exclude(ended_at=None).values("pk", "requested_at", "run", "ended_at"))
         },
         silences=frozenset(_rows(Silence.objects.values_list(*SILENCE))),
+        accounts=frozenset(_rows(User.objects.values_list(*ACCOUNT))),
     )
 
 
@@ -63,8 +75,8 @@ def _rows(query: QuerySet[Any, Any]) -> list[Any]:
 
 @dataclass(frozen=True, slots=True)
 class Restore:
-    """A restore whose backup is in place. `trusts_backup`: no access was ended or used up after the backup."""
+    """A restore whose backup is in place. With `ends_unconfirmed`, access ends unless the previous database has it."""
 
     previous: Previous
     now: datetime
-    trusts_backup: bool = False
+    ends_unconfirmed: bool

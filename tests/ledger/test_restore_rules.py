@@ -119,7 +119,7 @@ def test_no_work_of_the_backup_continues(controlled, tmp_path, is_lost):
     assert [message.given_up and not message.held for message in outbox.undelivered()] == [True, True]
     for model in (Claim, Blob, SelfTestRun, PairingCode, ScreenTicket, OpenIdLinkRequest):
         assert not model.objects.exists(), model
-    assert Silence.objects.exists() != is_lost
+    assert Silence.objects.exists()
     for words in ("lab: the operation move-role web02", "lab: patching run", "lab: validation run", "Requests for"):
         assert words in text
     patching.decide(PatchingRun.objects.get(), "resume", "", controlled.user, controlled.engine.at)
@@ -142,9 +142,9 @@ def test_what_was_called_off_after_the_backup_stays_so(controlled, tmp_path):
 
 @pytest.mark.parametrize(
     ("is_lost", "options", "working"),
-    [(False, (), ["kept"]), (True, (), []), (True, ("--trust-backup",), ["deleted", "ended", "kept"])],
+    [(False, (), ["kept"]), (True, (), ["deleted", "ended", "kept"]), (True, ("--end-access",), [])],
 )
-def test_access_works_only_if_it_is_confirmed(alice, tmp_path, is_lost, options, working):
+def test_ended_access_stays_ended_or_the_administrator_is_warned(alice, tmp_path, is_lost, options, working):
     now, wall, names = timezone.now(), Wall.objects.create(name="Room", slug="room"), ("deleted", "ended", "kept")
     times = {"paired_at": now, "seen_at": now, "access_until": now + HOUR}
     paired = [Screen.objects.create(wall=wall, name=name, key_digest=name, **times) for name in names]
@@ -159,12 +159,22 @@ def test_access_works_only_if_it_is_confirmed(alice, tmp_path, is_lost, options,
     if is_lost:
         lose_database()
     text = manage("restore", tmp_path / "copy")
-    assert "--trust-backup" in text
+    assert ("--end-access" in text) == is_lost
     if options:  # as the text says
         manage("restore", tmp_path / "copy", *options)
     assert sorted(token.name for token in token_lists.valid(now)) == working
     assert [screen.name for screen in Screen.objects.filter(revoked_at=None)] == working
     assert [name for name in names if recovery.use(alice, codes[name], now)] == working
+
+
+def test_the_screens_of_a_backup_keep_their_access_on_a_new_installation(alice, tmp_path):
+    now, wall = timezone.now(), Wall.objects.create(name="Room", slug="room")
+    Screen.objects.create(wall=wall, name="a", key_digest="a", paired_at=now, seen_at=now, access_until=now + HOUR)
+    manage("backup", tmp_path / "copy")
+    wall.delete()
+    type(alice).objects.update(date_joined=now)  # other accounts with the same numbers
+    assert "--end-access" in manage("restore", tmp_path / "copy")
+    assert Screen.objects.get().revoked_at is None
 
 
 def test_a_backup_of_sqlite_is_refused_by_postgresql_with_the_way_to_move(tmp_path):

@@ -13,7 +13,7 @@ from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
-from clustermgr.backups import postgresql, previous, rules, sqlite
+from clustermgr.backups import ended_access, postgresql, previous, rules, sqlite
 from clustermgr.backups.occupancy import exclusive_use
 from clustermgr.backups.previous import Previous, Restore
 from clusters.audit.restoring import KeptLog, kept_log
@@ -25,20 +25,23 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("file", type=Path, help="backup created by `manage.py backup`")
         parser.add_argument(
-            "--trust-backup",
+            "--end-access",
             action="store_true",
-            help="let all tokens, screens, recovery codes and silences of the backup work, also those that were ended "
-            "or used later; for a backup of a stopped console, as when you move it to another computer",
+            help="end all tokens, screens, recovery codes and silences of the backup; for an old backup on a new "
+            "computer, where nothing says which of them were ended since",
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Check and restore the backup, and print what to do next."""
         with exclusive_use(), kept_log() as audit_log:
             before = self._restore(options["file"], audit_log)
+            is_continued, ends_all = False, options["end_access"]
             try:
                 is_continued = audit_log.continue_restored(options["file"].name)
             finally:  # the work of the backup must not continue in any case
-                changes = rules.apply(Restore(before, timezone.now(), options["trust_backup"]))
+                known = before.without_access() if ends_all else before
+                is_certain = ends_all or (is_continued and before.is_same_installation())
+                changes = rules.apply(Restore(known, timezone.now(), ends_unconfirmed=is_certain))
         self.stdout.write("The backup is restored. Users, passwords and permissions are those of the backup.")
         self.stdout.write(
             "The audit log keeps its newer entries." if is_continued else "The audit log is that of the backup."
@@ -46,6 +49,8 @@ class Command(BaseCommand):
         self.stdout.write("On another computer, also restore the file audit-keys, then run `manage.py checkaudit`.")
         for line in changes:
             self.stdout.write(line)
+        if not is_certain:
+            self.stdout.write(ended_access.NOT_KNOWN)
         self.stdout.write(
             "To use stored SSH keys and passwords, also restore the credential keys (docs/operations.md, Credentials)."
         )
