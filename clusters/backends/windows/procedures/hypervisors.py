@@ -35,7 +35,7 @@ async def inventories(run: Run, nodes: Collection[str]) -> dict[str, Inventory]:
     """Return the inventories of those nodes that answer completely. Raises Failed if one has no address.
 
     The settings take long to read on a full node. So a quick read of the states comes last, and shows that the node has
-    got no other machine meanwhile. The observer would try a silent node for minutes, so a direct call comes first.
+    got no other machine meanwhile. A direct call comes first: the observer would try a dead node for minutes.
     """
     found: dict[str, Inventory] = {}
     for _ in range(TRIES):
