@@ -1,0 +1,24 @@
+"""Whatever the pages offer: no machine stops unannounced, no other machine loses a file, and the console shows what
+runs where. The seed decides the choices; the order of the lab's answers also depends on the computer."""
+
+import pytest
+
+from tests.backends.windows.storm.storm import storm
+
+STORMS = [
+    pytest.param(0, 30, marks=pytest.mark.simulation),
+    *(pytest.param(seed, 200, marks=pytest.mark.storm) for seed in (1, 2, 3)),
+]
+
+
+@pytest.mark.parametrize(("seed", "steps"), STORMS)
+async def test_the_console_does_no_harm(seed, steps):
+    async with storm(seed) as blowing:
+        try:
+            for _ in range(steps):
+                await blowing.step()
+        finally:
+            print(f"seed {seed}", *blowing.history, sorted(blowing.results.items()), *blowing.findings, sep="\n")
+    assert blowing.findings == []
+    succeeded = {name for name, phase in blowing.results if phase == "succeeded"}
+    assert len(succeeded) >= steps // 10, "the cluster was hardly usable"
