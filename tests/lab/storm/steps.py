@@ -20,7 +20,8 @@ EMPTIES_A_NODE = {"pause-drain", "stop-node"}
 WEIGHTS = {
     "pause-drain": 12, "stop-node": 9, "resume": 4, "resume-fail-back": 4, "start-node": 40, "clean-up": 4,
     "set-possible-owners": 25, "live-migrate": 4, "live-migrate-best": 4, "unmanage": 5, "manage": 8, "start-role": 8,
-    "delete-machine": 2, "node-maintenance-off": 12, "cluster-maintenance-off": 20, "resume-machine": 20,
+    "delete-machine": 4, "move-storage": 4, "node-maintenance-off": 12,
+    "cluster-maintenance-off": 20, "resume-machine": 20,
     # A node that restarts loses the logs that the storm reads, and tests/lab/test_failures.py covers fencing.
     "fence": 0,
     # The machine would no longer be in the lists that the storm compares.
