@@ -36,5 +36,6 @@ class GeneralApprovalRuleAdmin(ReadOnly, SeenBySuperusers):
     """Only superusers can see it here."""
 
     list_display = ("level",)
+    list_select_related = ()
     fields = list_display
     readonly_fields = fields
