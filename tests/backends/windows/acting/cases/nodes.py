@@ -100,7 +100,13 @@ CASES = [
         leaves_no_trace=True,
     ),
     case("shut down a node", lambda ids: commands.ShutDownNode(ids["N2"]), DOWN),
-    case("restart a node", lambda ids: commands.ShutDownNode(ids["N2"], restart=True), has_restarted),
+    # Without a drain, so that only the restart can have moved the roles. The shutdown above has one.
+    case(
+        "restart a node",
+        lambda ids: commands.ShutDownNode(ids["N2"], restart=True),
+        has_restarted,
+        before="set cluster DrainOnShutdown=0",
+    ),
     case("evict a node", lambda ids: commands.EvictNode(ids["N2"]), lambda state: not node(state), is_typical=True),
     case(
         "remove the vote of a node",
