@@ -1,5 +1,6 @@
 """The commands `backup` and `restore`. The same tests run with PostgreSQL."""
 
+import asyncio
 import fcntl
 import os
 import re
@@ -14,11 +15,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from asgiref.sync import sync_to_async
 from django.contrib.auth.models import User
 from django.contrib.sessions.models import Session
 from django.core.management import call_command
 from django.core.management.base import CommandError
-from django.db import connection
+from django.db import connection, connections
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
@@ -49,6 +51,7 @@ def renew_threads() -> None:
     database_threads._THREADS = ThreadPoolExecutor(8, "controllers")
     frames._RENDERER.shutdown()
     frames._RENDERER = ThreadPoolExecutor(1, "frames")
+    asyncio.run(sync_to_async(connections.close_all)())  # Django's own thread for queries of coroutines
 
 
 @pytest.fixture(autouse=True)

@@ -31,6 +31,12 @@ def _named(state, kind, name):
     return next((item for item in state.all(kind) if item.name == name), None)
 
 
+def _is_off(name, state):
+    if role := _named(state, Role, name):
+        return role.status in ("off", "saved")
+    return _named(state, UnclusteredMachine, name).machine.power is Power.OFF
+
+
 def _node_is_out(difference, state):
     return _named(state, Node, difference.name.rpartition("@")[2]).state not in IN_SERVICE
 
@@ -180,7 +186,7 @@ UNREPORTED = {
     "vm.drift": WITHOUT_SOURCE,
     "vm.guest_os": Allowed(
         "only a running guest reports it",
-        lambda found, state: not found.read and _named(state, Role, found.name).status in ("off", "saved"),
+        lambda found, state: not found.read and _is_off(found.name, state),
     ),
     "vm.guest_shutdown": Allowed(
         "only a running guest that responds shows whether its shutdown service works",
