@@ -9,7 +9,7 @@ from django.test import Client
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node, Role, key_of
-from clusters.domain.messages import say, to_parameter
+from clusters.domain.messages import NOTHING, say, to_parameter
 from clusters.domain.states import DrainState, RoleState
 from clusters.ledger import snapshots
 from clusters.models import Cluster
@@ -49,6 +49,16 @@ def test_the_page_of_the_node_names_the_role_the_reason_and_the_cures(stopped: C
     assert TEXT in banner
     assert [cure for cure in ("Try again", "Quick migration…", "Shut down…") if cure not in banner] == []
     assert "Try again…" not in banner  # starts without a dialog
+
+
+def test_a_new_drain_is_offered_when_the_causes_are_gone(stopped, alice):
+    assert "Drain again…" not in text(alice, "/clusters/ams/nodes/ams-hv03")
+    state = snapshots.current(stopped.pk).state
+    cured = (replace(role, information=NOTHING) for role in state.all(Role))
+    sample_cluster.store(stopped, instead=(STOPPED, *cured))
+    page = alice.get("/clusters/ams/nodes/ams-hv03").content.decode()
+    (href,) = re.findall(r'href="([^"]*)">Drain again…', page)
+    assert "Plan: drain AMS-HV03" in text(alice, href.replace("&amp;", "&"))
 
 
 def test_the_steps_of_the_drain_have_the_reason(stopped: Cluster, alice: Client) -> None:

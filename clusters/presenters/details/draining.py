@@ -101,6 +101,7 @@ class Draining:
     happened: tuple[DepartureGroup, ...] = ()  # likewise
     stayed: tuple[Stayed, ...] = ()
     incident: str = ""
+    again: str = ""  # the address of a new drain, after one has stopped and its causes are gone
 
 
 def draining(subject: Subject) -> Draining | None:
@@ -139,7 +140,13 @@ def draining(subject: Subject) -> Draining | None:
         happened=() if node.drain == DrainState.DRAINING else tuple(departure_groups(left.values(), subject.names)),
         stayed=tuple(_stayed(subject, role) for role in stopped[:MAX_STAYED]),
         incident=incident_address(subject.cluster, key_of(node), RuleCode.DRAIN_STUCK) if stopped else "",
+        again=_again(subject, stopped) if node.drain == DrainState.FAILED else "",
     )
+
+
+def _again(subject: Subject, stayed: list[Role]) -> str:
+    has_causes = any(role.information for role in stayed)
+    return "" if has_causes else address(ACTIONS["pause-drain"], subject.slug, [Key("node", subject.id)])
 
 
 def _stopped_title(roles: list[Role]) -> str:
