@@ -25,9 +25,9 @@ class LimitedActions(Output):
 class ClusterPermission(Output):
     id: str
     name: str
-    is_copy: bool = Field(description="The cluster is a copy, whose failures are rehearsed.")
     permission: Literal["reader", "operator"]
     limited: list[LimitedActions] = Field(description="What a reader may do nevertheless.")
+    is_copy: bool = Field(description="The cluster is a copy, whose failures are rehearsed.")
 
 
 class Me(Output):
@@ -48,9 +48,9 @@ def get_me(request: ApiRequest) -> HttpResponse:
         {
             "id": cluster.slug,
             "name": cluster.name,
-            "is_copy": cluster.is_copy,
             "permission": caller.tier(cluster).name.lower(),
             "limited": _limited(caller.audience.rights(cluster.pk)),
+            "is_copy": cluster.is_copy,
         }
         for cluster in selectors.clusters(caller.audience).order_by("slug")
     ]
