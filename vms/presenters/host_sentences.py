@@ -121,6 +121,15 @@ KEPT_FILES = {
         "These files were not deleted: %(files)s. The console could not read the definitions or disks of these "
         "virtual machines, which may need them: %(names)s. Check that, and then delete the files manually."
     ),
+    "unchanged-for-nodes": lazy(
+        "These files were not changed: %(files)s. Other virtual machines may need them, and these nodes did not "
+        "report theirs in time: %(hosts)s. Check the connection to these nodes and libvirt on them, and then try again."
+    ),
+    "unchanged-for-machines": lazy(
+        "These files were not changed: %(files)s. The console could not read the definitions or disks of these "
+        "virtual machines, which may need them: %(names)s. Make sure that their volumes and storage pools are online "
+        "and that the console's account can read their files, and then try again."
+    ),
     "disks-kept": lazy(
         "These disks were not deleted: %(files)s. The console does not delete templates, shared or read-only disks, "
         "links, devices, or disks on a server, in an unknown pool or on another node's own drive."

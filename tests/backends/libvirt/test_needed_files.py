@@ -1,17 +1,21 @@
-"""A file is deleted only if no other machine needs it, however that machine names it. With real disk images."""
+"""A file is deleted or overwritten only if no other machine needs it, by any name. With real disk images."""
 
 import asyncio
+import subprocess
+from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
+from clusters.backends.base import Refused
 from clusters.backends.ssh.transport import Finished
 from clusters.domain import harm_gate
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Phase
-from tests.backends.libvirt.libvirt_simulation import read, until
+from tests.backends.libvirt.libvirt_simulation import MAX_WAIT_S, read, until
 from tests.backends.libvirt.real_tools import CASES, RealTools, disk, domain, image, needs_tools, overlay
+from vms.backends.libvirt import power
 from vms.backends.libvirt.named_files import FileFacts
 from vms.backends.libvirt.offer_parsing import FoundFile, Image
 from vms.backends.libvirt.offered_items import StoredFiles
@@ -21,6 +25,7 @@ from vms.domain.commands import (
     CreateCheckpoint,
     DeleteCheckpoint,
     DeleteMachine,
+    DeleteSavedState,
     DiscardMachine,
     MoveStorage,
     SetMachine,
@@ -220,13 +225,126 @@ async def test_the_disk_of_an_incomplete_machine_stays_if_it_is_a_base(tools):
     assert [file for file in tools.files() if "/new/" in file] == ["one/new/new.qcow2"]
 
 
-async def test_a_checkpoint_is_not_applied_to_the_base_of_another_machine(tools, data):
-    await tools.do(CreateCheckpoint("web", "first"))
-    (checkpoint,) = tools.update("web").checkpoints
+def qemu_io(command, path):
+    argv = ["qemu-io", "-c", command, str(path)]
+    return subprocess.run(argv, capture_output=True, check=False, timeout=MAX_WAIT_S).returncode == 0
+
+
+def has_later_data(path):
+    return qemu_io("read -P 7 0 512", path)
+
+
+@pytest.fixture
+async def checkpoint(tools, data):
+    """The id of a checkpoint of `web`, after which its disk has changed."""
+    await tools.do(CreateCheckpoint("web", "first"), "create")
+    assert qemu_io("write -P 7 0 512", data)
+    return tools.update("web").checkpoints[0].id
+
+
+@pytest.fixture
+def saved(tools, data):
+    """The file with the saved memory of `web`."""
+    tools._set_parameter("web", "snapshot", str(data.parent))
+    return Path(tools.touch(data.with_name("web.state")))
+
+
+async def against_deleting_saved_state(tools):
+    try:
+        await power.submit("saved", DeleteSavedState("web"), tools.cluster)
+    except Refused as refused:
+        return refused.message
+    return NOTHING
+
+
+def lose_node2(tools, is_unclean):
+    nodes = [replace(node, online=False, unclean=is_unclean) if node.name == "node2" else node
+             for node in tools.view.monitor.nodes]  # fmt: skip
+    tools.view = replace(tools.view, monitor=replace(tools.view.monitor, nodes=tuple(nodes)))
+    tools.unmounted.add("node2")
+    tools.silent.add("node2")
+
+
+async def test_a_checkpoint_is_not_applied_to_the_base_of_another_machine(tools, data, checkpoint):
     tools.add_definition("other", domain("other", NAMES["base"](data, tools.volumes["two"])))
-    task = await tools.do(ApplyCheckpoint("web", checkpoint.id), "op-2")
+    task = await tools.do(ApplyCheckpoint("web", checkpoint))
     assert task.message == say("checkpoint-of-needed-disk", file=data, machines="other")
-    assert (await tools.do(DeleteCheckpoint("web", checkpoint.id), "op-3")).message == NOTHING
+
+
+async def test_deleting_a_checkpoint_does_not_change_what_another_machine_reads(tools, data, checkpoint):
+    clone = overlay(tools.volumes["two"] / "clone.qcow2", data)
+    tools.add_definition("other", domain("other", by_file(clone)))
+    assert (await tools.do(DeleteCheckpoint("web", checkpoint))).message == NOTHING
+    assert not tools.update("web").checkpoints
+    assert has_later_data(clone)
+
+
+@pytest.mark.parametrize("doubt", [
+    "libvirt fails", "unknown pool",
+    *(pytest.param(doubt, marks=THOROUGH) for doubt in ("late answers", "no definition", "unreadable image")),
+])  # fmt: skip
+async def test_a_disk_and_a_saved_state_are_unchanged_if_the_console_cannot_tell(
+    tools, data, checkpoint, saved, monkeypatch, doubt
+):
+    DOUBTS[doubt](tools, monkeypatch)
+    code = "unchanged-for-nodes" if doubt in ("libvirt fails", "late answers") else "unchanged-for-machines"
+    assert (await tools.do(ApplyCheckpoint("web", checkpoint))).message.code == code
+    assert has_later_data(data)
+    assert (await against_deleting_saved_state(tools)).code == code
+    assert saved.exists()
+
+
+@pytest.mark.parametrize("is_unclean", [True, False])
+async def test_a_silent_node_prevents_nothing_if_the_cluster_knows_that_it_is_down(
+    tools, data, checkpoint, saved, is_unclean
+):
+    lose_node2(tools, is_unclean)
+    messages = [await against_deleting_saved_state(tools), (await tools.do(ApplyCheckpoint("web", checkpoint))).message]
+    refusals = [say("unchanged-for-nodes", files=file, hosts="node2") for file in (saved, data)]
+    assert messages == (refusals if is_unclean else [NOTHING, NOTHING])
+    assert (saved.exists(), has_later_data(data)) == (is_unclean, is_unclean)
+
+
+async def test_a_node_outside_the_cluster_counts_if_it_answers(tools, data, checkpoint):
+    lose_node2(tools, is_unclean=False)
+    tools.silent.clear()
+    tools.add_to_host("other", domain("other", by_file(data)), is_running=True)
+    assert (await tools.do(ApplyCheckpoint("web", checkpoint))).message.code == "checkpoint-of-needed-disk"
+
+
+async def test_a_checkpoint_is_not_applied_to_the_disk_of_a_namesake(tools, data, checkpoint):
+    tools.add_to_host("web", domain("other", by_file(data)).replace(">other<", ">web<"), is_running=False)
+    assert (await tools.do(ApplyCheckpoint("web", checkpoint))).message.code == "checkpoint-of-needed-disk"
+
+
+async def test_the_nodes_are_asked_again_after_the_machine_is_turned_off(tools, data, checkpoint, monkeypatch):
+    async def submit(key, command, cluster):
+        tools.add_definition("other", domain("other", by_file(data)))
+        await cluster.submit(key, command)
+
+    monkeypatch.setattr("vms.backends.libvirt.actions.submit", submit)
+    tools.update("web", power=Power.RUNNING, owner="2")
+    assert (await tools.do(ApplyCheckpoint("web", checkpoint))).message.code == "checkpoint-of-needed-disk"
+    assert has_later_data(data)
+
+
+async def test_a_checkpoint_with_memory_is_not_applied_to_a_disk_that_was_given_away(tools, data):
+    logs = image(tools.volumes["two"] / "logs.qcow2")
+    former = domain("web", by_file(data) + disk(f"file='{logs}'", "vdb"))
+    tools.answers["snapshot-dumpxml"] = Finished(0, f"<domainsnapshot>{former}</domainsnapshot>", "")
+    tools.update("web", power=Power.RUNNING, owner="2")
+    await tools.do(CreateCheckpoint("web", "first"))
+    tools.add_definition("other", domain("other", by_file(logs)))
+    task = await tools.do(ApplyCheckpoint("web", tools.update("web").checkpoints[0].id), "op-2")
+    assert task.message == say("checkpoint-of-needed-disk", file=logs, machines="other")
+
+
+@pytest.mark.parametrize("is_its_memory", [True, False])
+async def test_a_saved_state_stays_if_another_machine_needs_its_file(tools, saved, is_its_memory):
+    tools.add_definition("other", domain("web", "") if is_its_memory else domain("other", by_file(saved)))
+    tools._set_parameter("other", "snapshot", str(saved.parent))
+    assert await against_deleting_saved_state(tools) == say("file-is-needed", file=saved, machines="other")
+    assert saved.exists()
 
 
 @pytest.mark.parametrize(("other", "is_same"), [

@@ -16,6 +16,7 @@ from vms.backends.libvirt.definitions import machines_of
 from vms.backends.libvirt.file_queries import for_each, read_texts
 from vms.backends.libvirt.managed_cluster import ManagedCluster
 from vms.backends.libvirt.offered_items import volume_of
+from vms.backends.libvirt.offline import state_file
 from vms.backends.libvirt.pools import Pools, read_pools
 
 DEFINITION_FILES = ("-maxdepth", "2", "-type", "f", "-iname", "*.xml", "-size", "-1024k", "-print0")
@@ -23,7 +24,10 @@ DEFINITION_FILES = ("-maxdepth", "2", "-type", "f", "-iname", "*.xml", "-size", 
 
 @dataclass(frozen=True, slots=True)
 class Described:
-    """One definition of a machine. It comes from libvirt on a `node`, or from a `file`, which may be of a `role`."""
+    """One definition of a machine. It comes from libvirt on a `node`, or from a `file`, which may be of a `role`.
+
+    `saved` is the file in which the agent of the role saves the memory.
+    """
 
     name: str
     top: Element
@@ -31,6 +35,7 @@ class Described:
     is_running: bool = False
     file: str = ""
     role: str = ""
+    saved: str = ""
 
 
 class AllDefinitions:
@@ -89,7 +94,8 @@ class AllDefinitions:
 
     async def _read_roles(self) -> None:
         """Read the file of each role. Outside the shared volumes, a missing file may be on an unmounted disk."""
-        files = {role.id: role.params.get("config", "") for role in machines_of(self._cluster.view())}
+        roles = {role.id: role for role in machines_of(self._cluster.view())}
+        files = {role.id: role.params.get("config", "") for role in roles.values()}
         texts: dict[str, list[str | None]] = {path: [] for path in files.values()}
         for node in self._cluster.transports:
             with self.asking(node) as host:
@@ -99,7 +105,9 @@ class AllDefinitions:
                     texts[path].append(found.get(path, ""))
         for role, path in files.items():
             tops = [_parsed(text) for text in dict.fromkeys(texts[path]) if text is not None]
-            self.machines += [Described(role, top, file=path, role=role) for top in tops if top is not None]
+            for top in (top for top in tops if top is not None):
+                saved = state_file(roles[role], top.findtext("name", "").strip())
+                self.machines.append(Described(role, top, file=path, role=role, saved=saved))
             is_gone = bool(texts[path] and volume_of(path, self._volumes))
             if None in tops or not (tops or is_gone):
                 self.unread.add(role)

@@ -22,7 +22,7 @@ from vms.backends.libvirt import definition_edits as edits
 from vms.backends.libvirt.all_definitions import Described
 from vms.backends.libvirt.definition_files import parsed, read_definition, read_disks, require_paths, write_definition
 from vms.backends.libvirt.disk_formats import info_command
-from vms.backends.libvirt.file_deletion import as_result, delete_unneeded, find_users
+from vms.backends.libvirt.file_deletion import as_result, delete_unneeded, proven_users
 from vms.backends.libvirt.hardware import DiskFile, Hardware, read_hardware, source_path
 from vms.backends.libvirt.jobs import Job
 from vms.backends.libvirt.managed_cluster import Machine, ManagedCluster
@@ -48,20 +48,24 @@ async def apply(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -> 
     machine = cluster.machine(command.role)
     if read_hardware(await read_definition(machine, cluster)).applied == mark:
         return NOTHING  # the guest may have continued since
-    _find(machine, command.checkpoint)
-    await _require_own_disks(machine, cluster)
+    checkpoint = _find(machine, command.checkpoint)
+    require_own_disks = partial(_require_own_disks, machine, checkpoint, cluster)
+    await require_own_disks()
     if command.keep_as:
         await _create(command.role, command.keep_as, f"{job.key}-kept", cluster, job)
-    checkpoint = _find(machine, command.checkpoint)
     job.report(say("applying-checkpoint", checkpoint=checkpoint.name))
+    must_start = checkpoint.has_memory and machine.host is None  # the memory can only be read by a running machine
+    must_stop = not checkpoint.has_memory and machine.host is not None
+    if must_start:
+        await job.in_cluster("start", partial(cluster.pacemaker.submit, command=StartRole(command.role)))
+    if must_stop:
+        turn_off = TurnOffMachine(command.role)
+        await job.in_cluster("off", partial(actions.submit, command=turn_off, cluster=cluster.pacemaker))
+    if command.keep_as or must_start or must_stop:  # these steps can take long, and the answers must be fresh
+        await require_own_disks()
     if checkpoint.has_memory:
-        if machine.host is None:  # the memory can only be read by a running machine
-            await job.in_cluster("start", partial(cluster.pacemaker.submit, command=StartRole(command.role)))
         top = await _revert(command, cluster, job)
     else:
-        if machine.host is not None:
-            turn_off = TurnOffMachine(command.role)
-            await job.in_cluster("off", partial(actions.submit, command=turn_off, cluster=cluster.pacemaker))
         top = await read_definition(machine, cluster)
         await _change_images(await read_disks(top, cluster), "-a", checkpoint.id, cluster)
     edits.set_own(top, "applied-by", [mark])
@@ -129,16 +133,28 @@ async def _create(role: str, label: str, key: str, cluster: ManagedCluster, job:
     await write_definition(machine, top, cluster)
 
 
-async def _require_own_disks(machine: Machine, cluster: ManagedCluster) -> None:
-    """Raise Refused if another machine has one of the disks, or a disk that is based on one: it would go back too."""
-    hardware = await read_disks(await read_definition(machine, cluster), cluster)
+async def _require_own_disks(machine: Machine, checkpoint: Checkpoint, cluster: ManagedCluster) -> None:
+    """Raise Refused if another machine may have one of the disks, or a disk that is based on one: it would go back
+    too. A checkpoint with memory also brings back the disks that were detached since."""
+    top = await read_definition(machine, cluster)
+    hardware = await read_disks(top, cluster)
+    disks = _with_snapshots(hardware)
+    if checkpoint.has_memory and (text := await text_of(file := description_file(machine, checkpoint.id), cluster)):
+        for domain in _description(text, file, hardware).iterfind("domain"):
+            require_paths(former := _with_snapshots(await read_disks(domain, cluster)))
+            disks += former
 
     def is_own(other: Described) -> bool:
-        return other.file == machine.config or (other.name == machine.name and not other.role)
+        is_namesake = len({_uuid(top), _uuid(other.top)} - {""}) > 1
+        return other.file == machine.config or (other.name == machine.name and not other.role and not is_namesake)
 
-    files = [disk.path for disk in _with_snapshots(hardware) if disk.is_file]
-    for file, users in (await find_users(files, cluster, is_own)).users.items():
-        raise Refused(say("checkpoint-of-needed-disk", file=file, machines=", ".join(users)))
+    files = [*dict.fromkeys(disk.path for disk in disks if disk.path)]
+    for file, users in (await proven_users(files, cluster, is_own)).items():
+        raise Refused(say("checkpoint-of-needed-disk", file=file, machines=users))
+
+
+def _uuid(top: Element) -> str:
+    return top.findtext("uuid", "").strip().lower().replace("-", "")
 
 
 async def _snapshot_running(machine: Machine, host: Transport, identity: str, cluster: ManagedCluster) -> None:
@@ -199,6 +215,12 @@ async def _redefine(
         text = f"<domainsnapshot><name>{identity}</name><state>shutoff</state><creationTime>0</creationTime>"
         present = (*hosts.VIRSH, "dumpxml", "--security-info", "--domain", machine.name)
         text += f"{await hosts.output_of(host, present)}</domainsnapshot>"
+    argv = (*hosts.VIRSH, "snapshot-create", machine.name, "/dev/stdin", "--redefine")
+    await hosts.output_of(host, argv, tostring(_description(text, file, hardware), encoding="unicode"))
+
+
+def _description(text: str, file: str, hardware: Hardware) -> Element:
+    """Return the description of a snapshot with the present places of the disks. Raises Refused."""
     try:
         top = parse_xml(text, "domainsnapshot")
     except Unreadable as unreadable:
@@ -211,8 +233,7 @@ async def _redefine(
             disk = edits.find_disk(domain, target)
             if disk is not None and source_path(disk) != path:
                 edits.set_file(disk, path)
-    argv = (*hosts.VIRSH, "snapshot-create", machine.name, "/dev/stdin", "--redefine")
-    await hosts.output_of(host, argv, tostring(top, encoding="unicode"))
+    return top
 
 
 async def _forget(machine: Machine, host: Transport, identity: str) -> None:

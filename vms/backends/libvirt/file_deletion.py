@@ -1,6 +1,7 @@
 """Deletes files of virtual machines, unless another machine needs them or the console cannot tell.
 
-Every step that deletes a disk does it here. All nodes are queried each time, and `harm_gate` decides.
+Every step that deletes or overwrites a disk or saved memory asks here. All nodes are queried each time, and `harm_gate`
+decides.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping
@@ -87,8 +88,27 @@ async def remove_folders(files: Iterable[str], cluster: ManagedCluster) -> None:
         await hosts.run(cluster.host(folder), ("rmdir", "--", folder))
 
 
-async def find_users(paths: Collection[str], cluster: ManagedCluster, is_own: IsOwn) -> Kept:
-    """Return those of the files that must not be deleted or replaced. Raises Refused or Unreachable."""
+async def proven_users(paths: Collection[str], cluster: ManagedCluster, is_own: IsOwn) -> dict[str, str]:
+    """Return the names of the other machines that need a file, by file. Raises Refused if the console cannot tell.
+
+    This is for steps that cannot leave a file for later. They must be possible while a node is down, for example after
+    a failover. Such a node need not answer: it runs no role, and the definitions of the roles are read on the others.
+    """
+    kept = await find_users(paths, cluster, is_own, cluster.nodes_down)
+    if kept.users:
+        return {file: ", ".join(users) for file, users in kept.users.items()}
+    if kept.doubtful and kept.nodes:
+        raise Refused(say("unchanged-for-nodes", files=", ".join(kept.doubtful), hosts=", ".join(kept.nodes)))
+    if kept.doubtful:
+        raise Refused(say("unchanged-for-machines", files=", ".join(kept.doubtful), names=", ".join(kept.machines)))
+    return {}
+
+
+async def find_users(paths: Collection[str], cluster: ManagedCluster, is_own: IsOwn, down: Iterable[str] = ()) -> Kept:
+    """Return those of the files that must not be deleted or replaced. Raises Refused or Unreachable.
+
+    The nodes that are `down` need not answer, unless a volume is read there. An answer that they give counts.
+    """
     if not paths:
         return Kept()
     asked_at, definitions = datetime.now(UTC), AllDefinitions(cluster)
@@ -100,10 +120,11 @@ async def find_users(paths: Collection[str], cluster: ManagedCluster, is_own: Is
     for volume, node in definitions.holders.items():  # otherwise all its files have seemed to be missing
         with definitions.asking(node) as host:
             await hosts.output_of(host, ("mountpoint", "--quiet", "--", cluster.volumes[volume]))
+    silent = definitions.unanswered - ({*down} - {*definitions.holders.values()})
     users, doubtful, unanswered = {}, [], set[str]()
     for path, file in facts.items():
         by_node = {node: needed.users(node, path, file) for node in definitions.nodes}
-        answers = {node: by_node[node] | definitions.unread for node in definitions.nodes - definitions.unanswered}
+        answers = {node: by_node[node] | definitions.unread for node in definitions.nodes - silent}
         proofs = (harm_gate.Proof(node, answers.get(node), asked_at) for node in definitions.nodes)
         closed = harm_gate.check(definitions.nodes, proofs, datetime.now(UTC))
         if closed and (known := frozenset[str]().union(*by_node.values())):

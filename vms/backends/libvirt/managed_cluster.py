@@ -104,8 +104,12 @@ class ManagedCluster:
     async def nodes_running(self, machine: str) -> list[str]:
         """Return the names of the nodes that run the machine. Raises Unreachable if a node that may be on does not
         respond."""
-        off = {node.name for node in self.view().monitor.nodes if node.online is False and node.unclean is False}
-        return await hosts.nodes_running(self.transports, machine, off)
+        return await hosts.nodes_running(self.transports, machine, self.nodes_down)
+
+    @property
+    def nodes_down(self) -> set[str]:
+        """The names of the nodes that have left the cluster in order, or were fenced."""
+        return {node.name for node in self.view().monitor.nodes if node.online is False and node.unclean is False}
 
     @property
     def volumes(self) -> dict[str, str]:

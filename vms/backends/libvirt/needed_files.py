@@ -117,7 +117,8 @@ class NeededFiles:
 
 
 def _files(machine: Described) -> set[NamedFile]:
-    return files_in_definition(machine.top) | ({NamedFile(machine.file)} if machine.role else set())
+    of_role = {NamedFile(path) for path in (machine.file, machine.saved) if path and machine.role}
+    return files_in_definition(machine.top) | of_role
 
 
 def _is_in(file: FileFacts, need: Need, folder: FileFacts) -> bool:

@@ -13,8 +13,9 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
 from vms.backends.libvirt import hosts
 from vms.backends.libvirt.domain_stats import read_domstats
-from vms.backends.libvirt.managed_cluster import ManagedCluster
-from vms.backends.libvirt.shared_files import delete_files
+from vms.backends.libvirt.file_deletion import proven_users
+from vms.backends.libvirt.managed_cluster import Machine, ManagedCluster
+from vms.backends.libvirt.shared_files import delete_files, exists
 from vms.domain.commands import DeleteSavedState, PauseMachine, ResetMachine, ResumeMachine
 from vms.domain.items import Power, VirtualMachine
 
@@ -37,9 +38,7 @@ async def submit(key: str, command: Command, cluster: ManagedCluster) -> None:
     """Carry out the command. Raises Refused or Unreachable."""
     machine = cluster.machine(command.subject.id)
     if isinstance(command, DeleteSavedState):
-        if machine.host is not None or not machine.saved:
-            raise Refused(say("no-saved-state"))
-        await delete_files([machine.saved], cluster)
+        await _delete_saved_state(machine, cluster)
     else:
         host = machine.running_host()
         word, reached = PROGRAMS[type(command)]
@@ -51,6 +50,15 @@ async def submit(key: str, command: Command, cluster: ManagedCluster) -> None:
             if stats is None or stats.power not in reached:
                 raise Refused(program_error(host.node, argv, finished).message)
     await cluster.pacemaker.start_operation(key, (), _done)
+
+
+async def _delete_saved_state(machine: Machine, cluster: ManagedCluster) -> None:
+    if machine.host is not None or not machine.saved:
+        raise Refused(say("no-saved-state"))
+    if await exists(machine.saved, cluster):  # not if the command is repeated
+        if users := await proven_users([machine.saved], cluster, lambda other: other.file == machine.config):
+            raise Refused(say("file-is-needed", file=machine.saved, machines=users[machine.saved]))
+        await delete_files([machine.saved], cluster)
 
 
 def _done(view: Any) -> Task:
