@@ -32,7 +32,7 @@ from clusters.backends.pacemaker.moving import MovingCluster
 from clusters.backends.pacemaker.observing.event_reader import EventReader
 from clusters.backends.pacemaker.observing.failure_output import FailureOutput
 from clusters.backends.pacemaker.observing.queries import DEADLINE_S, EXISTS
-from clusters.backends.pacemaker.parsing.node_views import ChosenView, View, find_node
+from clusters.backends.pacemaker.parsing.node_views import ChosenView, View, find_node, node_name
 from clusters.backends.pacemaker.state import overrides
 from clusters.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, parent_key, read_moves
 from clusters.backends.pacemaker.state.overrides import Argv
@@ -53,7 +53,7 @@ from clusters.domain.commands import (
 )
 from clusters.domain.delays import MAX_DELAY, MAX_DELAY_MINUTES
 from clusters.domain.keys import Key
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.migration_transport import MigrationTransport
 from clusters.domain.operations import ENDINGS, RUNNING, Phase, Task
 
@@ -248,13 +248,18 @@ class Pacemaker(MovingCluster):
 
     async def _resume(self, key: str, command: ResumeNode, view: View, goal: Callable[..., Task]) -> None:
         """Resume a node, in one or two steps. Steps that were taken before a restart of the console are skipped."""
+        at, ended = self._cluster_time(view), self._operations.ended_keys()
+        planned = drains.plan_failbacks(key, command, view, at)
+        refused = await self.harm_checks.against_failbacks(command, drains.unwritten(planned, view), ended, view, at)
+        failbacks = [move for move in planned if move.role not in refused]
         async with self._draining.lock:
-            for argv in drains.resume(key, command, view, self._cluster_time(view), self._operations.ended_keys()):
+            for argv in drains.resume(key, command, failbacks, view, at, ended):
                 await self._executor.change_or_raise(argv, accepted_codes=(EXISTS,))
         if drains.needs_second_step(command, view):
             self._queue.queued[key] = QueuedRequest(key, ANY, partial(self.submit, key, command), command=command)
         else:
-            self._operations.goals[key] = partial(goal, key, command, self._operations.ended)
+            resumed, skipped = partial(goal, key, command, self._operations.ended), drains.not_migratable(command, view)
+            self._operations.goals[key] = partial(drains.with_staying_roles, resumed, command.node, refused, skipped)
 
     async def start_operation(
         self, key: str, programs: Iterable[Argv], goal: Goal, on_node: str = "", deadline_s: float = DEADLINE_S
@@ -309,9 +314,15 @@ class Pacemaker(MovingCluster):
             raise Refused(reason)
         self._queue.queued.pop(key, None)
         self._operations.goals[key] = partial(drains.cancelled_drain_task, key, command, self._operations.ended)
-        if not self._has_to_wait(queued_request(key, command, view, partial(self._cancel_drain, key)), view):
-            self._queue.record_sent(key, *roles_moved_by(command, view))
-            await self._resume(key, command, view, drains.cancelled_drain_task)
+        if self._has_to_wait(queued_request(key, command, view, partial(self._cancel_drain, key)), view):
+            return
+        self._queue.record_sent(key, *roles_moved_by(command, view))
+        async with self._checking:
+            if reason := await self.harm_checks.against_command(command, view, self._cluster_time(view)):
+                name, why = node_name(command.node, view), to_parameter([reason])
+                self._operations.refuse({key: say("drain-ended-node-paused", node=name, why=why)})
+            else:
+                await self._resume(key, command, view, drains.cancelled_drain_task)
 
     async def cancel_move(self, key: str, role: str) -> None:
         """Cancel the move of a role, as an operation of its own. Raises Refused or Unreachable."""

@@ -5,13 +5,15 @@ constraint for their target; otherwise Pacemaker would restart them (docs/pacema
 the pause ends first, and all roles come back when no migration is in progress.
 """
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from clusters.backends.pacemaker.acting import commands, targets
 from clusters.backends.pacemaker.acting.move_results import find_unit
+from clusters.backends.pacemaker.acting.operation_tracker import Goal
 from clusters.backends.pacemaker.parsing.monitor import Unit
-from clusters.backends.pacemaker.parsing.node_views import View, find_node
+from clusters.backends.pacemaker.parsing.node_views import View, find_node, node_name
 from clusters.backends.pacemaker.state import drained_roles, overrides
 from clusters.backends.pacemaker.state.departures import outgoing_migrations
 from clusters.backends.pacemaker.state.moves import (
@@ -26,16 +28,38 @@ from clusters.backends.pacemaker.state.moves import (
 from clusters.backends.pacemaker.state.overrides import Argv
 from clusters.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.domain.commands import Command, Failback, ResumeNode
-from clusters.domain.messages import say
+from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import RUNNING, Phase, Task
 
 
+def plan_failbacks(key: str, command: ResumeNode, view: View, now: datetime) -> list[Move]:
+    """Return the moves of the roles that can fail back in this step."""
+    if command.failback is not Failback.IMMEDIATE or needs_second_step(command, view):
+        return []
+    numbers, moves = _numbers(view), []
+    for unit in roles_to_return(command.node, view):
+        kind = MoveKind.MOVE if commands.against_moving(unit.id, view, live=True) else MoveKind.LIVE
+        moves.append(targets.plan_move(failback_key(numbers[unit.id], key), unit, command.node, kind, view, now))
+    return moves
+
+
+def _numbers(view: View) -> dict[str, int]:
+    """Return a number for each role, so that a repeated step has the same keys."""
+    return {unit.id: place for place, unit in enumerate(view.monitor.units)}
+
+
+def unwritten(moves: Iterable[Move], view: View) -> list[Move]:
+    """Return the moves without those that were written before a restart of the console."""
+    written = {move.key for move in read_moves(view.cib)}
+    return [move for move in moves if move.key not in written]
+
+
 def resume(
-    key: str, command: ResumeNode, view: View, now: datetime, ended: Container[str] = frozenset()
+    key: str, command: ResumeNode, failbacks: Sequence[Move], view: View, now: datetime, ended: Container[str]
 ) -> Iterator[Argv]:
     """Return the programs of the next step, also if some ran before a restart of the console. `ended` are keys of ended
     moves."""
-    numbers = {unit.id: place for place, unit in enumerate(view.monitor.units)}  # same keys if the step is repeated
+    numbers = _numbers(view)
     if leaving := outgoing_migrations(command.node, view):
         onward_moves = (
             Move(continuation_key(numbers[role], key), role, target, MoveKind.LIVE, until=now + EXPIRES_AFTER)
@@ -43,13 +67,12 @@ def resume(
         )
         yield commands.create_moves([(move, ()) for move in onward_moves], view.cib)
     if not needs_second_step(command, view):
-        failbacks = roles_to_return(command.node, view) if command.failback is Failback.IMMEDIATE else []
-        for unit in failbacks:
-            kind = MoveKind.MOVE if commands.against_moving(unit.id, view, live=True) else MoveKind.LIVE
-            move = targets.plan_move(failback_key(numbers[unit.id], key), unit, command.node, kind, view, now)
-            yield commands.create_moves([(move, overrides.of_move(move, unit, view.cib, {}))], view.cib)
+        if new := unwritten(failbacks, view):  # in one change, because they were checked together
+            units = view.monitor.by_id
+            changes = [(move, overrides.of_move(move, units[move.role], view.cib, {})) for move in new]
+            yield commands.create_moves(changes, view.cib)
         # Remove the old constraint after adding the new one. Without either, Pacemaker could choose a third node.
-        returning = {unit.id for unit in failbacks}
+        returning = {move.role for move in failbacks}
         old_moves = [move for move in read_moves(view.cib) if move.role in returning and move.key in ended]
         yield from (overrides.delete(move.id) for move in old_moves)
         yield drained_roles.delete_roles(command.node, view)
@@ -79,6 +102,28 @@ def roles_to_return(node: str, view: View) -> list[Unit]:
         for unit in drained
         if not commands.against_moving(unit.id, view, any(is_virtual_machine(member.agent) for member in unit.members))
     ]
+
+
+def not_migratable(command: ResumeNode, view: View) -> dict[str, Message]:
+    """Return the running machines that do not fail back because they cannot be live migrated, with that reason."""
+    drained = drained_roles.roles_to_fail_back(command.node, view) if command.failback is Failback.IMMEDIATE else []
+    returning = {unit.id for unit in roles_to_return(command.node, view)}
+    staying = (role for role in drained if role not in returning and not commands.against_moving(role, view, False))
+    return {role: commands.against_moving(role, view, live=True) for role in staying}
+
+
+def with_staying_roles(
+    goal: Goal, node: str, refused: Mapping[str, Message], skipped: Mapping[str, Message], view: View
+) -> Task:
+    """Return the result of a resume, with the roles that did not return and why. It fails if some were `refused`."""
+    task, name = goal(view), node_name(node, view)
+    away = {unit.id for unit in view.monitor.units if node not in unit.nodes}
+    staying = {role: reason for role, reason in {**refused, **skipped}.items() if role in away}
+    if task.phase is not Phase.SUCCEEDED or not staying:
+        return task
+    reasons = (say("failback-refused", role=role, why=to_parameter([reason])) for role, reason in staying.items())
+    message = say("resumed-without-roles", node=name, why=to_parameter(reasons))
+    return Task(Phase.FAILED, message=message) if staying.keys() & refused else replace(task, message=message)
 
 
 def resume_task(key: str, command: ResumeNode, ended: Mapping[str, Task], view: View) -> Task:

@@ -116,9 +116,12 @@ def draft_commands(cib: str, commands: Iterable[Command], view: View, at: dateti
     return draft
 
 
-def draft_moves(cib: str, planned: Iterable[Move], ended: Container[str], view: View, at: datetime) -> Draft:
-    """Return the configuration with these moves, and without `ended` ones. Raises the same as `draft_commands`."""
-    draft = Draft(parse_xml(cib, "cib"), view, at)
+def draft_moves(
+    cib: str, planned: Iterable[Move], ended: Container[str], view: View, at: datetime, commands: Iterable[Command] = ()
+) -> Draft:
+    """Return the configuration after the commands, with these moves, and without `ended` ones. Raises the same as
+    `draft_commands`."""
+    draft = draft_commands(cib, commands, view, at)
     for move in planned:
         _add_move(move, ended, draft)
     return draft

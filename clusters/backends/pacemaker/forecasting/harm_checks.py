@@ -7,6 +7,7 @@ probing.
 
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Container, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 
@@ -22,7 +23,7 @@ from clusters.backends.pacemaker.state.moves import Move
 from clusters.backends.pacemaker.state.staying_roles import resources_to_stop, roles_on, staying_roles
 from clusters.backends.ssh.transport import Transport
 from clusters.domain import harm_gate
-from clusters.domain.commands import Command, PauseNode
+from clusters.domain.commands import Command, PauseNode, ResumeNode
 from clusters.domain.harm_gate import Proof
 from clusters.domain.messages import NOTHING, Message, say
 
@@ -87,6 +88,47 @@ class HarmChecks:
             return move_checks.refusals_without_plan(planned) | refused
         reason = await self._against(effects)
         return refused | {move.key: reason for move in remaining if reason}
+
+    async def against_failbacks(
+        self, command: ResumeNode, planned: Sequence[Move], ended: Container[str], view: View, at: datetime
+    ) -> dict[str, Message]:
+        """Return why roles must not return to the node that is being resumed, by role.
+
+        Moves that do harm together are halved until the harmful ones are found. The others were checked together.
+        """
+        accepted: list[Move] = []
+        refused: dict[str, Message] = {}
+        groups, has_plan = [planned] if planned else [], False
+        with suppress(*NO_PLAN):
+            async with asyncio.timeout(MOVE_CHECK_S):
+                cib = (await self._transports[view.node].run(CIB, MOVE_CHECK_S)).out if planned else ""
+                while groups:
+                    group = groups.pop()
+                    moves = [*group, *accepted]
+                    draft = await asyncio.to_thread(drafts.draft_moves, cib, moves, ended, view, at, [command])
+                    plan = await run_scheduler(draft, self._transports[view.node], view, MOVE_CHECK_S)
+                    has_plan = True
+                    if not (reason := await self._against_returning(moves, plan, cib, view, at)):
+                        accepted += group
+                    elif half := len(group) // 2:
+                        groups += [group[half:], group[:half]]
+                    else:
+                        refused[group[0].role] = reason
+        if not has_plan and not side_effects.can_displace(view):
+            return {}
+        return {
+            move.role: refused.get(move.role, say("failback-not-checked")) for move in planned if move not in accepted
+        }
+
+    async def _against_returning(
+        self, moves: Sequence[Move], plan: Plan, cib: str, view: View, at: datetime
+    ) -> Message:
+        # The reasons are those after the resume, so the pause is not among them.
+        bans = tuple(ban for ban in view.cib.node_bans if ban.node != moves[0].node)
+        resumed = replace(view, monitor=replace(view.monitor, nodes=plan.nodes), cib=replace(view.cib, node_bans=bans))
+        if refusals := move_checks.refusals(moves, plan, resumed):
+            return next(iter(refusals.values()))
+        return await self._against(await self._new_effects(plan, cib, view, at, {move.role for move in moves}))
 
     async def against_emptied_node(self, node: str, view: View) -> Message:
         """Check the last step of a drain: standby, or the stop of the Cluster service of a node (by id)."""

@@ -53,12 +53,12 @@ def can_have_side_effects(command: Command, view: View) -> bool:
     if isinstance(command, STOPS):
         return bool(folders_of(resources, view.cib))
     if isinstance(command, STARTS):  # a start also cleans up failures
-        return any(resource.nodes for resource in resources) or _can_displace(view)
+        return any(resource.nodes for resource in resources) or can_displace(view)
     return isinstance(command, (*DRAINS, *SETTINGS, commands.ResumeNode)) or _releases(command)
 
 
-def _can_displace(view: View) -> bool:
-    """Return whether a role that starts can take the place of another one."""
+def can_displace(view: View) -> bool:
+    """Return whether a role that starts or moves can take the place of another one, or pull it along."""
     pairs = (pair for pairs in view.cib.constraints.colocations.values() for pair in pairs)
     leaders = ((pair.score, view.unit_of(pair.leader)) for pair in pairs)
     # A role can pull its leader to another node. Clones, such as shared volumes, stay where they are.

@@ -25,6 +25,12 @@ CLOSED = {
         "This could stop %(machines)s, and Pacemaker's scheduler has not said in time whether it would. Try again, or "
         "first move them or shut them down."
     ),
+    "resumed-without-roles": lazy("%(node)s is resumed, but not all roles returned. %(why)s"),
+    "failback-refused": lazy("The failback of %(role)s was refused. %(why)s"),
+    "failback-not-checked": lazy(
+        "Pacemaker's scheduler has not said in time whether that would stop a virtual machine. Move the role manually."
+    ),
+    "drain-ended-node-paused": lazy("The drain has ended, but resuming %(node)s was refused. %(why)s"),
     "would-remove-storage": lazy(
         "This would take storage away from running virtual machines: %(machines)s. First move them or shut them down."
     ),
