@@ -52,7 +52,9 @@ def register(rules: Mapping[type, Rule]) -> None:
 
 
 def known_priorities(state: State, present: int | None = None) -> tuple[int, ...]:
-    """Return the startup priorities that the version offers, with the present one of a role."""
+    """Return the startup priorities that the cluster offers, with the present one of a role."""
+    if Trait.PLACES_CONTINUOUSLY in state.cluster.traits:  # it starts every role that is not taken offline
+        return tuple(priority for priority in PRIORITIES if priority != Priority.NO_AUTO_START or priority == present)
     profile = windows_version(state.cluster)
     if profile is None:
         return PRIORITIES

@@ -131,6 +131,20 @@ def dialog(client: Client, action: str, role: Role) -> str:
     return client.get(f"/clusters/ams/do/{action}", {"kind": "role", "key": role.id}).content.decode()
 
 
+def test_pacemaker_is_not_offered_no_auto_start(alice: Client, pacemaker: Role) -> None:
+    page = dialog(alice, "set-priority", pacemaker)
+    assert 'value="1000"' in page
+    assert "No Auto Start" not in page
+
+
+@pytest.mark.parametrize(("traits", "is_asked"), [((), True), (TRAITS, False)], ids=["Windows", "Pacemaker"])
+def test_only_windows_is_offered_a_target_for_a_drain(alice: Client, cluster: Cluster, traits, is_asked) -> None:
+    sample_cluster.store(cluster, instead=(replace(sample_item(ClusterInfo), traits=traits),))
+    for way in ("do", "plan"):
+        answer = alice.get(f"/clusters/ams/{way}/pause-drain", {"kind": "node", "key": sample_item(Node).id})
+        assert (answer.status_code, 'name="target"' in answer.content.decode()) == (200, is_asked)
+
+
 def test_the_dialog_for_failure_limits_explains_current_and_new_values(alice: Client, pacemaker: Role) -> None:
     page = dialog(alice, "set-failures", pacemaker)
     assert "however often it fails" in page

@@ -16,7 +16,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions import raised_risks
-from clusters.presenters.actions.fields import Field, dialog_field
+from clusters.presenters.actions.fields import Field, dialog_field, is_asked
 from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS, action_title, command_address, forecast_address
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words import counts
@@ -96,7 +96,9 @@ def dialog(
         failure_effects=tuple(sentence(effect, names) for effect in registry.failure_effects(action, state, affected)),
         objects=tuple(DialogObject(titles[key], _reason(entry, key, names)) for key in keys) if len(keys) > 1 else (),
         fields=tuple(
-            dialog_field(question, action, state, keys, names, cluster.time_zone) for question in action.questions
+            dialog_field(question, action, state, keys, names, cluster.time_zone)
+            for question in action.questions
+            if is_asked(question, action, state)
         ),
         risk=int(risk),
         name_to_type=confirming_text(cluster, state, keys) if risk is Risk.DESTROYS else "",

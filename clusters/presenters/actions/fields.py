@@ -6,11 +6,13 @@ from dataclasses import dataclass, replace
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions.definition import Action, Answer, Question
+from clusters.domain.commands import PauseNode
 from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
-from clusters.domain.versions import not_in_version
+from clusters.domain.traits import Trait
+from clusters.domain.versions import known_priorities, not_in_version
 from clusters.presenters.actions.current_values import KNOWN, current, is_read
 from clusters.presenters.actions.targets import Option, node_options
 from clusters.presenters.words import values
@@ -38,6 +40,12 @@ class Field:
         return next((option.value for option in reversed(self.options) if option.selected), "")
 
 
+def is_asked(question: Question, action: Action, state: State) -> bool:
+    """Return whether the cluster takes an answer. One that places roles continuously chooses the targets of a drain."""
+    is_drain_target = action.command is PauseNode and question.answer is Answer.NODE
+    return not (is_drain_target and Trait.PLACES_CONTINUOUSLY in state.cluster.traits)
+
+
 def dialog_field(
     question: Question, action: Action, state: State, keys: Sequence[Key], names: dict[str, str], zone: str = ""
 ) -> Field:
@@ -54,11 +62,12 @@ def dialog_field(
     match question.answer:
         case Answer.NODE:
             has_ranking = keys[0].kind in ("role", "vm") and len(keys) == 1 and not question.optional
+            options = _any_node(question, node_options(state, keys, question.optional, action.uses_migration_slot))
             return Field(
                 question.name,
                 _move_label(state, keys[0], names) or label if has_ranking else label,
                 "nodes" if has_ranking else "select",
-                options=_any_node(question, node_options(state, keys, question.optional, action.uses_migration_slot)),
+                options=tuple(option for option in options if not option.value or is_asked(question, action, state)),
                 optional=question.optional,
             )
         case Answer.NODES:
@@ -153,7 +162,10 @@ def _move_label(state: State, key: Key, names: dict[str, str]) -> str:
 
 def _choices(question: Question, action: Action, value: str, state: State, key: Key) -> tuple[Option, ...]:
     options = []
-    for choice in question.choices:
+    choices = question.choices
+    if question.name == "priority":
+        choices = tuple(map(str, known_priorities(state, int(value) if value.isdecimal() else None)))
+    for choice in choices:
         # Omit what this version of the cluster cannot do.
         if _refused(action, state, key, {question.name: choice}):
             continue
