@@ -6,7 +6,7 @@ from tests.backends.windows.example_calls import VOLUME, example_lab
 from tests.winlab import ids
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, NetworkAdapter, NewDisk, SecureBoot, VirtualDisk
-from vms.domain.items import FileType, OfflineAction, StartAction, StopAction, StoredFile, VirtualMachine
+from vms.domain.items import FileType, OfflineAction, Power, StartAction, StopAction, StoredFile, VirtualMachine
 
 RUNS, OFF = "web1", "db1"
 ISO, SPARE = f"{VOLUME}\\iso\\setup.iso", f"{VOLUME}\\old\\spare.vhdx"
@@ -47,6 +47,12 @@ def values(title, texts, expected, name=RUNS, was=None):
         return {field: getattr(machine, field) for field in expected} == expected
 
     return case(title, lambda *_: {"values": tuple(texts.items())}, holds, name, was)
+
+
+def shows_shutdown_service(machine):
+    """Only a guest that runs shows whether the service works. After a failover, it is still starting."""
+    is_enabled = any(service.name == "Shutdown" and service.is_enabled for service in machine.integration_services)
+    return is_enabled and (machine.guest_shutdown is True or machine.power is not Power.RUNNING)
 
 
 def adapters(machine):
@@ -97,7 +103,13 @@ CASES = [
     ),
     values("TPM", {"has_tpm": "on"}, {"has_tpm": True}, OFF),
     values("no TPM", {"has_tpm": "off"}, {"has_tpm": False}, OFF, {"has_tpm": True}),
-    values("shutdown service", {"guest_shutdown": "on"}, {"guest_shutdown": True}, was={"guest_shutdown": False}),
+    case(
+        "shutdown service",
+        lambda *_: {"values": (("guest_shutdown", "on"),)},
+        lambda machine: machine.guest_shutdown is True,
+        was={"guest_shutdown": False},
+        shown=shows_shutdown_service,
+    ),
     case(
         "no integration service",
         lambda *_: {"integration_services": (("Shutdown", "off"),)},
