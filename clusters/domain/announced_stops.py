@@ -1,8 +1,8 @@
 """Which running machines a command would stop on a real or simulated Windows cluster, and which of them its dialog
 announces.
 
-The dialogs that shut down the cluster and remove a shared volume announce every machine that they can stop. No other
-announces a machine that is no role.
+The dialogs that shut down the cluster, force quorum and remove a shared volume announce every machine that they can
+stop. No other announces a machine that is no role.
 """
 
 from collections.abc import Callable, Collection, Iterable
@@ -21,6 +21,8 @@ from clusters.domain.states import DiskUse, RoleState
 
 LEAVING = (commands.StopNode, commands.EvictNode, commands.ShutDownNode)
 SWITCHING_OFF = (commands.ShutDownNode, commands.PatchNode)
+WHOLE_CLUSTER = "(cluster)"
+"""Is among the announced roles if the dialog says that the cluster stops with the node."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,8 +81,26 @@ def announced_roles(state: State, command: Command) -> frozenset[str]:
         return _failing_over(state, command)
     if isinstance(command, commands.TakeDiskOffline):
         return frozenset(role.id for role in disk_changes.stopping_roles(state, command.disk))
-    is_for_all = isinstance(command, (*LEAVING, commands.SetDisk))
-    return frozenset(role.id for role in state.all(Role) if is_for_all)
+    roles = frozenset(role.id for role in state.all(Role))
+    if isinstance(command, LEAVING):
+        return roles | {WHOLE_CLUSTER}
+    return roles if isinstance(command, commands.SetDisk) else frozenset()
+
+
+def still_announced(state: State, command: Command, announced: Collection[str]) -> frozenset[str]:
+    """Return the roles to which no more would happen than was announced. One that was to fail over must not stop."""
+    now = announced_roles(state, command)
+    return frozenset() if WHOLE_CLUSTER in now and WHOLE_CLUSTER not in announced else now.intersection(announced)
+
+
+def takes_turns(state: State, command: Command) -> bool:
+    """Return whether the command waits while another node is leaving: the gate can only judge one at a time."""
+    return isinstance(command, LEAVING) and is_serving(state, command.node)
+
+
+def after_waiting(announced: Iterable[str], earlier: Iterable[Iterable[str]]) -> frozenset[str]:
+    """Return the announced roles with those of the nodes that left before: they may have failed over to this one."""
+    return frozenset(announced) | {role for roles in earlier for role in roles if role != WHOLE_CLUSTER}
 
 
 def movable_roles(state: State, command: Command) -> frozenset[str]:

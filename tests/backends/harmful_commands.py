@@ -56,3 +56,17 @@ HARMFUL = [
         LOSES,
     ),
 ]  # fmt: skip
+
+
+ROOM_FOR_ONE = "cluster nodes=3 memory=16g witness=share\nvm web on=N2 memory=10g\nvm db on=N3 memory=10g"
+PAIR = "cluster nodes=2 memory=16g witness=share\nvm web on=N2"
+STATIC_VOTES = "cluster nodes=3 memory=16g profile=2008r2\nvm web on=N3"
+ONE_BY_ONE = "cluster nodes=3 memory=16g witness=share\nvm web on=N2 preferred=N3"
+TOO_MANY = {
+    "no room": (ROOM_FOR_ONE, ("N2", "N3")),
+    "the empty node first": (PAIR, ("N1", "N2")),
+    "the empty node last": (PAIR, ("N2", "N1")),
+    "no quorum": (STATIC_VOTES, ("N1", "N2")),
+}
+"""Clusters, with nodes of which each may leave, but not both."""
+LEAVING = [commands.StopNode, commands.ShutDownNode]

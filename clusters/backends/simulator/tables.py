@@ -1,5 +1,6 @@
 """The tables of a simulated cluster: what each timer and command does. Virtual machines extend them."""
 
+from clusters.backends.simulator import gate
 from clusters.backends.simulator.cluster import (
     building,
     cluster_commands,
@@ -70,6 +71,7 @@ CLUSTER = Tables(
         "paths-given-up": volumes.volume_lost,
         "preempted-retry": placing.preempted_retry,
         "quarantine-over": forming.clear_quarantine,
+        "turn": gate.try_again,
         "reconsider": placing.reconsider,
         "regroup": membership.regroup,
         "removal": role_removal.continue_removal,
@@ -102,7 +104,7 @@ CLUSTER = Tables(
         "generic-application": FixedTimeResource(3000, 2000),
         "generic-script": FixedTimeResource(3000, 2000),
     },
-    on_cancel=(cancel,),
+    on_cancel=(cancel, gate.cancel),
     on_role_change=(dependent_facts.update,),
     on_network=(transfers.link_changed,),
     on_nodes=(network_commands.update_metrics, building.update_hint, volumes.refresh_all_unclustered),

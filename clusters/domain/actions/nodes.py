@@ -9,7 +9,7 @@ from clusters.domain.actions.definition import Action, Answer, Group, Question, 
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.leaving_nodes import drains_on_shutdown, stops_cluster
+from clusters.domain.leaving_nodes import drains_on_shutdown, stops_cluster, stops_cluster_together
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import node_refusal
 from clusters.domain.state import State
@@ -39,6 +39,12 @@ def one_node_remains(state: State, keys: Sequence[Key]) -> Message:
     """Return why these nodes cannot be drained together: one node must be left for their roles."""
     left = any(not node_refusal(node) and key_of(node) not in keys for node in state.all(Node))
     return NOTHING if left else say("no-node-would-be-left")
+
+
+def quorum_remains(state: State, keys: Sequence[Key]) -> Message:
+    """Return why these nodes cannot leave together: all roles would stop, which the effects of none of them say."""
+    stops = stops_cluster_together(state, [key.id for key in keys])
+    return say("cluster-stops-with-nodes") if stops and any(_roles(state, n.id) for n in state.nodes()) else NOTHING
 
 
 def pause_effects(state: State, key: Key) -> tuple[Message, ...]:
@@ -85,7 +91,7 @@ def _cancelled_drain(state: State, key: Key) -> tuple[Message, ...]:
 
 def force_quorum_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return the effects of a forced start: the node's configuration replaces that of the others (Q13)."""
-    return (say("force-quorum-authoritative"), say("force-quorum-two-halves"))
+    return (say("force-quorum-authoritative"), say("force-quorum-two-halves"), say("force-quorum-stops-machines"))
 
 
 def evict_effects(state: State, key: Key) -> tuple[Message, ...]:
@@ -143,7 +149,7 @@ ACTIONS = (
     Action(
         "stop-node", NODE, Group.MORE, 20, Risk.INTERRUPTS, "player-stop", commands.StopNode,
         lambda key, answers: commands.StopNode(key.id), when.node_started, stop_effects,
-        failing=risks.of_emptying, submenu=POWER,
+        failing=risks.of_emptying, together=quorum_remains, submenu=POWER,
     ),
     Action(
         "set-vote", NODE, Group.MORE, 30, Risk.INTERRUPTS, "scale", commands.SetNode,
@@ -154,12 +160,12 @@ ACTIONS = (
     Action(
         "shut-down-node", NODE, Group.DANGER, 10, Risk.INTERRUPTS, "power", commands.ShutDownNode,
         lambda key, answers: commands.ShutDownNode(key.id),
-        first(when.node_started, when.node_has_power), shutdown_effects, submenu=POWER,
+        first(when.node_started, when.node_has_power), shutdown_effects, together=quorum_remains, submenu=POWER,
     ),
     Action(
         "restart-node", NODE, Group.DANGER, 20, Risk.INTERRUPTS, "rotate-clockwise", commands.ShutDownNode,
         lambda key, answers: commands.ShutDownNode(key.id, restart=True),
-        first(when.node_started, when.node_has_power), restart_effects, submenu=POWER,
+        first(when.node_started, when.node_has_power), restart_effects, together=quorum_remains, submenu=POWER,
     ),
     # Needs the node's name: an old configuration could replace the newer one (Q13).
     Action(

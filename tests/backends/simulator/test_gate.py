@@ -9,13 +9,14 @@ from clusters.backends.simulator import gate
 from clusters.backends.simulator.backend import Simulator
 from clusters.backends.simulator.engine import checkpoint
 from clusters.domain.actions import registry
+from clusters.domain.actions.command_risks import refusals_together
 from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from clusters.domain.states import DrainState, NodeState
-from tests.backends.harmful_commands import CLUSTER, HARMFUL, OUTSIDE
+from tests.backends.harmful_commands import CLUSTER, HARMFUL, LEAVING, NO_DRAIN, ONE_BY_ONE, OUTSIDE, PAIR, TOO_MANY
 from tests.backends.simulator.memory_store import MemoryStore, WallClock
 from tests.winlab.script import Script, lines_of
 from vms.backends.simulated import VIRTUAL_MACHINES, files
@@ -115,6 +116,57 @@ def test_the_last_node_stops_because_its_dialog_says_that_all_roles_stop(name):
     )
     assert registry.consequences(action, engine.state(), [key])[0] == say("cluster-stops-with-node", node="N2")
     assert carry_out(engine, registry.command(action, key, {})).phase is Phase.SUCCEEDED
+
+
+def at_once(engine, commands):
+    """The console restarts while they are in progress."""
+    for command in commands:
+        gate.submit(engine, command.node, command)
+    engine = checkpoint.restore(checkpoint.save(engine), VIRTUAL_MACHINES)
+    engine.run_until(engine.now + HOUR_MS)
+    return engine, [engine.tasks[command.node] for command in commands]
+
+
+@pytest.mark.parametrize("kind", LEAVING)
+@pytest.mark.parametrize(("cluster", "nodes"), TOO_MANY.values(), ids=TOO_MANY)
+def test_of_two_nodes_that_cannot_both_leave_the_second_stays(cluster, nodes, kind):
+    engine = script_of(cluster=cluster).cluster
+    before = dict(running(engine))
+    engine, (first, second) = at_once(engine, [kind(node) for node in nodes])
+    assert (first.phase, second.message.code) == (Phase.SUCCEEDED, "machines-still-run")
+    assert dict(running(engine)).keys() == before.keys()
+
+
+@pytest.mark.parametrize("before", ["", NO_DRAIN])
+@pytest.mark.parametrize("kind", LEAVING)
+def test_two_nodes_leave_if_the_third_has_room(kind, before):
+    engine, tasks = at_once(script_of(before, ONE_BY_ONE).cluster, [kind("N2"), kind("N3")])
+    assert ([task.phase for task in tasks], running(engine)) == ([Phase.SUCCEEDED] * 2, {("web", "N1")})
+
+
+def test_a_node_that_waits_for_its_turn_can_be_kept():
+    engine = script_of().cluster
+    for node in ("N2", "N3"):
+        gate.submit(engine, node, StopNode(node))
+    assert engine.tasks["N3"].message == say("another-node-is-leaving")
+    engine.cancel("N3")
+    engine.run_until(engine.now + HOUR_MS)
+    assert (engine.tasks["N3"].phase, engine.facts.node("N3").state) == (Phase.CANCELLED, NodeState.UP)
+
+
+@pytest.mark.parametrize("kind", [*LEAVING, lambda node: ShutDownNode(node, restart=True)])
+@pytest.mark.parametrize(
+    ("cluster", "is_refused"),
+    [(PAIR, True), (TOO_MANY["no quorum"][0], True), (CLUSTER, False), ("cluster nodes=2 witness=share", False)],
+)
+def test_a_request_for_several_nodes_is_refused_if_it_would_stop_all_roles(cluster, is_refused, kind):
+    reasons = refusals_together([kind("N1"), kind("N2")], script_of(cluster=cluster).cluster.state())
+    assert reasons == [say("cluster-stops-with-nodes")] * is_refused
+
+
+def test_the_dialog_of_forced_quorum_announces_that_machines_stop():
+    state, action = script_of("stop-cluster").cluster.state(), registry.ACTIONS["force-quorum"]
+    assert say("force-quorum-stops-machines") in registry.consequences(action, state, [Key("node", "N2")])
 
 
 def with_shared_disk():

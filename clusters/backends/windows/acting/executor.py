@@ -147,7 +147,7 @@ class Executor:
             log.exception("the result of %s could not be stored", job.key)
 
     async def _follow_procedure(self, job: Job) -> None:
-        run = Run(job, self._inspector, self._sender, self._timing)
+        run = Run(job, self._jobs.values(), self._inspector, self._sender, self._timing)
         try:
             remark = await self._handlers[type(job.command)].procedure(run, job.command)
         except Ended as ended:

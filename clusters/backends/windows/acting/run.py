@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection
 from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime
 from functools import partial
@@ -38,11 +38,11 @@ class Run:
     """One command in progress. What a step returns is stored: plain values, times, items, messages, and tuples and
     dictionaries of these."""
 
-    def __init__(self, job: Job, inspector: Inspector, sender: Sender, timing: Timing) -> None:
+    def __init__(self, job: Job, jobs: Collection[Job], inspector: Inspector, sender: Sender, timing: Timing) -> None:
         self.report, self.save_report = job.report, job.save_report
         self.own_moves, self.log_reads, self.read_log = inspector.own_moves, inspector.log_reads, inspector.read_log
         self.updating = inspector.updating
-        self._job, self._journal = job, job.journal
+        self._job, self._journal, self._jobs = job, job.journal, jobs
         self._inspector = inspector
         self._sender = sender
         self._timing = timing
@@ -60,6 +60,16 @@ class Run:
     @property
     def is_cancel_requested(self) -> bool:
         return self._journal.is_cancel_requested
+
+    @property
+    def has_begun(self) -> bool:
+        """Whether a call may have changed the cluster."""
+        return self._job.has_begun
+
+    def steps_of_others(self, name: str, *, until: str) -> list[Any]:
+        """Return the results of a step in the other commands in progress that have not ended the step `until`."""
+        journals = (job.journal for job in self._jobs if job is not self._job and not job.journal.end)
+        return [other.get(name) for other in journals if name in other.values and until not in other.values]
 
     def has_sent(self, name: str) -> bool:
         """Return whether the call with this name has left already."""

@@ -8,7 +8,7 @@ from clusters.backends.windows.acting.endings import Declined, Failed
 from clusters.backends.windows.acting.handlers import handles
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.procedures.cluster_reads import COMPLETE, require
-from clusters.backends.windows.procedures.stop_gate import stop_gate
+from clusters.backends.windows.procedures.stop_gate import gate_in_turn
 from clusters.domain.commands import EvictNode
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say
@@ -22,7 +22,7 @@ EVICT_S = 600.0
 
 @handles(EvictNode)
 async def evict_node(run: Run, command: EvictNode) -> Message:
-    meant, gate = run.original(Node, command.node), stop_gate(run, command)
+    meant, gate = run.original(Node, command.node), await gate_in_turn(run, command)
     await require(
         run, lambda state: say("no-such-object") if _is_gone(state, meant) else eviction_refusal(state, meant.id)
     )

@@ -31,18 +31,20 @@ class Inventory:
     drives: list[Record] = field(default_factory=list)
 
 
-async def inventories(run: Run, nodes: Collection[str]) -> dict[str, Inventory]:
+async def inventories(run: Run, nodes: Collection[str], *, are_outside: bool = False) -> dict[str, Inventory]:
     """Return the inventories of those nodes that answer completely. Raises Failed if one has no address.
 
     The settings take long to read on a full node. So a quick read of the states comes last, and shows that the node has
     got no other machine meanwhile. A direct call comes first: the observer would try a dead node for minutes.
+    `are_outside` says that the nodes are no members: the state does not show that while no node returns the cluster.
     """
     found: dict[str, Inventory] = {}
+    way = _query if are_outside else ask
     for _ in range(TRIES):
         responding = await _ask_all(run, nodes, Part.LOCAL_MACHINES, _query)
-        settings = await _ask_all(run, responding, Part.HOST, ask)
+        settings = await _ask_all(run, responding, Part.HOST, way)
         asked_at = datetime.now(UTC)
-        states = await _ask_all(run, responding, Part.LOCAL_MACHINES, ask)
+        states = await _ask_all(run, responding, Part.LOCAL_MACHINES, way)
         parts = {node: _inventory(run, settings.get(node), answer, asked_at) for node, answer in states.items()}
         found = {node: inventory for node, inventory in parts.items() if inventory}
         if len(found) == len(nodes) or len(settings) < len(responding):

@@ -13,7 +13,7 @@ from clusters.backends.windows.history.records import MAX_RECORDS, OPERATIONAL, 
 from clusters.backends.windows.procedures.drains import pause
 from clusters.backends.windows.procedures.failbacks import resume
 from clusters.backends.windows.procedures.membership import has_left, is_member, is_running, searching
-from clusters.backends.windows.procedures.stop_gate import require_only_roles, stop_gate
+from clusters.backends.windows.procedures.stop_gate import LEFT, gate_in_turn, require_only_roles
 from clusters.backends.windows.reads import Part, Read
 from clusters.backends.windows.tables import Malformed, parse_tables
 from clusters.domain.announced_stops import machines_of, movable_roles
@@ -31,13 +31,13 @@ Position = tuple[int, bool]
 
 @handles(ShutDownNode)
 async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
-    node, gate = run.original(Node, command.node), stop_gate(run, command)
+    node, gate = run.original(Node, command.node), await gate_in_turn(run, command)
     others = run.remember("others", lambda: [n for n in run.state.nodes() if n.state in IN_SERVICE and n.id != node.id])
     if not run.has_sent("call") and await run.step("needs drain", lambda: _needs_drain(run, command)):
         await _drain(run, node)
     position = await run.step("log", lambda: read_joins(run, node, 0))
     is_accepted = await send_shutdown(run, "call", node, gate, restart=command.restart)
-    await run.step("left", lambda: _wait_until_gone(run, node, others, position, is_accepted=is_accepted))
+    await run.step(LEFT, lambda: _wait_until_gone(run, node, others, position, is_accepted=is_accepted))
     if not command.restart:
         return NOTHING
     run.report(say("node-restarts"))

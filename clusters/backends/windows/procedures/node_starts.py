@@ -1,6 +1,7 @@
 """Starts the Cluster service on one node or on all. The nodes respond also while no cluster runs."""
 
 import asyncio
+from functools import partial
 
 from clusters.backends.windows.acting.calls import NO_OUTPUT, Call, step
 from clusters.backends.windows.acting.checks import View
@@ -16,6 +17,7 @@ from clusters.backends.windows.procedures.membership import (
     start_service,
     stop_service,
 )
+from clusters.backends.windows.procedures.stop_gate import require_idle_service
 from clusters.domain.commands import StartCluster, StartNode
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -68,8 +70,9 @@ async def _stop_for_option(run: Run, command: StartNode, node: Node) -> bool:
 
     The cluster may have formed meanwhile, above all while the console was off. Forcing quorum would then split it.
     """
+    gate = None if command.force_quorum else partial(require_idle_service, run, node.id)  # that dialog announces it
     # A lost call is sent again unless the node is a member: one that waits for quorum looks like a stopped one.
-    await stop_service(run, node, searching(lambda view: is_member(view, node)))
+    await stop_service(run, node, searching(lambda view: is_member(view, node)), gate=gate)
     has_quorum, has_joined = await run.wait("stopped", searching(lambda v: (is_running(v), is_member(v, node))))
     if command.force_quorum and has_quorum:
         if not has_joined:

@@ -12,7 +12,7 @@ from clusters.backends.windows.acting.handlers import handles
 from clusters.backends.windows.acting.run import Run
 from clusters.backends.windows.procedures.cluster_reads import require
 from clusters.backends.windows.procedures.membership import STOP_S, has_left, is_running, searching, stop_service
-from clusters.backends.windows.procedures.stop_gate import stop_gate
+from clusters.backends.windows.procedures.stop_gate import gate_in_turn
 from clusters.domain.commands import StopCluster, StopNode
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
@@ -26,7 +26,7 @@ NOTE_UNANSWERED = searching(lambda view: UNANSWERED)
 
 @handles(StopNode)
 async def stop_node(run: Run, command: StopNode) -> None:
-    node, gate = run.original(Node, command.node), stop_gate(run, command)
+    node, gate = run.original(Node, command.node), await gate_in_turn(run, command)
 
     def has_ended(view: View) -> bool:
         if is_running(view) and not has_left(view, node):

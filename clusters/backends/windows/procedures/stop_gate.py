@@ -1,5 +1,6 @@
 """The gate before calls that can stop a machine as a side effect."""
 
+import time
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
@@ -14,23 +15,63 @@ from clusters.backends.windows.procedures.hypervisors import Inventory, inventor
 from clusters.backends.windows.state.records import NO_RECORD
 from clusters.backends.windows.state.shares import MAX_PATH, Folders
 from clusters.domain import announced_stops
-from clusters.domain.announced_stops import LEAVING, Machine
+from clusters.domain.announced_stops import LEAVING, Loss, Machine
 from clusters.domain.commands import Command
 from clusters.domain.disk_changes import WORKING
 from clusters.domain.items import Disk, Item, key_of
 from clusters.domain.leaving_nodes import is_serving, stops_cluster
 from clusters.domain.messages import say
 from clusters.domain.state import State
-from clusters.domain.states import DiskUse
+from clusters.domain.states import DiskUse, RoleState
 
 STOPPED = frozenset({3, 6, 32769})  # values of EnabledState: off, and saved in two spellings
 UNKNOWN_ROLE = "?"
+TURN, LEFT = "turn", "left"
+"""Steps: the node may leave, and it has left. The end of the command also ends its turn."""
 
 
 def stop_gate(run: Run, command: Command) -> Gate:
     """Return the gate of a command. Call this before the first read, while the state is that of the dialog."""
-    announced = run.remember("announced", lambda: sorted(announced_stops.announced_roles(run.state, command)))
-    return partial(_pass, run, command, frozenset(announced))
+    return partial(_pass, run, command, _announced(run, command))
+
+
+async def gate_in_turn(run: Run, command: Command) -> Gate:
+    """Like `stop_gate`, for a node that leaves. It waits until no other node is leaving."""
+    announced = _announced(run, command)
+    if run.remember("takes turns", lambda: not run.has_begun and announced_stops.takes_turns(run.state, command)):
+        announced = frozenset(await run.step(TURN, partial(_wait_for_turn, run, command.subject.id, announced)))
+    return partial(_pass, run, command, announced)
+
+
+def _announced(run: Run, command: Command) -> frozenset[str]:
+    return frozenset(run.remember("announced", lambda: sorted(announced_stops.announced_roles(run.state, command))))
+
+
+async def _wait_for_turn(run: Run, node: str, announced: frozenset[str]) -> list[str]:
+    """Return the announced roles, with those of the earlier nodes: they may have failed over to this one.
+
+    Hyper-V does not show a machine that is about to start, so this also waits for roles that are arriving.
+    """
+    until = 0.0
+    while (earlier := run.steps_of_others(TURN, until=LEFT)) or (time.monotonic() < until and _is_changing(run, node)):
+        if earlier:
+            announced = announced_stops.after_waiting(announced, earlier)
+            if not until:
+                await run.save()
+            until = time.monotonic() + run.timing.join_s
+        run.report(say("another-node-is-leaving"), is_waiting=True)
+        await run.pause(run.timing.longest_check_s)
+    run.report()
+    return sorted(announced)
+
+
+def _is_changing(run: Run, node: str) -> bool:
+    return any(role.state is RoleState.PENDING for role in run.state.roles_on(node))
+
+
+async def require_idle_service(run: Run, node: str) -> datetime:
+    """The gate before the service of a node outside the cluster stops: its machines can run on for some minutes."""
+    return _judge(run.state, Loss((node,)), await inventories(run, (node,), are_outside=True), ())
 
 
 async def require_only_roles(run: Run, command: Command) -> None:
@@ -40,14 +81,17 @@ async def require_only_roles(run: Run, command: Command) -> None:
 
 async def _pass(run: Run, command: Command, announced: frozenset[str]) -> datetime:
     await run.search()
-    still = announced_stops.announced_roles(await _with_possible_owners(run, command, announced), command)
-    return await _require(run, command, announced & still)
+    state = await _with_possible_owners(run, command, announced)
+    return await _require(run, command, announced_stops.still_announced(state, command, announced))
 
 
 async def _require(run: Run, command: Command, announced: Collection[str]) -> datetime:
     answers = await inventories(run, announced_stops.loss_by(run.state, command).nodes)
-    state = run.state
-    loss, roles = announced_stops.loss_by(state, command), {m.uuid: m.role for m in announced_stops.machines_of(state)}
+    return _judge(run.state, announced_stops.loss_by(run.state, command), answers, announced)
+
+
+def _judge(state: State, loss: Loss, answers: Mapping[str, Inventory], announced: Collection[str]) -> datetime:
+    roles = {machine.uuid: machine.role for machine in announced_stops.machines_of(state)}
     proofs = [
         announced_stops.proof_of(node, _machines(state, node, answer, roles), answer.asked_at, loss, announced)
         for node, answer in answers.items()

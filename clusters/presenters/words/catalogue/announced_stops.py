@@ -6,6 +6,14 @@ from clusters.presenters.words.sentences import add
 
 ANNOUNCED_STOPS = {
     "cluster-stops-with-node": lazy("The cluster has no quorum without %(node)s, so all roles on all nodes stop."),
+    "cluster-stops-with-nodes": lazy(
+        "The cluster has no quorum without these nodes, so all roles would stop. Select fewer nodes, or shut down the "
+        "cluster."
+    ),
+    "force-quorum-stops-machines": lazy(
+        "Virtual machines that still run on this node or in another part of the cluster can be turned off."
+    ),
+    "another-node-is-leaving": lazy("Waiting until another node has left the cluster."),
     "other-machines-lose-disks": lazy(
         "Virtual machines that are not roles also stop if they have files on the disks of the cluster."
     ),

@@ -8,13 +8,23 @@ from datetime import timedelta
 import pytest
 
 from clusters.backends.windows.acting import run
-from clusters.domain.commands import EvictNode, PatchNode, PauseNode, ShutDownNode, StopNode
+from clusters.domain.commands import EvictNode, PatchNode, PauseNode, ShutDownNode, StartNode, StopNode
 from clusters.domain.items import Disk, Node
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from clusters.domain.patching.updates import separated
 from clusters.domain.states import NodeState
-from tests.backends.harmful_commands import CLUSTER, HARMFUL, OUTSIDE, evict, restart, stop
+from tests.backends.harmful_commands import (
+    CLUSTER,
+    HARMFUL,
+    LEAVING,
+    ONE_BY_ONE,
+    OUTSIDE,
+    TOO_MANY,
+    evict,
+    restart,
+    stop,
+)
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.two_machines import codes
 from tests.winlab import errors, reads
@@ -151,3 +161,54 @@ async def test_a_machine_that_starts_during_the_updates_prevents_the_restart():
         assert (await console.end(key, 20)).message.code == "machines-still-run"
         console.lab.advance(600)
         assert (console.lab.nodes["N2"].service_starts, console.lab.commands.count("Restart-Computer")) == (0, 0)
+
+
+async def at_once(console, kind, nodes):
+    keys = [await console.begin(kind(console.ids[node])) for node in nodes]
+    tasks = [await console.end(key) for key in keys]
+    console.lab.advance(600)
+    return tasks
+
+
+@simulation
+@pytest.mark.parametrize("kind", LEAVING)
+@pytest.mark.parametrize(("cluster", "nodes"), TOO_MANY.values(), ids=TOO_MANY)
+async def test_of_two_nodes_that_cannot_both_leave_the_second_stays(cluster, nodes, kind):
+    async with console_after("", cluster) as console:
+        before = dict(running(console))
+        first, second = await at_once(console, kind, nodes)
+        assert dict(running(console)).keys() == before.keys()
+        assert (first.phase, second.phase) == (Phase.SUCCEEDED, Phase.FAILED)
+        assert {"machines-still-run", "windows-shutdown-needs-drain"} & {second.message.code}
+
+
+@simulation
+@pytest.mark.parametrize("kind", [*LEAVING, EvictNode])
+async def test_two_nodes_leave_if_the_third_has_room(kind):
+    async with console_after("", ONE_BY_ONE) as console:
+        tasks = await at_once(console, kind, ("N2", "N3"))
+        assert ([task.phase for task in tasks], running(console)) == ([Phase.SUCCEEDED] * 2, {("web", "N1")})
+
+
+@simulation
+async def test_a_node_waits_for_one_that_began_to_leave_before_a_restart_of_the_console():
+    async with console_after("") as console:
+        first = await console.begin(ShutDownNode(console.ids["N2"]))
+        await console.until(lambda: console.lab.commands.count("Suspend-ClusterNode"))
+        await console.restart()
+        await console.look()
+        second = await console.begin(StopNode(console.ids["N3"]))
+        await console.until(lambda: console.tasks[second][-1].message == say("another-node-is-leaving"))
+        await console.backend.cancel(second)
+        assert [(await console.end(key)).phase for key in (second, first)] == [Phase.CANCELLED, Phase.SUCCEEDED]
+        assert console.lab.commands.count("Stop-Service") == 0
+
+
+@simulation
+async def test_a_start_to_join_does_not_stop_the_service_below_running_machines():
+    async with console_after("", join_s=0.2, form_s=0) as console:
+        console.lab.run("fail isolate N2\nrun 30s\nfail power N1\nfail power N3\nrun 20s\nheal isolate N2\nrun 5s")
+        before = running(console)
+        task = await console.carry_out(StartNode(console.ids["N2"], prevent_quorum=True), step_s=0)
+        assert running(console) == before == {("web", "N2"), ("dc01", "N2")}
+        assert task.message == say("machines-still-run", node=console.ids["N2"], machines="dc01, web")
