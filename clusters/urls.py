@@ -19,6 +19,7 @@ from clusters.views import (
     dependencies,
     documents,
     find,
+    follow_ups,
     forecasts,
     from_file,
     incidents,
@@ -207,9 +208,9 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("clusters/<slug:slug>/roles-on/<key:node>", readings.roles_on_node, name="node-roles"),
     path("clusters/<slug:slug>/sheets/<slug:kind>.csv", sheets.listed, name="list-sheet"),
     path("clusters/<slug:slug>/sheets/<slug:kind>/<key:key>", sheets.moves, name="move-sheet"),
-    path("clusters/<slug:slug>/cancel/<slug:key>", actions.cancel, name="cancel"),
-    path("clusters/<slug:slug>/undo/<slug:key>", actions.undo, name="undo"),
-    path("clusters/<slug:slug>/again/<slug:key>", actions.again, name="again"),
+    path("clusters/<slug:slug>/cancel/<slug:key>", follow_ups.cancel, name="cancel"),
+    path("clusters/<slug:slug>/undo/<slug:key>", follow_ups.undo, name="undo"),
+    path("clusters/<slug:slug>/again/<slug:key>", follow_ups.again, name="again"),
     *(
         path(f"clusters/<slug:slug>/{place}/", pages.listing, {"kind": kind}, name=name)
         for kind, name, place in (

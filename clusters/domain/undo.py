@@ -1,7 +1,7 @@
 """Which operations can be undone: those whose command knows how, for ten minutes.
 
-Only commands that do not interrupt a role can be undone, and only if undoing does not interrupt one either: stopping a
-role does not undo its start.
+Stopping a role does not undo its start. The command that undoes has its own risk: it may take memory from a running
+machine, for example.
 """
 
 from datetime import timedelta

@@ -20,6 +20,9 @@ class Operation(models.Model):
     undo = models.JSONField(null=True)  # the command that reverses it
     # The role of its subject was deleted, or another one has its id: it can be neither undone nor repeated.
     is_outdated = models.BooleanField(default=False, db_default=False)
+    # The risk at the request, with and without what a stored setting does later. It is not sent with a higher one.
+    accepted_risk = models.SmallIntegerField(null=True)
+    accepted_immediate_risk = models.SmallIntegerField(null=True)
     reason = models.CharField(max_length=500, blank=True)
     status = models.CharField(max_length=20, choices=[(s.value, s.value) for s in Status], default=Status.QUEUED)
     progress = models.SmallIntegerField(null=True)

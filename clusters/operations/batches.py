@@ -167,10 +167,10 @@ def _undo_without_approval(operations: Sequence[Operation], reason: str, user: U
         _without_approval(cluster, checked, user, reason, undoing.batch_of(operations[0]))
 
 
-def repeat(operations: Sequence[Operation], user: User) -> list[Operation]:
+def repeat(operations: Sequence[Operation], user: User, reason: str = "") -> list[Operation]:
     """Request failed or refused operations of one batch again, each once. Return those that were refused again.
 
-    Raises Denied, and Refused if the only operation cannot be repeated.
+    Without a `reason`, they keep theirs. Raises Denied, and Refused if the only operation cannot be repeated.
     """
     cluster, repeatable = operations[0].cluster, repeating.find_repeatable(operations)
     repeated = (operation for operation in operations if operation.key in repeatable)
@@ -178,7 +178,7 @@ def repeat(operations: Sequence[Operation], user: User) -> list[Operation]:
     if len(operations) == 1 and not requests:
         services.repeat(operations[0], user)
     batch = uuid4().hex if len(requests) > 1 else ""
-    return list(request_each(cluster, requests, user, operations[0].reason, batch).values())
+    return list(request_each(cluster, requests, user, reason or operations[0].reason, batch).values())
 
 
 def _token(refused: Request) -> str:

@@ -29,6 +29,7 @@ from clusters.ledger.pace import Pace
 from clusters.ledger.recorder import Recorder
 from clusters.operations.decisions import Decision, advance_all, advance_without_time, is_progress_only
 from clusters.operations.replaced_roles import without_replaced
+from clusters.operations.risen_risks import without_risen
 
 OBSERVE_SECONDS = 30  # reading a large real cluster takes seconds
 SEND_SECONDS = 20  # to send a command, not to carry it out
@@ -234,6 +235,7 @@ class Controller:
         decision = self._decide(open_operations, attempt, now)
         if observation and open_operations:
             decision = without_replaced(self.cluster_id, observation.state, open_operations, decision)
+        decision = without_risen(self.cluster_id, observation.state if observation else None, open_operations, decision)
         to_store = observation or (self._last_known(attempt.error, now) if attempt else None)
         changed = decision.changed
         number = ledger.commit(self.cluster_id, self._term, to_store, changed, now, self._pace, open_operations)

@@ -19,6 +19,7 @@ from clusters.audit.origin import note_refusal
 from clusters.backends.base import MAIN_SOURCE
 from clusters.domain import codec, protections, undo
 from clusters.domain.actions import admission
+from clusters.domain.actions.command_risks import immediate_risk, risk_of
 from clusters.domain.actions.definition import ActionContext, Risk
 from clusters.domain.audit_events import AuditEvent
 from clusters.domain.claims import SETTINGS, SUPERSEDED, claims
@@ -65,10 +66,12 @@ def request(
     batch: str = "",
     *,
     is_cleared: bool = False,
+    accepted: Risk = Risk.HARMLESS,
 ) -> Operation:
     """Store the command as an operation. The same token returns the same operation.
 
-    `is_cleared`: its batch or run was approved, or needs no approval. Raises Denied, Refused, Busy, AwaitsApproval.
+    `is_cleared`: its batch or run was approved, or needs no approval. `accepted`: the risk of its run as a whole.
+    Raises Denied, Refused, Busy, AwaitsApproval.
     """
     permissions.require_any_action(user, cluster)
     token = token or uuid4().hex
@@ -84,7 +87,7 @@ def request(
         raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason))
     try:
         with transaction.atomic():
-            return _store(cluster, command, user, reason, token, batch)
+            return _store(cluster, command, user, reason, token, batch, accepted)
     except (IntegrityError, Busy):
         # The same click may have arrived twice at the same time.
         existing = _find_request(cluster, token)
@@ -237,7 +240,9 @@ def _find_request(cluster: Cluster, token: str) -> Operation | None:
     return Operation.objects.filter(cluster=cluster, token=token).first()
 
 
-def _store(cluster: Cluster, command: Command, user: User, reason: str, token: str, batch: str) -> Operation:
+def _store(
+    cluster: Cluster, command: Command, user: User, reason: str, token: str, batch: str, accepted: Risk
+) -> Operation:
     # Before a new number is taken: if this transaction is rolled back, another commit gets the same number, and a
     # snapshot cached under it would lack that commit.
     state = snapshots.current(cluster.pk).state
@@ -270,6 +275,8 @@ def _store(cluster: Cluster, command: Command, user: User, reason: str, token: s
         command=codec.encode(command),
         # From the present state, because the command replaces the values that undo restores.
         undo=codec.encode(undo.undo_command(command, state)),
+        accepted_risk=max(accepted, risk_of(command, state)),
+        accepted_immediate_risk=max(accepted, immediate_risk(command, state)),
         reason=reason[:500],
         message={},
         requested_by_id=user.pk,

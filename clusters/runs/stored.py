@@ -16,6 +16,7 @@ from django.utils import timezone
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.domain import codec
+from clusters.domain.actions.definition import Risk
 from clusters.domain.commands import Command
 from clusters.domain.messages import Message, say
 from clusters.ledger import ledger, notify
@@ -100,8 +101,9 @@ class StoredRuns(Generic[Row, Run]):
             raise Denied(say("found-user-deleted", user=row.requested_by_name))
         is_starter = row.requested_by.get_username() == row.requested_by_name  # the token is not that of a successor
         user = permissions.with_token_name(row.requested_by, row.token_name if is_starter else "")
-        # Approval is given for the whole run, before it is stored.
-        services.request(row.cluster, command, user, row.reason, self._prefix(row) + token, is_cleared=True)
+        # Approval is given for the whole run, as one that interrupts, before it is stored.
+        token = self._prefix(row) + token
+        services.request(row.cluster, command, user, row.reason, token, is_cleared=True, accepted=Risk.INTERRUPTS)
 
     def operations(self, row: Row) -> Mapping[str, Operation]:
         """Return the operations of the run, by the token of their request."""

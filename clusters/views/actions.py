@@ -8,35 +8,31 @@ from dataclasses import replace
 from uuid import uuid4
 
 from django.http import Http404, HttpResponse, QueryDict
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_safe
 
 from clusters.access import signin
-from clusters.domain import codec
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import LISTS, Action, Answer, Risk
 from clusters.domain.form_tokens import form_token
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
 from clusters.models import Cluster, Operation
-from clusters.operations import batches, inquiries, repeating, services, undoing
+from clusters.operations import batches, inquiries
 from clusters.presenters.actions import raised_risks
 from clusters.presenters.actions.conflicts import changed_meanwhile, resolve_conflicts, with_values
 from clusters.presenters.actions.dialog import Dialog, confirming_text, dialog
 from clusters.presenters.actions.links import BEST, action_title, address, opens_node_menu
 from clusters.presenters.actions.node_menu import node_menu
 from clusters.presenters.actions.refill import prefill, refill, reordered
-from clusters.presenters.operations.actions import undo_reason
-from clusters.presenters.words.actions import action_label, operation_label
+from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.answers import expected_answer
-from clusters.presenters.words.names import subject_name
-from clusters.presenters.words.sentences import sentence
 from clusters.views import outcomes
 from clusters.views.action_menus import actions_of, selected_ids, total_if_too_many
 from clusters.views.confirmation import password_error
-from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, refusal, render_page, undo_refusal
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
 
 
@@ -130,48 +126,6 @@ def plan(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
     page = Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug]))
     context = {"node": node, "dialog": dialog(visit.cluster, requested, keys, visit.rights, uuid4().hex)}
     return render_page(request, visit, "clusters/plan.html", (page, Crumb(action_title(requested, node))), context)
-
-
-@require_POST
-@cluster_view
-def cancel(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
-    """Request the cancellation of an operation. The cluster decides whether this is still possible."""
-    operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
-    try:
-        services.cancel(operation, visit.user)
-    except services.Refused as refused:
-        return refusal(request, refused.message)
-    return HttpResponse(status=204)
-
-
-@require_POST
-@cluster_view
-def again(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
-    """Request a failed or refused operation again. `together` repeats all that were refused with it."""
-    operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
-    operations = (repeating.refused_batch(operation) if "together" in request.GET else []) or [operation]
-    names = visit.names
-    try:
-        refused = batches.repeat(operations, visit.user)
-    except services.Refused as refusal_:
-        return refusal(request, refusal_.message, names)
-    if refused and "together" in request.GET:
-        label = operation_label(operation.action, operation.command)
-        return outcomes.partly_refused(request, visit.cluster, label, len(operations) - len(refused), refused)
-    return refusal(request, codec.decode(refused[0].message), names) if refused else HttpResponse(status=204)
-
-
-@require_POST
-@cluster_view
-def undo(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
-    """Request an operation that reverses another one. `together` reverses all that were requested with it."""
-    operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
-    names, reasons = visit.names, dict[str, list[str]]()
-    operations = (undoing.undoable_batch(operation) if "together" in request.GET else []) or [operation]
-    texts = {operation.key: undo_reason(operation, names) for operation in operations}
-    for refused, reason in batches.undo(operations, texts, visit.user):
-        reasons.setdefault(sentence(reason, names), []).append(subject_name(refused, names))
-    return undo_refusal(request, len(operations), reasons) if reasons else HttpResponse(status=204)
 
 
 def _is_forecast_outdated(request: UserRequest, cluster: Cluster) -> bool:

@@ -47,6 +47,13 @@ def decide(client, approval, decision="approve", **fields):
     return client.post(f"{PAGE}{approval.key}/{decision}", fields)
 
 
+def confirmed(client, address, **fields):
+    """Press Undo or Try again, and confirm the dialog that must open."""
+    asked = client.post(address, headers=HTMX)
+    assert asked.status_code == 422
+    return client.post(address, {"effects-read": asked.context["dialog"].effects_read, **fields}, headers=HTMX)
+
+
 def outcome_of(approval):
     return Approval.objects.get(pk=approval.pk).outcome
 

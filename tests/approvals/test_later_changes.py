@@ -11,7 +11,7 @@ from clusters.operations import protecting, services
 from clusters.operations.approvals import AwaitsApproval
 from tests.api.api_client import ApiClient
 from tests.api.conftest import user_with
-from tests.approvals.conftest import HTMX, PAGE, decide, outcome_of
+from tests.approvals.conftest import PAGE, confirmed, decide, outcome_of
 from vms.domain.commands import RemoveMachine, SetMachine, SetOfflineAction
 from vms.domain.items import OfflineAction
 
@@ -36,7 +36,7 @@ def test_an_approved_undo_leaves_out_an_object_with_a_newer_operation(alice, olg
     decide(olga, Approval.objects.get())
     Operation.objects.update(undo=F("command"), status="succeeded", ended_at=timezone.now())
     Claim.objects.all().delete()
-    alice.post(f"/clusters/ams/undo/{Operation.objects.get(subject='dc-01').key}{together}", headers=HTMX)
+    confirmed(alice, f"/clusters/ams/undo/{Operation.objects.get(subject='dc-01').key}{together}")
     assert alice.post("/clusters/ams/do/set-priority?kind=role&key=dc-01", {"priority": "1000"}).status_code == 204
     Claim.objects.all().delete()
     approval = Approval.objects.latest("pk")

@@ -16,7 +16,7 @@ from clusters.models import Approval, Claim, Grant, Operation
 from clusters.operations import protecting
 from tests.api.api_client import ApiClient
 from tests.api.conftest import user_with
-from tests.approvals.conftest import HTMX, PAGE, decide, outcome_of, with_hardware
+from tests.approvals.conftest import PAGE, confirmed, decide, outcome_of, with_hardware
 from tests.web import sample_cluster
 from vms.domain.items import OfflineAction
 from vms.models import VirtualMachine
@@ -123,7 +123,7 @@ def test_an_undo_that_takes_memory_from_a_running_machine_waits(alice, cluster):
     Operation.objects.update(status="succeeded", ended_at=timezone.now())
     Claim.objects.all().delete()
     with_hardware(cluster, memory_mb=32768)
-    assert alice.post(f"/clusters/ams/undo/{Operation.objects.get().key}", headers=HTMX).status_code == 202
+    assert confirmed(alice, f"/clusters/ams/undo/{Operation.objects.get().key}").status_code == 202
     assert Operation.objects.count() == 1
 
 

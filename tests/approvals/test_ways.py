@@ -20,7 +20,7 @@ from clusters.operations import batches, protecting, services
 from clusters.operations.approvals import AwaitsApproval
 from clusters.presenters.current_state import state_of
 from clusters.runs import patching
-from tests.approvals.conftest import HTMX, PAGE, TURN_OFF, browser_of, decide, outcome_of, turn_off
+from tests.approvals.conftest import HTMX, PAGE, TURN_OFF, browser_of, confirmed, decide, outcome_of, turn_off
 from vms.models import VirtualMachine
 
 SHUT_DOWN = "/clusters/ams/do/shut-down?kind=role"
@@ -111,7 +111,7 @@ def test_an_undo_that_interrupts_needs_approval(alice, olga, together):
     decide(olga, Approval.objects.get())
     Operation.objects.update(undo=F("command"))
     end_operations("succeeded")
-    assert alice.post(f"/clusters/ams/undo/{Operation.objects.first().key}{together}", headers=HTMX).status_code == 202
+    assert confirmed(alice, f"/clusters/ams/undo/{Operation.objects.first().key}{together}").status_code == 202
     assert (Approval.objects.count(), Operation.objects.count()) == (2, 2)
     decide(olga, Approval.objects.latest("pk"))
     assert Operation.objects.count() == (4 if together else 3)

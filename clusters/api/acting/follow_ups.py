@@ -2,22 +2,39 @@
 
 from django.http import HttpResponse
 from django.utils import timezone
+from pydantic import Field
 
+from clusters.access import permissions
 from clusters.api.acting.operation_values import OperationValue, command_in
 from clusters.api.acting.operations import TAG, find_operations, operation_response
+from clusters.api.acting.risk_values import RISK, RiskName, risk_name
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.routes import route
+from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.domain import codec
+from clusters.domain.actions.command_risks import effects_of
 from clusters.domain.actions.origins import destroys
+from clusters.domain.messages import Message, say
 from clusters.domain.scopes import Scope
 from clusters.models import Operation
-from clusters.operations import services
+from clusters.operations import approvals, repeating, services, undoing
 from clusters.presenters.current_state import state_of
 from clusters.presenters.operations.actions import undo_reason
 from clusters.presenters.words.names import names_of
 
 PATH = "clusters/{cluster}/operations/{operation}"
+
+
+class FollowUpCheck(Output):
+    """What the undo or the repetition would do. Nothing was requested."""
+
+    risk: RiskName = Field(description=RISK)
+    needs_approval: bool = Field(description="The request would wait for the approval of a second person.")
+    effects: list[MessageOut]
+
+
+RESPONSES = {200: FollowUpCheck, 202: OperationValue}
 
 
 @route("POST", f"{PATH}/cancel", Scope.ACT, response=OperationValue, tag=TAG, accepts_limits=True)
@@ -31,31 +48,35 @@ def cancel_operation(request: ApiRequest, cluster: str, operation: str) -> HttpR
     return operation_response(_find(request, cluster, operation))
 
 
-@route("POST", f"{PATH}/undo", Scope.ACT, response={202: OperationValue}, tag=TAG, accepts_limits=True)
-def undo_operation(request: ApiRequest, cluster: str, operation: str) -> HttpResponse:
+@route("POST", f"{PATH}/undo", Scope.ACT, response=RESPONSES, tag=TAG, can_check=True, accepts_limits=True)
+def undo_operation(request: ApiRequest, cluster: str, operation: str, check: bool = False) -> HttpResponse:
     """Undo an operation that has succeeded in the last ten minutes.
 
     The answer is the new operation, also if the request is repeated. If that destroys something, it needs the scope
     `destroy`.
     """
     found = _find(request, cluster, operation)
+    if check:
+        return _check(request, found, found.undo, undoing.refusal(found, timezone.now()))
     _require_scope(request, found, found.undo)
     names = names_of(state_of(found.cluster))
     try:
-        undoing = services.request_undo(found, request.caller.user, undo_reason(found, names), timezone.now())
+        opposite = services.request_undo(found, request.caller.user, undo_reason(found, names), timezone.now())
     except services.Refused as refused:
         raise Problem(409, refused.message, names=names) from None
-    return operation_response(undoing, 202)
+    return operation_response(opposite, 202)
 
 
-@route("POST", f"{PATH}/repeat", Scope.ACT, response={202: OperationValue}, tag=TAG, accepts_limits=True)
-def repeat_operation(request: ApiRequest, cluster: str, operation: str) -> HttpResponse:
+@route("POST", f"{PATH}/repeat", Scope.ACT, response=RESPONSES, tag=TAG, can_check=True, accepts_limits=True)
+def repeat_operation(request: ApiRequest, cluster: str, operation: str, check: bool = False) -> HttpResponse:
     """Request a failed or refused operation again.
 
     The answer is the new operation, also if the request is repeated. If that destroys something, it needs the scope
     `destroy`.
     """
     found = _find(request, cluster, operation)
+    if check:
+        return _check(request, found, found.command, repeating.refusal(found))
     _require_scope(request, found, found.command)
     try:
         repetition = services.repeat(found, request.caller.user)
@@ -66,6 +87,22 @@ def repeat_operation(request: ApiRequest, cluster: str, operation: str) -> HttpR
 
 def _find(request: ApiRequest, cluster: str, key: str) -> Operation:
     return find_operations(request.caller.cluster(cluster), [key])[0]
+
+
+def _check(request: ApiRequest, operation: Operation, stored: codec.Json, refusal: Message) -> HttpResponse:
+    """Answer `?check=yes`. Raises Problem or Denied if the request would be refused."""
+    cluster, command = operation.cluster, command_in(stored)
+    state = state_of(cluster)
+    names = names_of(state)
+    if refusal or command is None:
+        raise Problem(409, refusal or say("cannot-be-undone"), names=names)
+    if request.caller.is_limited(cluster):
+        permissions.require_command(request.caller.user, cluster, command, state)
+    if refusal := services.expected_refusal(cluster, command, state):
+        raise Problem(409, refusal, names=names)
+    effects = [message_json(effect, names) for effect in effects_of([command], state)]
+    needs_approval = approvals.is_needed_for(cluster, [command])
+    return json_response({"risk": risk_name([command], state), "needs_approval": needs_approval, "effects": effects})
 
 
 def _require_scope(request: ApiRequest, operation: Operation, stored: codec.Json) -> None:

@@ -69,6 +69,15 @@ def immediate_effects(commands: Sequence[Command], state: State) -> tuple[Messag
     return _joined(_immediate(commands, state))
 
 
+def effects_beyond(command: Command, state: State, risk: int, immediate: int) -> tuple[Message, ...]:
+    """Return the effects that exceed earlier results of `risk_of` and `immediate_risk`.
+
+    Both count, so that a setting that destroys later does not cover an interruption now.
+    """
+    effects = field_effects.effects(command, state)
+    return _joined(effect for effect in effects if effect.risk > (risk if effect.is_later else immediate))
+
+
 def _immediate(commands: Sequence[Command], state: State) -> Iterator[Effect]:
     return (effect for one in commands for effect in field_effects.effects(one, state) if not effect.is_later)
 

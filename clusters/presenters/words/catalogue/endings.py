@@ -26,6 +26,10 @@ add({
     "outcome-unknown": lazy(
         "The result is unknown, and this action must not run twice. Check the object before you try again."
     ),
+    "risk-has-risen": lazy(
+        "The request was not sent, because it would now do more harm than when it was made. %(why)s Request it again "
+        "if it is still needed."
+    ),
     "overdue-not-sent": lazy(
         "The request was not sent, because the console or its connection to the cluster was down for more than "
         "%(minutes)s minutes. Nothing has changed. Try again if the action is still needed."

@@ -1,0 +1,62 @@
+"""The dialog that *Undo* and *Try again* show before they request something harmful."""
+
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from hashlib import sha256
+
+from clusters.domain import codec
+from clusters.domain.actions.command_risks import content_effects, effects_of, immediate_risk, risk_of
+from clusters.domain.actions.definition import Risk
+from clusters.domain.commands import Command
+from clusters.domain.state import State
+from clusters.models import Cluster, Operation
+from clusters.presenters.actions.dialog import Dialog, DialogObject, confirming_text
+from clusters.presenters.words.actions import operation_label
+from clusters.presenters.words.names import name_of, names_of
+from clusters.presenters.words.sentences import sentence
+
+
+def readable_commands(stored: Iterable[codec.Json]) -> list[Command]:
+    """Return the commands, without those of another version."""
+    commands = []
+    for one in stored:
+        with suppress(codec.Unreadable):
+            commands.append(codec.decode(one))
+    return commands
+
+
+def undo_needs_dialog(commands: Sequence[Command], state: State) -> bool:
+    """Return whether a command can interrupt or destroy: no dialog has shown its effects before."""
+    return any(risk_of(command, state) >= Risk.INTERRUPTS for command in commands)
+
+
+def repetition_needs_dialog(commands: Sequence[Command], state: State) -> bool:
+    """Return whether there are effects that may be new. The usual ones were confirmed with the first request."""
+    return bool(content_effects(commands, state))
+
+
+def follow_up_dialog(
+    cluster: Cluster, state: State, operation: Operation, commands: Sequence[Command], button: str, href: str
+) -> Dialog:
+    """Return the dialog with the effects and the confirmation that the dialogs of these commands have."""
+    keys, names = list(dict.fromkeys(command.subject for command in commands)), names_of(state)
+    risk = max(Risk.INTERRUPTS, *(immediate_risk(command, state) for command in commands))
+    effects, objects = effects_of(commands, state), [name_of(state, key) for key in keys]
+    title = f"{button}: {operation_label(operation.action, operation.command)}"
+    return Dialog(
+        title=title if len(keys) > 1 else f"{title}, {objects[0]}",
+        subtitle=cluster.name,
+        icon="alert-triangle",
+        href=href,
+        command_href="",
+        keys=(),
+        token="",
+        effects=tuple(sentence(effect, names) for effect in effects),
+        # With the commands, so that it is never empty, and another selection has to be read again.
+        effects_read=sha256(repr((effects, commands)).encode()).hexdigest()[:16],
+        objects=tuple(map(DialogObject, objects)) if len(keys) > 1 else (),
+        fields=(),
+        risk=int(risk),
+        name_to_type=confirming_text(cluster, state, keys) if risk is Risk.DESTROYS else "",
+        button=button,
+    )
