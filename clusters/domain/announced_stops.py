@@ -14,7 +14,7 @@ from clusters.domain.commands import Command
 from clusters.domain.items import Disk, Role
 from clusters.domain.leaving_nodes import drains_on_shutdown, is_serving, stops_cluster
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.patching.refusals import stranded_roles
+from clusters.domain.patching.refusals import against_restart, stranded_roles
 from clusters.domain.share_changes import disks_of
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState
@@ -96,6 +96,14 @@ def still_announced(state: State, command: Command, announced: Collection[str]) 
 def takes_turns(state: State, command: Command) -> bool:
     """Return whether the command waits while another node is leaving: the gate can only judge one at a time."""
     return isinstance(command, LEAVING) and is_serving(state, command.node)
+
+
+def against_leaving(state: State, command: Command, updating: Collection[str]) -> Message:
+    """Return why a node must stay while the `updating` ones can restart at any moment, or NOTHING."""
+    node = command.subject.id
+    if not updating or not takes_turns(state, command) or stops_cluster(state, node):
+        return NOTHING
+    return say("other-node-installs-updates") if against_restart(state, node, updating) else NOTHING
 
 
 def after_waiting(announced: Iterable[str], earlier: Iterable[Iterable[str]]) -> frozenset[str]:

@@ -14,7 +14,7 @@ from clusters.backends.windows.procedures.cluster_reads import COMPLETE
 from clusters.backends.windows.procedures.membership import has_left, is_member
 from clusters.backends.windows.procedures.node_shutdowns import SLOWER as SLOWER_SHUTDOWN
 from clusters.backends.windows.procedures.node_shutdowns import Position, read_joins, send_shutdown
-from clusters.backends.windows.procedures.stop_gate import stop_gate
+from clusters.backends.windows.procedures.stop_gate import UPDATING, stop_gate
 from clusters.backends.windows.procedures.update_task import Report, TaskState
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Node
@@ -34,6 +34,7 @@ Before = tuple[str, str, bool]
 async def patch_node(run: Run, command: PatchNode) -> Message:
     """Windows cannot stop an installation safely, so a cancellation takes effect when the round has ended."""
     rounds = _Rounds(run, run.original(Node, command.node), command.return_minutes, stop_gate(run, command))
+    run.remember(UPDATING, lambda: command.node)
     try:
         async with run.cancellable():
             return with_installation(await rounds.install(), rounds.installation)

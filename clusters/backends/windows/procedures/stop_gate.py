@@ -28,6 +28,8 @@ STOPPED = frozenset({3, 6, 32769})  # values of EnabledState: off, and saved in 
 UNKNOWN_ROLE = "?"
 TURN, LEFT = "turn", "left"
 """Steps: the node may leave, and it has left. The end of the command also ends its turn."""
+UPDATING = "updating node"
+"""The step of a command whose node can restart without asking, until the command has ended."""
 
 
 def stop_gate(run: Run, command: Command) -> Gate:
@@ -81,6 +83,7 @@ async def require_only_roles(run: Run, command: Command) -> None:
 
 async def _pass(run: Run, command: Command, announced: frozenset[str]) -> datetime:
     await run.search()
+    refuse(announced_stops.against_leaving(run.state, command, run.steps_of_others(UPDATING, until=LEFT)))
     state = await _with_possible_owners(run, command, announced)
     return await _require(run, command, announced_stops.still_announced(state, command, announced))
 

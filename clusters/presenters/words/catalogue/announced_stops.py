@@ -14,6 +14,10 @@ ANNOUNCED_STOPS = {
         "Virtual machines that still run on this node or in another part of the cluster can be turned off."
     ),
     "another-node-is-leaving": lazy("Waiting until another node has left the cluster."),
+    "other-node-installs-updates": lazy(
+        "Another node installs updates and can restart at any moment. The cluster has no quorum without both nodes. "
+        "Try again when the updates are installed."
+    ),
     "other-machines-lose-disks": lazy(
         "Virtual machines that are not roles also stop if they have files on the disks of the cluster."
     ),

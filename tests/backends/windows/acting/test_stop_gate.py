@@ -163,6 +163,18 @@ async def test_a_machine_that_starts_during_the_updates_prevents_the_restart():
         assert (console.lab.nodes["N2"].service_starts, console.lab.commands.count("Restart-Computer")) == (0, 0)
 
 
+@simulation
+@pytest.mark.parametrize(("nodes", "reason"), [(3, "other-node-installs-updates"), (5, "")])
+async def test_a_node_stays_if_the_cluster_needs_it_while_another_one_installs_updates(nodes, reason):
+    cluster = f"cluster nodes={nodes} witness=none DynamicQuorum=0\nvm web on=N1"
+    async with console_after("pause N2 drain", cluster, longest_check_s=0.01) as console:
+        lab = console.lab
+        await console.begin(PatchNode(console.id(Node, "N2")))
+        await console.until(lambda: lab.nodes["N2"].updates.report)
+        task = await console.carry_out(StopNode(console.id(Node, "N3")))
+        assert (task.message.code, lab.commands.count("Stop-Service")) == (reason, 0 if reason else 1)
+
+
 async def at_once(console, kind, nodes):
     keys = [await console.begin(kind(console.ids[node])) for node in nodes]
     tasks = [await console.end(key) for key in keys]
