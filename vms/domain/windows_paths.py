@@ -11,6 +11,7 @@ DEVICE = re.compile(r"(CON|PRN|AUX|NUL|(COM|LPT)[0-9¹²³]) *(\..*)?", re.IGNOR
 MAX_NAME = 80  # it is twice in the path of a checkpoint, which has at most 260 characters
 TEMPLATE_FOLDERS = ("templates", "images")
 CHECKPOINT_FILE = re.compile(r"(_[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})?\.a(vhdx?)\Z", re.IGNORECASE)
+ON_SHARE = re.compile(r"(?:unc|\\)\\([^\\]+\\[^\\]+)(\\.+)")  # in a compared path: server and share, and the rest
 PART = ".part"  # a file that is still being written
 SEED = "console-seed.iso"
 # One of these is in the folder of a new machine until it is a role. The nodes write only disks and ISO files.
@@ -79,6 +80,23 @@ def compared(path: str) -> str:
 def is_in(path: str, folder: str) -> bool:
     """Return whether the path is this folder, or anywhere in it."""
     return f"{compared(path)}\\".startswith(f"{compared(folder)}\\")
+
+
+def is_on_share(path: str) -> bool:
+    return ON_SHARE.fullmatch(compared(path)) is not None
+
+
+def may_be_same(one: str, other: str) -> bool:
+    """Return whether two paths can mean one file. A server can have several names, and share any of its folders."""
+    (share, rest), (other_share, other_rest) = _split_share(one), _split_share(other)
+    if share == other_share:
+        return rest == other_rest
+    return bool((share and other_rest.endswith(rest)) or (other_share and rest.endswith(other_rest)))
+
+
+def _split_share(path: str) -> tuple[str, str]:
+    found = ON_SHARE.fullmatch(compared(path))
+    return (found[1], found[2]) if found else ("", compared(path))
 
 
 def is_old_format(path: str) -> bool:

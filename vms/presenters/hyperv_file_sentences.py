@@ -33,6 +33,10 @@ REFUSALS = {
         "down."
     ),
     "hyperv-file-used-by": lazy("The virtual machine %(name)s uses %(file)s, so the console does not touch this file."),
+    "hyperv-file-may-be-on-share": lazy(
+        "The virtual machine %(name)s uses %(other)s, which can be the same file as %(file)s through a file share. "
+        "Check the folder of the share. If the files differ, use Failover Cluster Manager or File Explorer instead."
+    ),
     "hyperv-other-unfinished-machine": lazy(
         "%(folder)s contains an incomplete virtual machine %(name)s with another disk. Delete that virtual machine "
         "first, or choose another name."

@@ -319,6 +319,8 @@ foreach ($user in '000000a3-0000-4000-8000-000000000000', $Machines[1].Id) {
     Set-User $user
     Test "disk of the machine $user" 'error WsfcFileInUse' { Remove-WsfcFile -Path $disk }
     Test "is the disk of the machine $user unused" 'error WsfcFileInUse' { Get-WsfcFile -Unused $disk }
+    Test "does the machine $user use its disk" 'error WsfcFileInUse' { Get-WsfcFile -Unused $disk -By ([guid]::Empty), $user }
+    Test "does another machine than $user use its disk" '' { Get-WsfcFile -Unused $disk -By ([guid]::Empty) }
 }
 Set-User '000000ff-0000-4000-8000-000000000000'
 [System.IO.File]::WriteAllText("$volume\web\Virtual Machines\000000ff-0000-4000-8000-000000000000.vmcx", '')

@@ -2,6 +2,7 @@
 
 import base64
 import re
+from collections.abc import Collection
 from dataclasses import replace
 from pathlib import PureWindowsPath
 
@@ -68,13 +69,13 @@ def remove(call: Call, path: str | list[str]) -> None:
         call.state.folders.discard(str(PureWindowsPath(file.id).parent).lower())
 
 
-def refuse_used(call: Call, path: str) -> None:
-    """Raise Error if a machine uses the file, also as the parent of a differencing disk.
+def refuse_used(call: Call, path: str, by: Collection[str] = ()) -> None:
+    """Raise Error if a machine, or one with these ids, uses the file, also as the parent of a differencing disk.
 
     Like the module, this misses a machine on another node that is no role, unless the file is in its folder.
     """
     checked_volume(call, path, is_file=True)
-    for machine in all_machines(call.facts):
+    for machine in (machine for machine in all_machines(call.facts) if not by or ids.machine_id(machine) in by):
         folder = f"{ids.folder_of(call.facts, machine.disk)}\\{machine.id}\\"
         is_seen = is_clustered(call, machine) or machine.owner == call.node.id or path.startswith(folder)
         if is_seen and path.lower() in needed_files(call.lab.view, machine):

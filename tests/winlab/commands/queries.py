@@ -46,9 +46,9 @@ def shares(call: Call, scope_name: str) -> list[Any]:
 
 
 @translates("", "Get-WsfcFile")
-def files_in(call: Call, folder: str | list[str] = "", unused: str = "") -> list[str]:
+def files_in(call: Call, folder: str | list[str] = "", unused: str = "", by: str | list[str] = "") -> list[str]:
     if unused:
-        files.refuse_used(call, unused)
+        files.refuse_used(call, unused, listed(by))
         return []
     for name in listed(folder):
         files.checked_volume(call, f"{name}\\x")

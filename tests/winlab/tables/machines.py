@@ -30,7 +30,8 @@ MILLISECOND = timedelta(milliseconds=1)
 
 def machines_on(view: View, node: str) -> list[VirtualMachine]:
     """Return the machines of a node, clustered or not."""
-    found = (view.state.find(VirtualMachine, role) for role in sorted(view.engine.facts.role_ids_on(node)))
+    roles = sorted(set(view.engine.facts.role_ids_on(node)) - view.unregistered)
+    found = (view.state.find(VirtualMachine, role) for role in roles)
     return [
         *filter(None, found),
         *(outside.machine for outside in view.state.all(UnclusteredMachine) if outside.node == node),

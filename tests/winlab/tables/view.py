@@ -26,6 +26,7 @@ class View:
     unprotected_adapters: set[tuple[str, str]] = field(default_factory=set)
     disabled_services: set[tuple[str, str]] = field(default_factory=set)
     without_dvd_drive: set[str] = field(default_factory=set)  # machines. Tests enter them
+    unregistered: set[str] = field(default_factory=set)  # roles whose machine no Hyper-V has. Tests enter them
     applied: dict[str, str] = field(default_factory=dict)  # by machine: the id in the names of its new files
     sites: set[str] = field(default_factory=set)  # those that were created, also without nodes
     replication: dict[str, tuple[int | None, ...]] = field(default_factory=dict)  # by machine: mode, state, health

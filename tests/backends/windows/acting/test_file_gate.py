@@ -4,14 +4,18 @@ from dataclasses import replace
 
 import pytest
 
+from clusters.domain.commands import StopRole
+from clusters.domain.file_shares import FileShare
 from clusters.domain.items import Role
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, say, to_parameter
 from clusters.domain.operations import Phase
+from tests.backends.windows.acting.cases.checkpoints import checkpoint
 from tests.backends.windows.acting.controlled_lab import controlled
-from tests.backends.windows.acting.lab_with_files import DB_DISK, VOLUME, all_files, lab_with, move, sent
+from tests.backends.windows.acting.lab_with_files import DB_DISK, TEMPLATE, VOLUME, all_files, lab_with, move, sent
 from tests.backends.windows.acting.two_machines import codes
-from vms.domain.commands import DeleteMachine, DiscardMachine
+from vms.domain.commands import DeleteCheckpoint, DeleteMachine, DiscardMachine
 from vms.domain.items import UnclusteredMachine
+from vms.domain.windows_paths import may_be_same
 
 pytestmark = pytest.mark.simulation
 USED = say("hyperv-file-used-by", file=DB_DISK, name="web2")
@@ -97,3 +101,104 @@ async def test_the_disk_of_an_unfinished_machine_stays_if_it_has_become_a_parent
         task = await console.carry_out(DiscardMachine("shop"))
     assert task.message == say("hyperv-file-used-by", file=disk, name="web2")
     assert disk in all_files(lab.engine.facts)
+
+
+CHECKPOINT = "checkpoint db1 name=first"
+WEB2_DISK = f"{VOLUME}\\web2\\System.vhdx"
+THROUGH_SHARE = "\\\\files\\machines\\DB1\\System.vhdx"
+IN_USE = say("hyperv-file-in-use", file=DB_DISK)
+UNREAD = say("hyperv-disks-of-machine-unread", name="web2")
+
+
+def merge(console):
+    return DeleteCheckpoint(console.id(Role, "db1"), checkpoint(console, "first", "db1"))
+
+
+async def stop_web2(console):
+    """Hyper-V does not have the machine afterwards."""
+    await console.carry_out(StopRole(console.id(Role, "web2")))
+    console.lab.view.unregistered.add("web2")
+
+
+@pytest.mark.parametrize("lines", ["", "remove web2"])
+async def test_a_checkpoint_of_a_parent_is_not_deleted(lines):
+    async with controlled(lab_with_child(f"{CHECKPOINT}\n{lines}")) as console:
+        task = await console.carry_out(merge(console))
+        assert (task.phase, task.message, sent(console, "Remove-VMSnapshot")) == (Phase.FAILED, USED, [])
+
+
+@pytest.mark.parametrize("failing", [set(), {"files"}])
+async def test_a_common_template_or_an_unreadable_role_does_not_keep_a_checkpoint(failing):
+    lab = lab_with()
+    lab.view.parents |= {DB_DISK: TEMPLATE, WEB2_DISK: TEMPLATE}
+    lab.run(CHECKPOINT)
+    lab.nodes["N2"].failing = failing
+    async with controlled(lab) as console:
+        assert (await console.carry_out(merge(console))).phase is Phase.SUCCEEDED
+
+
+async def test_a_checkpoint_stays_if_its_own_files_cannot_be_read():
+    lab = lab_with()
+    lab.run(CHECKPOINT)
+    lab.nodes["N1"].failing = {"files"}
+    async with controlled(lab) as console:
+        assert (await console.carry_out(merge(console))).message == say("hyperv-disks-of-machine-unread", name="db1")
+
+
+@pytest.mark.parametrize("command", [merge, lambda console: move(console, "db1")], ids=["merge", "move"])
+@pytest.mark.parametrize("is_parent", [True, False])
+async def test_a_role_whose_configuration_is_offline_keeps_only_its_parents(command, is_parent):
+    lab = lab_with_child() if is_parent else lab_with()
+    lab.run(CHECKPOINT)
+    async with controlled(lab) as console:
+        await stop_web2(console)
+        task = await console.carry_out(command(console))
+    assert (task.phase, task.message) == ((Phase.FAILED, IN_USE) if is_parent else (Phase.SUCCEEDED, NOTHING))
+
+
+async def test_a_checkpoint_stays_if_the_node_cannot_check_for_an_offline_role():
+    lab = lab_with()
+    lab.run(CHECKPOINT)
+    async with controlled(lab) as console:
+        await stop_web2(console)
+        lab.set(failing={"Get-WsfcFile"})
+        assert ((await console.carry_out(merge(console))).message, sent(console, "Remove-VMSnapshot")) == (UNREAD, [])
+
+
+@pytest.mark.parametrize(("disk", "parent", "stays"), [
+    (THROUGH_SHARE, "", True),
+    ("\\\\files\\machines\\child.vhdx", THROUGH_SHARE, True),
+    ("\\\\files\\machines\\web2\\System.vhdx", "", False),
+])  # fmt: skip
+async def test_a_file_stays_if_a_path_on_a_share_can_mean_it(disk, parent, stays):
+    lab = lab_with(data_disks=[("web2", disk)])
+    lab.view.parents[disk] = parent
+    async with controlled(lab) as console:
+        task = await console.carry_out(deletion(console))
+    assert codes(task.message) == ["hyperv-files-kept-in-doubt", "hyperv-file-may-be-on-share"] or not stays
+    assert (task.phase, DB_DISK in all_files(lab.engine.facts)) == (Phase.SUCCEEDED, stays)
+
+
+@pytest.mark.parametrize(("folder", "stays"), [("\\db1", True), ("\\db", False)])
+async def test_permissions_prove_nothing_for_a_file_in_a_share_of_the_cluster(folder, stays):
+    lab = lab_with()
+    lab.engine.put(replace(lab.engine.facts.find(Role, "FS"), shares=(FileShare("machines", "CSV1", folder),)))
+    lab.publish()
+    async with controlled(lab) as console:
+        await stop_web2(console)
+        task = await console.carry_out(deletion(console))
+    doubt = say("hyperv-files-kept-in-doubt", files=DB_DISK, why=to_parameter([UNREAD]))
+    assert (task.message, DB_DISK in all_files(lab.engine.facts)) == (doubt if stays else NOTHING, stays)
+
+
+@pytest.mark.parametrize(("one", "other", "expected"), [
+    (DB_DISK, "\\\\n1\\c$\\ClusterStorage\\Volume1\\db1\\System.vhdx", True),
+    (DB_DISK, "\\\\?\\UNC\\files\\db\\SYSTEM.VHDX", True),
+    (DB_DISK, "//files/all/db1/System.vhdx", True),
+    (DB_DISK, "\\\\files\\all\\b1\\System.vhdx", False),
+    (DB_DISK, "\\\\?\\D:\\db1\\System.vhdx", False),
+    ("\\\\files\\all\\db1\\a.vhdx", "\\\\files.example.com\\db1\\a.vhdx", True),
+    ("\\\\files\\all\\db1\\a.vhdx", "\\\\files\\all\\a.vhdx", False),
+])  # fmt: skip
+def test_which_paths_can_mean_one_file(one, other, expected):
+    assert may_be_same(one, other) == may_be_same(other, one) == expected

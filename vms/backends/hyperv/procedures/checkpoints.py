@@ -15,6 +15,7 @@ from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.state import State
 from vms.backends.hyperv.power import POWERS, STARTED
 from vms.backends.hyperv.procedures.checkpoint_types import needed_type, restore_type, type_of, with_type
+from vms.backends.hyperv.procedures.file_gate import merge_gate
 from vms.backends.hyperv.procedures.machine_reads import Found, machine_check, read_again, read_once
 from vms.backends.hyperv.procedures.membership import refresh_after_change
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
@@ -71,7 +72,7 @@ async def delete_checkpoint(run: Run, command: DeleteCheckpoint) -> None:
 
     later = {"IncludeAllChildSnapshots": True} if command.with_later else {}
     steps = pipeline(Kind.CHECKPOINT, command.checkpoint, "Remove-VMSnapshot", **later, Confirm=False)
-    call = Call(steps, owner_of=machine.id, limit_s=LONG_S)
+    call = Call(steps, owner_of=machine.id, limit_s=LONG_S, gate=merge_gate(run, machine.id))
     await run.send("delete", call, _has_begun(machine.id, is_gone, DELETING))
     await run.wait("deleted", _has_ended(machine.id, is_gone, DELETING))
 

@@ -17,7 +17,7 @@ from clusters.domain.state import State
 from vms.backends.hyperv.notes import MERGES
 from vms.backends.hyperv.power import STOPPED
 from vms.backends.hyperv.procedures import volume_files
-from vms.backends.hyperv.procedures.file_gate import Needed, Unproven, file_gate
+from vms.backends.hyperv.procedures.file_gate import IN_USE, Needed, Unproven, merge_gate
 from vms.backends.hyperv.procedures.hyperv_jobs import has_jobs_table, is_running, jobs_of
 from vms.backends.hyperv.procedures.machine_reads import CONFIGURATION, MACHINE, Found, read_once
 from vms.backends.hyperv.procedures.machine_removal import remove_machine
@@ -80,8 +80,7 @@ async def _delete_checkpoints(run: Run, found: Found) -> None:
     A merge changes the disks, which would ruin a machine that has one of them as a parent.
     """
     machine, rows = found.machine, found.tables["checkpoints"]
-    disks = [paths.without_checkpoint(path) for row in found.tables["drives"] if (path := exact(row, "Path"))]
-    gate = file_gate(run, disks, [machine.uuid], parents_of_roles=True)
+    gate = merge_gate(run, machine.id)
     identities = {row.guid("Id") for row in rows}
     for first in (row.guid("Id") for row in rows if row.guid("ParentSnapshotId") not in identities):
         steps = pipeline(Kind.CHECKPOINT, first, "Remove-VMSnapshot", IncludeAllChildSnapshots=True, Confirm=False)
@@ -147,7 +146,7 @@ async def _delete_files(run: Run, found: Found, files: Sequence[str]) -> tuple[l
             kept.append(path)
             doubt = closed.message if isinstance(closed, Unproven) else doubt
         except (Failed, Unknown) as ended:
-            if not isinstance(ended, Declined) or ended.error_id != volume_files.IN_USE:
+            if not isinstance(ended, Declined) or ended.error_id != IN_USE:
                 why = to_parameter([ended.message])
                 raise Failed(say("hyperv-files-not-deleted", files=_listed(files[place:]), why=why)) from ended
             kept.append(path)

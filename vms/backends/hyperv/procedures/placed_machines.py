@@ -31,11 +31,17 @@ class Placed:
     folder: str = ""
 
     def uses(self, path: str) -> bool:
-        names = (name for disk in self.disks for name in (disk, paths.without_checkpoint(disk)))
-        return paths.compared(path) in map(paths.compared, names)
+        return paths.compared(path) in map(paths.compared, self._files())
+
+    def alias_of(self, path: str) -> str:
+        """Return a file of this machine that can be this one through a file share, or ""."""
+        return next((file for file in self._files() if paths.may_be_same(file, path)), "")
 
     def has_files_in(self, folder: str) -> bool:
         return any(paths.is_in(path, folder) for path in (self.folder, *self.disks))
+
+    def _files(self) -> Iterator[str]:
+        return (name for disk in self.disks for name in (disk, paths.without_checkpoint(disk)))
 
 
 async def read_machines(run: Run, only: str = "") -> list[Placed]:

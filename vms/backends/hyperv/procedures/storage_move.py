@@ -64,7 +64,7 @@ class Move:
         steps = pipeline(Kind.MACHINE, machine.uuid, "Move-VMStorage", **self._plan.parameters, Confirm=False)
         # A disk to which a machine is writing cannot be a parent.
         may_be_parent = machine.power is not Power.RUNNING or len(self._plan.sources) > len(self._plan.drives)
-        gate = file_gate(run, self._plan.sources, [machine.uuid], parents_of_roles=may_be_parent)
+        gate = file_gate(run, self._plan.sources, machine, parents_of_roles=may_be_parent)
         call = Call(steps, node=machine.owner, once=True, limit_s=MOVE_S, gate=gate if self._plan.sources else None)
         begun = Check(self._has_begun, [machine.id], lambda state: self._job_reads(state) + self._machine_reads(state))
         try:

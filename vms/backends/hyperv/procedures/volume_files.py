@@ -12,12 +12,11 @@ from clusters.backends.windows.state.records import safe_text
 from clusters.domain.items import Disk
 from clusters.domain.messages import say
 from clusters.domain.state import State
-from vms.backends.hyperv.procedures.file_gate import file_gate
+from vms.backends.hyperv.procedures.file_gate import IN_USE, file_gate
 from vms.backends.hyperv.procedures.placed_machines import exact
 from vms.domain import sizing
 from vms.domain import windows_paths as paths
 
-IN_USE = "WsfcFileInUse"
 LONG_S = 600.0  # for a large file, or a busy volume
 
 
