@@ -77,5 +77,5 @@ winlab: .venv/.development ## start a simulated cluster that answers like Window
 	@touch $@
 
 # Without a network, the console works without the screens of virtual machines, and the next call tries again.
-$(NOVNC): clustermgr/novnc.py
+$(NOVNC): clustermgr/server/novnc.py
 	@$(BIN)/python manage.py installnovnc

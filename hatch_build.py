@@ -17,7 +17,7 @@ class FilesHook(BuildHookInterface):
         for document in (Path(self.root) / "docs").glob("*.md"):
             build_data["force_include"][str(document)] = f"clustermgr/docs/{document.name}"
         sys.path.insert(0, self.root)
-        from clustermgr import novnc
+        from clustermgr.server import novnc
 
         static = Path(self.root) / "static"
         try:

@@ -25,7 +25,11 @@ django.setup()
 
 # ruff: noqa: E402 (Django is set up before the models are imported)
 from benchmarks.report import Figures, add_json, show
-from clusters.backends.base import Observation
+from clustermgr.backends.simulator.machines import samples
+from clustermgr.history.presenters.comparison.lines import Comparison, comparison_sheet
+from clustermgr.history.presenters.comparison.moments import read_moments
+from clustermgr.history.presenters.comparison.page import Choice, present_comparison
+from clusters.contract.backend import Observation
 from clusters.domain.items import Item, Resource, Role, key_of
 from clusters.domain.log import Cause, Transition
 from clusters.domain.state import State
@@ -33,12 +37,8 @@ from clusters.ledger import lease, ledger
 from clusters.ledger.pace import Pace
 from clusters.models import Cluster
 from clusters.operations import services
-from clusters.presenters.comparison.lines import Comparison, comparison_sheet
-from clusters.presenters.comparison.moments import read_moments
-from clusters.presenters.comparison.page import Choice, present_comparison
 from clusters.presenters.sheets.sheets import csv_text
 from tests.migrated_database import with_database
-from vms.backends.simulated import samples
 
 AT = datetime.now(UTC).replace(microsecond=0) - timedelta(days=3)
 

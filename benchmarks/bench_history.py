@@ -30,7 +30,7 @@ def measure(options: Namespace) -> Figures:
     from django.utils import timezone
 
     from clusters.domain.items import Role
-    from clusters.domain.moments import with_moment
+    from clusters.domain.times.moments import with_moment
     from clusters.ledger import snapshots
     from clusters.models import StoredState
 

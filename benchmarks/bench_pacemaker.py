@@ -36,13 +36,13 @@ from benchmarks.cib_daemon import can_start_daemon
 from benchmarks.large_cluster import measure_large_cluster
 from benchmarks.notifications import measure_notifications
 from benchmarks.report import add_json, flatten, show
-from clusters.backends.base import Unreachable
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.observer import Observer
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP, STATUS
-from clusters.backends.ssh.errors import NotReached
-from clusters.backends.ssh.ports import PortStream
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.observer import Observer
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP, STATUS
+from clusters.contract.backend import Unreachable
+from clusters.contract.ssh.errors import NotReached
+from clusters.contract.ssh.ports import PortStream
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Role
 
 ORDINARY, LARGE = (16, 500), (64, 2000)

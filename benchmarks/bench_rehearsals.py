@@ -17,12 +17,12 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
 
 from benchmarks.report import Figures, add_json, show
-from clustermgr.drills import run_drills
-from clusters.domain.drills.results import Verdict
+from clustermgr.backends.simulator.machines import samples
+from clustermgr.rehearsals.domain.results import Verdict
+from clustermgr.rehearsals.services.low_priority import call_with_low_priority
+from clustermgr.server.backend_table.rehearsals import run_drills
 from clusters.domain.items import key_of
 from clusters.domain.state import State
-from clusters.rehearsals.low_priority import call_with_low_priority
-from vms.backends.simulated import samples
 
 AT = datetime(2026, 1, 1, tzinfo=UTC)
 TICK_SECONDS = 0.05

@@ -18,12 +18,12 @@ from uuid import NAMESPACE_OID, uuid5
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.report import Figures, add_json, show
-from clustermgr.setups import engine_from_setup, write_setup
-from clusters.backends.simulator.copies.from_state import engine_from_state
-from clusters.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.copies.from_state import engine_from_state
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, samples
+from clustermgr.server.backend_table.setups import engine_from_setup, write_setup
 from clusters.domain.items import Item, Resource
 from clusters.domain.state import State
-from vms.backends.simulated import VIRTUAL_MACHINES, samples
 from vms.domain.hardware import IntegrationService
 from vms.domain.items import VirtualMachine
 

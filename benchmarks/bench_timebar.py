@@ -24,11 +24,12 @@ def measure(options: Namespace) -> Figures:
     from django.template.loader import render_to_string
     from django.utils import timezone
 
+    from clustermgr.history.presenters.timebar.bar import present_bar
     from clusters.domain.keys import Key
-    from clusters.domain.timebar.windows import LENGTHS
-    from clusters.ledger import change_counts, past, snapshots
+    from clusters.domain.times.timebar.windows import LENGTHS
+    from clusters.ledger import change_counts, snapshots
+    from clusters.ledger.past import states as past
     from clusters.models import ChangeCount, Cluster
-    from clusters.presenters.timebar.bar import present_bar
 
     began = timezone.now().replace(microsecond=0) - timedelta(days=DAYS)
     cluster = Cluster.objects.get(pk=add_cluster(options.machines, began))

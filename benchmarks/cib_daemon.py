@@ -15,10 +15,10 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from clusters.backends.pacemaker.observing.large_clusters import CLOCK, FENCINGS, SHORT_MONITOR
-from clusters.backends.pacemaker.observing.notifications import FOLLOW_LOG
-from clusters.backends.pacemaker.observing.queries import STAMP
-from clusters.backends.ssh.transport import Finished, Local
+from clustermgr.backends.pacemaker.observing.large_clusters import CLOCK, FENCINGS, SHORT_MONITOR
+from clustermgr.backends.pacemaker.observing.notifications import FOLLOW_LOG
+from clustermgr.backends.pacemaker.observing.queries import STAMP
+from clusters.contract.ssh.transport import Finished, Local
 
 DAEMON = shutil.which("pacemaker-based", path="/usr/lib/pacemaker:/usr/libexec/pacemaker")
 BUFFER = "PCMK_ipc_buffer=13421772"  # with the default, Pacemaker cannot send such a CIB to its own programs

@@ -91,10 +91,10 @@ def main(port: int, lean: bool) -> None:
     from django.utils.module_loading import import_string
 
     django.setup()
-    from clustermgr.garbage_collection import keep_collections_short
-    from clustermgr.memory_arenas import share_memory_arenas
-    from clustermgr.server.websockets import LeanServer
-    from clusters.management.commands.serve import SWITCH_SECONDS
+    from clustermgr.server.garbage_collection import keep_collections_short
+    from clustermgr.server.management.commands.serve import SWITCH_SECONDS
+    from clustermgr.server.memory_arenas import share_memory_arenas
+    from clustermgr.server.web_server.websockets import LeanServer
 
     keep_collections_short()
     share_memory_arenas()

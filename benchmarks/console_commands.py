@@ -25,15 +25,16 @@ from django.test.utils import CaptureQueriesContext
 from benchmarks.readings import recorded
 from benchmarks.screens import connected
 from benchmarks.sizes import changed, cluster_of, without_migrations
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines.samples import large
 from clusters.access import permissions, session_keys, tokens
-from clusters.backends.base import Observation
-from clusters.backends.simulator.engine.engine import Engine
+from clusters.contract.backend import Observation
 from clusters.domain.commands import InjectFault
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Role
 from clusters.domain.state import State
 from clusters.ledger import ledger, notify, positions, snapshots
-from clusters.ledger.database_threads import in_database_thread
+from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.pace import Pace
 from clusters.live import page_views, updates
 from clusters.live.frames import local_frames
@@ -42,7 +43,6 @@ from clusters.live.regions import PageRegion
 from clusters.models import Cluster, Ledger
 from clusters.presenters.lists.page import list_page
 from clusters.presenters.pages.start import present_line
-from vms.backends.simulated.samples import large
 
 GROUP = "plain"
 

@@ -16,9 +16,9 @@ from typing import Any
 from benchmarks.cib import with_operation
 from benchmarks.cib_daemon import DEADLINE_S, Daemon, DaemonNode, cib_daemon
 from benchmarks.notifications import LOG_LINE, MAX_DELAY_S, Watcher
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import CIB
-from clusters.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import CIB
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
 from clusters.domain.items import Node, Role
 from clusters.domain.state import State
 

@@ -27,7 +27,7 @@ def run(parser: ArgumentParser, measure: Callable[[Namespace], Figures], targets
         from django.conf import settings
         from django.core.management import call_command
 
-        from clustermgr.garbage_collection import keep_collections_short
+        from clustermgr.server.garbage_collection import keep_collections_short
 
         django.setup()
         settings.MIGRATION_MODULES = {"clusters": None, "vms": None}  # creating the tables directly is faster
@@ -50,8 +50,8 @@ def add_cluster(machines: int, began: datetime) -> int:
     """Store a simulated cluster as it was first observed."""
     from asgiref.sync import async_to_sync
 
-    from clustermgr.backends import connect
-    from clusters.backends.base import Observation
+    from clustermgr.server.backend_table import connect
+    from clusters.contract.backend import Observation
     from clusters.ledger import lease, ledger
     from clusters.ledger.pace import Pace
     from clusters.models import Cluster

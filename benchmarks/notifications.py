@@ -14,11 +14,11 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
-from clusters.backends.base import Unreachable
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.notifications import FOLLOW_LOG
-from clusters.backends.pacemaker.observing.queries import STAMP
-from clusters.backends.ssh.transport import Finished, Local
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.notifications import FOLLOW_LOG
+from clustermgr.backends.pacemaker.observing.queries import STAMP
+from clusters.contract.backend import Unreachable
+from clusters.contract.ssh.transport import Finished, Local
 from clusters.domain.items import Node
 from clusters.domain.state import State
 

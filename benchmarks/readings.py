@@ -7,15 +7,15 @@ from functools import partial
 from statistics import median
 from typing import Any
 
-from clusters.backends.base import Observation
-from clusters.backends.simulator.engine.readings import Readings
+from clustermgr.backends.simulator.engine.readings import Readings
+from clustermgr.backends.simulator.machines.readings import uses
+from clustermgr.backends.simulator.machines.samples import large
+from clusters.contract.backend import Observation
 from clusters.domain.keys import Key
-from clusters.ledger import readings
-from clusters.ledger.deferred_writes import DeferredWrites
-from clusters.ledger.recorder import Recorder
+from clusters.ledger.database.deferred_writes import DeferredWrites
+from clusters.ledger.readings import stored as readings
+from clusters.ledger.readings.recorder import Recorder
 from clusters.models import Cluster, Ledger, Sample
-from vms.backends.simulated.readings import uses
-from vms.backends.simulated.samples import large
 
 MINUTES = 5
 PACE = timedelta(seconds=10)

@@ -4,9 +4,9 @@ from datetime import UTC, datetime
 
 from django.contrib.auth.models import User
 
-from clusters.models import Wall
-from clusters.walls import pairing, screens
-from clusters.walls.pairing import Browser
+from clustermgr.walls.models import Wall
+from clustermgr.walls.services import pairing, screens
+from clustermgr.walls.services.pairing import Browser
 
 INCHES = (55, 43, 65, 75, 86)
 

@@ -3,8 +3,8 @@
 from dataclasses import replace
 from typing import Any
 
-from clusters.domain.changes import Change, apply
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Resource, Role, Witness, key_of
+from clusters.domain.observing.changes import Change, apply
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, ResourceState, RoleState, RoleType, WitnessKind
 from vms.domain.items import Power, VirtualMachine

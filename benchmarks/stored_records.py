@@ -8,13 +8,14 @@ from django.contrib.auth.models import Group, User
 from django.core.management import call_command
 from django.utils import timezone
 
+from clustermgr.walls.models import Wall
 from clusters.access import tokens
 from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, say
 from clusters.incidents.records import columns
-from clusters.models import Cluster, Grant, GroupGrant, LogEntry, Wall
+from clusters.models import Cluster, Grant, GroupGrant, LogEntry
 from clusters.models import Incident as StoredIncident
 
 PERIOD = timedelta(hours=7)  # so recent that every page that counts records includes them

@@ -1,1 +1,1 @@
-"""The Django project: settings, addresses, middleware, and the table of backends."""
+"""The Django project: settings and addresses, one app for each feature, the backends, and the server."""

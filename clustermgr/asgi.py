@@ -15,13 +15,13 @@ from channels.auth import AuthMiddlewareStack
 from channels.routing import ProtocolTypeRouter, URLRouter
 from channels.security.websocket import AllowedHostsOriginValidator
 
-from clustermgr.middleware.admission import FewAtATime
-from clustermgr.middleware.audit import RecordedSockets
-from clustermgr.middleware.origins import OwnPagesOnly
-from clustermgr.middleware.probes import AnsweredProbes
-from clustermgr.middleware.versions import SameVersionOnly
+from clustermgr.accounts.middleware.proxy import SocketsOfProxy
+from clustermgr.server.middleware.admission import FewAtATime
+from clustermgr.server.middleware.audit import RecordedSockets
+from clustermgr.server.middleware.origins import OwnPagesOnly
+from clustermgr.server.middleware.probes import AnsweredProbes
+from clustermgr.server.middleware.versions import SameVersionOnly
 from clusters.live.routing import websocket_urlpatterns
-from clusters.people.proxy.middleware import SocketsOfProxy
 from vms.screens.routing import screen_urlpatterns
 
 _sockets = URLRouter([*websocket_urlpatterns, *screen_urlpatterns])  # type: ignore[list-item]  # its stubs know consumers only

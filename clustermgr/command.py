@@ -3,8 +3,8 @@
 import os
 import sys
 
-from clustermgr.compiled_dataclasses import keep_compiled_dataclasses
-from clustermgr.garbage_collection import collect_seldom
+from clustermgr.server.compiled_dataclasses import keep_compiled_dataclasses
+from clustermgr.server.garbage_collection import collect_seldom
 
 OWN_SETTINGS = "clustermgr.settings"  # other settings may keep the data elsewhere
 SERVERS = frozenset({"run", "serve", "runcontroller"})  # their work is that of the console, not of who started them
@@ -21,8 +21,8 @@ def main() -> None:
     keep_compiled_dataclasses()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
     settings_module = os.environ.setdefault("DJANGO_SETTINGS_MODULE", OWN_SETTINGS)
-    from clustermgr.environment import SettingError
-    from clustermgr.installation import require_installation
+    from clustermgr.server.configuration.environment import SettingError
+    from clustermgr.server.installation import require_installation
 
     try:
         if settings_module == OWN_SETTINGS and "--settings" not in " ".join(sys.argv):
@@ -37,7 +37,7 @@ def execute(arguments: list[str]) -> None:
     from django.core.management import CommandError, execute_from_command_line
 
     from clusters.audit.origin import Origin, coming_from
-    from clusters.domain.audit_events import Way
+    from clusters.domain.audit.events import Way
 
     name = "".join(arguments[1:2])
     with coming_from(Origin() if name in SERVERS else Origin(Way.COMMAND, command=name, reasons=[])):

@@ -11,10 +11,19 @@ from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
-from clustermgr import databases, folders, keyfile
-from clustermgr.environment import SettingError, choice, hosts, is_on, number, origins, secret, text
-from clustermgr.proxy_settings import read_proxy_settings
-from clustermgr.web_address import browser_names, console_url
+from clustermgr.server.configuration import databases, folders, keyfile
+from clustermgr.server.configuration.environment import (
+    SettingError,
+    choice,
+    hosts,
+    is_on,
+    number,
+    origins,
+    secret,
+    text,
+)
+from clustermgr.server.configuration.proxy_settings import read_proxy_settings
+from clustermgr.server.configuration.web_address import browser_names, console_url
 
 FILES_DIR = folders.files()
 VAR_DIR = folders.data()
@@ -41,7 +50,7 @@ CONSOLE_URL = console_url(_ORIGINS, ALLOWED_HOSTS[3:], BEHIND_HTTPS, number("POR
 
 # Apps, middleware and templates
 INSTALLED_APPS = [
-    "clustermgr.administration.AdministrationConfig",
+    "clustermgr.server.administration.AdministrationConfig",
     "django.contrib.auth",
     "django.contrib.contenttypes",
     "django.contrib.sessions",
@@ -59,28 +68,28 @@ INSTALLED_APPS = [
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
-    "clustermgr.middleware.content_policy.send_policy",
-    "clustermgr.middleware.versions.serve_shared_files",
-    "clustermgr.middleware.private_pages.prevent_caching",
-    "clustermgr.middleware.health.report_health",
-    "clustermgr.middleware.versions.refuse_other_format",
-    "clustermgr.middleware.audit.record_requests",
-    "clustermgr.middleware.api.serve_api",
+    "clustermgr.server.middleware.content_policy.send_policy",
+    "clustermgr.server.middleware.versions.serve_shared_files",
+    "clustermgr.server.middleware.private_pages.prevent_caching",
+    "clustermgr.server.middleware.health.report_health",
+    "clustermgr.server.middleware.versions.refuse_other_format",
+    "clustermgr.server.middleware.audit.record_requests",
+    "clustermgr.server.middleware.api.serve_api",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.locale.LocaleMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
-    "clustermgr.middleware.session_expiry.expire_sessions",
-    "clustermgr.middleware.session_rules.apply_session_rules",
+    "clustermgr.accounts.middleware.session_expiry.expire_sessions",
+    "clustermgr.accounts.middleware.session_rules.apply_session_rules",
     "django.contrib.messages.middleware.MessageMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
-    "clusters.people.proxy.middleware.follow_proxy",
-    "clustermgr.middleware.nul_characters.refuse_nul",
-    "clustermgr.middleware.view_as.ViewAs",
-    "clustermgr.middleware.waiting_requests.WaitingRequests",
+    "clustermgr.accounts.middleware.proxy.follow_proxy",
+    "clustermgr.server.middleware.nul_characters.refuse_nul",
+    "clustermgr.accounts.middleware.view_as.ViewAs",
+    "clustermgr.approvals.middleware.WaitingRequests",
 ]
 ROOT_URLCONF = "clustermgr.urls"
 ASGI_APPLICATION = "clustermgr.asgi.application"
@@ -92,7 +101,7 @@ TEMPLATES = [
             "loaders": [
                 (
                     "django.template.loaders.cached.Loader",
-                    ["clustermgr.template_lines.Loader", "django.template.loaders.app_directories.Loader"],
+                    ["clustermgr.server.template_lines.Loader", "django.template.loaders.app_directories.Loader"],
                 )
             ],
             "context_processors": [
@@ -101,7 +110,7 @@ TEMPLATES = [
                 "django.contrib.messages.context_processors.messages",
                 "django.template.context_processors.i18n",
                 "clusters.views.looking_back.moment_context",
-                "clustermgr.upgrades.version.version_context",
+                "clustermgr.server.upgrades.version.version_context",
             ],
         },
     },
@@ -140,13 +149,13 @@ EMAIL_TIMEOUT = 20  # seconds
 DEFAULT_FROM_EMAIL = text("CLUSTERMGR_MAIL_FROM", f"console@{gethostname()}")
 
 # The table of backends. The apps use these paths, so that they import no backend
-BACKEND_FACTORY = "clustermgr.backends.connect"
-BACKEND_CONNECTION_TESTS = "clustermgr.backends.real.CONNECTION_TESTS"
-BACKEND_DRILLS = "clustermgr.drills.run_drills"
-BACKEND_LOG_SOURCES = "clustermgr.backends.real.LOG_SOURCES"
-BACKEND_SETUPS = "clustermgr.setups"
-BACKEND_SETUP_CHECK = "clustermgr.setup_check.check_file"
-BACKEND_SELF_TESTS = "clustermgr.backends.real.SELF_TESTS"
+BACKEND_FACTORY = "clustermgr.server.backend_table.connect"
+BACKEND_CONNECTION_TESTS = "clustermgr.server.backend_table.real.CONNECTION_TESTS"
+BACKEND_DRILLS = "clustermgr.server.backend_table.rehearsals.run_drills"
+BACKEND_LOG_SOURCES = "clustermgr.server.backend_table.real.LOG_SOURCES"
+BACKEND_SETUPS = "clustermgr.server.backend_table.setups"
+BACKEND_SETUP_CHECK = "clustermgr.server.backend_table.setup_check.check_file"
+BACKEND_SELF_TESTS = "clustermgr.server.backend_table.real.SELF_TESTS"
 
 # Metrics for Prometheus (docs/monitoring.md). Without a token, the address does not exist.
 METRICS_TOKEN = secret("CLUSTERMGR_METRICS_TOKEN")
@@ -186,14 +195,16 @@ WHITENOISE_ALLOW_ALL_ORIGINS = False  # other sites do not need them
 # Local passwords first, so that they work while the directory is down.
 AUTHENTICATION_BACKENDS = [
     "django.contrib.auth.backends.ModelBackend",
-    "clusters.people.directory.backend.DirectoryBackend",
+    "clustermgr.accounts.services.directory.backend.DirectoryBackend",
 ]
 LOGIN_URL = "login"
 CSRF_FAILURE_VIEW = "clusters.views.login_required.csrf_failure"
 LOGIN_REDIRECT_URL = "/"
 LOGOUT_REDIRECT_URL = "login"
-SOCIALACCOUNT_ADAPTER = "clusters.people.openid.adapter.ProviderAdapter"  # its OAuth client needs no app or table
-ACCOUNT_ADAPTER = "clusters.people.account_adapter.AccountAdapter"
+SOCIALACCOUNT_ADAPTER = (
+    "clustermgr.accounts.services.openid.adapter.ProviderAdapter"  # its OAuth client needs no app or table
+)
+ACCOUNT_ADAPTER = "clustermgr.accounts.services.account_adapter.AccountAdapter"
 ACCOUNT_EMAIL_VERIFICATION = "none"
 ACCOUNT_LOGIN_TIMEOUT = 600  # seconds between the password and the second factor
 MFA_WEBAUTHN_USER_VERIFICATION = "required"  # a passkey alone can confirm an action
@@ -245,7 +256,7 @@ LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
     "formatters": {"line": {"format": "{asctime} {levelname} {name}: {message}", "style": "{"}},
-    "filters": {"repeated": {"()": "clustermgr.logs.RepetitionFilter"}},
+    "filters": {"repeated": {"()": "clustermgr.server.log_filter.RepetitionFilter"}},
     "handlers": {
         "stderr": {"class": "logging.StreamHandler", "formatter": "line", "filters": ["repeated"]},
         "nowhere": {"class": "logging.NullHandler"},

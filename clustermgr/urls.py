@@ -7,12 +7,12 @@ from django.contrib import admin
 from django.contrib.auth import views
 from django.urls import include, path
 
-from clustermgr.health.page import health
-from clustermgr.metrics.page import metrics
-from clusters.views.signin import ChangePassword, PasswordChanged, SignIn, admin_login
+from clustermgr.accounts.views.signin import ChangePassword, PasswordChanged, SignIn, admin_login
+from clustermgr.server.health.page import health
+from clustermgr.server.metrics.page import metrics
 
-handler400 = "clustermgr.error_pages.bad_request"
-handler500 = "clustermgr.error_pages.server_failure"
+handler400 = "clustermgr.server.error_pages.bad_request"
+handler500 = "clustermgr.server.error_pages.server_failure"
 
 urlpatterns = [
     path("admin/login/", admin_login),
@@ -23,12 +23,12 @@ urlpatterns = [
     path("accounts/logout/", views.LogoutView.as_view(), name="logout"),
     path("accounts/password_change/", ChangePassword.as_view(), name="password_change"),
     path("accounts/password_change/done/", PasswordChanged.as_view(), name="password_change_done"),
-    path("accounts/", include("clusters.views.factors.urls")),
-    path("accounts/proxy/", include("clusters.views.proxy")),
+    path("accounts/", include("clustermgr.accounts.views.factors.urls")),
+    path("accounts/proxy/", include("clustermgr.accounts.views.proxy")),
     path("health/details/", health, name="health"),
     path("metrics", metrics),  # the address that Prometheus uses by default
     path("i18n/", include("django.conf.urls.i18n")),
-    path("", include("clusters.views.openid.urls")),
+    path("", include("clustermgr.accounts.views.openid.urls")),
     path("", include("vms.urls")),
     path("", include("clusters.urls")),
 ]

@@ -9,7 +9,7 @@ from django.contrib.auth.signals import user_logged_in, user_logged_out
 from django.db.models.signals import m2m_changed, post_delete, post_save, pre_delete
 from django.utils.translation import gettext_lazy as _
 
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 
 
 class ClustersConfig(AppConfig):
@@ -20,19 +20,19 @@ class ClustersConfig(AppConfig):
 
     def ready(self) -> None:
         """Register how each kind of item is stored, and load the modules that add texts and tabs."""
+        from clustermgr.accounts.services.factors import stored as stored_factors
+        from clustermgr.accounts.services.openid import provider_secrets
+        from clustermgr.history.presenters.comparison import around  # noqa: F401 (words, tabs)
+        from clustermgr.walls.services import planned_work
         from clusters import models
         from clusters.access import company_accounts, session_keys, sessions, signin
         from clusters.audit import signals as audit_signals
         from clusters.domain import affinity, items, protections, storage_pools, unclustered_disks
         from clusters.ledger import identities, mapping
         from clusters.operations import approvals, replaced_roles
-        from clusters.people.factors import stored as stored_factors
-        from clusters.people.openid import provider_secrets
-        from clusters.presenters.comparison import around  # noqa: F401 (words, tabs)
         from clusters.presenters.details import places, roles  # noqa: F401 (words, tabs)
         from clusters.presenters.operations import details  # noqa: F401 (words, tabs)
         from clusters.presenters.words import catalogue, role_actions  # noqa: F401 (words, tabs)
-        from clusters.walls import planned_work
 
         approvals.requested.connect(_report_request)
         identities.role_replaced.connect(replaced_roles.end_references)
@@ -70,7 +70,7 @@ class ClustersConfig(AppConfig):
 
 
 def _report_request(approval: Any, **also: object) -> None:
-    from clusters.approvals import notices  # late, because the modules for alerts are slow to load
+    from clustermgr.approvals.services import notices  # late, because the modules for alerts are slow to load
 
     notices.report_request(approval)
 
@@ -79,6 +79,6 @@ def _report_entry(instance: Any, created: bool, raw: bool, **also: object) -> No
     is_broken = instance.event in (AuditEvent.SEAL_BROKEN, AuditEvent.CHAIN_BROKEN)
     is_receiver = instance.event == AuditEvent.SETTING_CHANGED and instance.details.get("object") == "audit receiver"
     if created and not raw and (is_broken or is_receiver):
-        from clusters.alerts import audit_alarms
+        from clustermgr.alerts.services import audit_alarms
 
         audit_alarms.report(instance)

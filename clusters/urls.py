@@ -5,52 +5,29 @@ import re
 from django.urls import URLPattern, URLResolver, include, path, register_converter
 from django.urls.converters import PathConverter
 
+from clustermgr.accounts.views import programs, sessions, tokens
+from clustermgr.alerts import views as alerts
+from clustermgr.connections.views import adding, connection, self_test
+from clustermgr.history.views import comparison, entrance, timebar
+from clustermgr.maintenance.views import logs, patching, validation
+from clustermgr.rehearsals.views import copies, from_file, recordings
+from clustermgr.walls.views import screens, wall, walls
 from clusters.views import (
-    actions,
-    adding,
-    alerts,
-    as_command,
-    board,
-    breaking,
     columns,
-    comparison,
-    connection,
-    copying,
     dependencies,
     documents,
     find,
-    follow_ups,
-    forecasts,
-    from_file,
     incidents,
-    logs,
-    look_back,
-    networks,
-    new_disks,
-    new_node,
-    new_role,
     pages,
-    patching,
-    placement,
     powershell_module,
-    programs,
-    properties,
     queries,
-    quorum,
     readings,
     recent_events,
-    recordings,
     reports,
-    screens,
-    self_test,
-    sessions,
     sheets,
-    timebar,
-    tokens,
-    validation,
-    wall,
-    walls,
 )
+from clusters.views.acting import actions, as_command, board, breaking, follow_ups, forecasts
+from clusters.views.editing import networks, new_disks, new_node, new_role, placement, properties, quorum
 
 DOTS = re.compile(r"(^|/)(~*\.\.?)(?=/|$)")
 MARKED_DOTS = re.compile(r"(^|/)~(~*\.\.?)(?=/|$)")
@@ -75,10 +52,10 @@ register_converter(KeyConverter, "key")
 
 urlpatterns: list[URLPattern | URLResolver] = [
     path("", pages.start, name="start"),
-    path("access/requests/", include("clusters.views.access.approval_urls")),
-    path("access/audit/", include("clusters.views.access.audit")),
-    path("access/", include("clusters.views.access.rights_urls")),
-    path("access/sign-in/directory/", include("clusters.views.access.directory")),
+    path("access/requests/", include("clustermgr.approvals.urls")),
+    path("access/audit/", include("clustermgr.auditlog.views")),
+    path("access/", include("clustermgr.accounts.views.access.rights_urls")),
+    path("access/sign-in/directory/", include("clustermgr.accounts.views.access.directory")),
     path("find/", find.find, name="find"),
     path("help/terms/<slug:language>/", documents.terms, name="terms"),
     path("help/<slug:name>/", documents.document, name="document"),
@@ -119,8 +96,8 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("clusters/add/file/", from_file.page, name="add-file"),
     path("clusters/add/<slug:step>/", adding.step, name="add-step"),
     path("clusters/<slug:slug>/", pages.cluster, name="cluster"),
-    path("clusters/<slug:slug>/protections/", include("clusters.views.protections")),
-    path("clusters/<slug:slug>/rehearsals/", include("clusters.views.drills")),
+    path("clusters/<slug:slug>/protections/", include("clusters.views.editing.protections")),
+    path("clusters/<slug:slug>/rehearsals/", include("clustermgr.rehearsals.views.runs")),
     path("clusters/<slug:slug>/connection/", connection.page, name="connection"),
     path("clusters/<slug:slug>/connection/tests/", connection.test, name="connection-tests"),
     path("clusters/<slug:slug>/connection/change/<slug:step>/", connection.change, name="connection-change"),
@@ -140,8 +117,8 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("clusters/<slug:slug>/self-test/switch/", self_test.switch, name="connection-self-test-switch"),
     path("clusters/<slug:slug>/self-test/progress/", self_test.progress, name="connection-self-test-progress"),
     path("clusters/<slug:slug>/self-test/recording/", self_test.recording, name="connection-self-test-recording"),
-    path("clusters/<slug:slug>/look-back/", look_back.begin, name="look-back"),
-    path("clusters/<slug:slug>/look-back/now/", look_back.now, name="look-back-now"),
+    path("clusters/<slug:slug>/look-back/", entrance.begin, name="look-back"),
+    path("clusters/<slug:slug>/look-back/now/", entrance.now, name="look-back-now"),
     path("look-back/", timebar.of_all_clusters, name="timebar-clusters"),
     path("clusters/<slug:slug>/moment/", timebar.moment, name="timebar-moment"),
     path("clusters/<slug:slug>/branch/", pages.branch, name="branch"),
@@ -158,8 +135,8 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("clusters/<slug:slug>/validation/<int:number>/", validation.report, name="validation-report"),
     path("clusters/<slug:slug>/validation/<int:number>/cancel/", validation.cancel, name="validation-cancel"),
     path("clusters/<slug:slug>/validation/<int:number>.csv", sheets.validation, name="validation-sheet"),
-    path("clusters/<slug:slug>/copy/", copying.page, name="copy"),
-    path("clusters/<slug:slug>/copy/reset/", copying.reset, name="reset-copy"),
+    path("clusters/<slug:slug>/copy/", copies.page, name="copy"),
+    path("clusters/<slug:slug>/copy/reset/", copies.reset, name="reset-copy"),
     path("clusters/<slug:slug>/logs/", logs.page, name="logs"),
     path("clusters/<slug:slug>/logs/progress/", logs.progress, name="logs-progress"),
     path("clusters/<slug:slug>/logs/cancel/", logs.cancel, name="logs-cancel"),

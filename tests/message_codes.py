@@ -7,16 +7,17 @@ import ast
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from clusters.alerts.transport import UNCONFIRMED as UNCONFIRMED_ALERT
-from clusters.backends.pacemaker.state import nodes
-from clusters.backends.ssh import errors
-from clusters.domain import faults, states, versions
+from clustermgr.alerts.services.transport import UNCONFIRMED as UNCONFIRMED_ALERT
+from clustermgr.backends.pacemaker.libvirt import obstacles
+from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIONS
+from clustermgr.backends.pacemaker.state import nodes
+from clusters.contract.ssh import errors
+from clusters.domain import faults, states
 from clusters.domain.incidents.incident import UNOBSERVED
-from clusters.domain.node_states import IN_SERVICE
-from clusters.domain.placement import REFUSING_STATES
+from clusters.domain.placement.choice import REFUSING_STATES
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.versions import features as versions
 from tests.source_code import Module, calls, modules
-from vms.backends.libvirt import obstacles
-from vms.backends.libvirt.repairs.table import CORRECTIONS
 from vms.domain import drift
 
 PATTERNS: dict[str, tuple[str, ...]] = {
@@ -32,22 +33,22 @@ PATTERNS: dict[str, tuple[str, ...]] = {
 """Codes that contain a value, and all codes that can result."""
 
 TABLES: dict[str, tuple[str, ...]] = {
-    "clusters.domain.versions": tuple(code for _feature, code in versions.FEATURES.values()),
-    "vms.backends.libvirt.disk_check": ("check-disk-not-created", "check-disk-not-used", "check-disk-not-changed"),
-    "clusters.alerts.transport": (UNCONFIRMED_ALERT,),
-    "clusters.domain.placement": tuple(code for code in REFUSING_STATES.values() if code),
-    "clusters.backends.pacemaker.state.placement_reasons": (
+    "clusters.domain.versions.features": tuple(code for _feature, code in versions.FEATURES.values()),
+    "clustermgr.backends.pacemaker.libvirt.checks.disk_check": ("check-disk-not-created", "check-disk-not-used", "check-disk-not-changed"),
+    "clustermgr.alerts.services.transport": (UNCONFIRMED_ALERT,),
+    "clusters.domain.placement.choice": tuple(code for code in REFUSING_STATES.values() if code),
+    "clustermgr.backends.pacemaker.state.placement_reasons": (
         "why-role-follows", "why-together-in-role-must", "why-together-in-role", "why-followed", "why-apart-must",
         "why-apart", "why-together-must", "why-together",
     ),
-    "clusters.backends.pacemaker.state.nodes": tuple(code for _test, _state, code in nodes.STATES if code),
-    "clusters.backends.pacemaker.forecasting.move_checks": ("no-better-node", "would-not-be-placed-there"),
+    "clustermgr.backends.pacemaker.state.nodes": tuple(code for _test, _state, code in nodes.STATES if code),
+    "clustermgr.backends.pacemaker.forecasting.move_checks": ("no-better-node", "would-not-be-placed-there"),
     "clusters.domain.incidents.unobserved": (UNOBSERVED,),
-    "vms.presenters.lifecycle_sentences": (),  # shows the reason of another message
-    "clusters.backends.ssh.errors": (),
-    "clusters.backends.simulator.roles.failures": (),
-    "clusters.backends.simulator.roles.status": ("creating", "moving-storage"),
-    "vms.backends.libvirt.obstacles": tuple(obstacles.STATE_OPTIONS.values()),
+    "vms.words.lifecycle_sentences": (),  # shows the reason of another message
+    "clusters.contract.ssh.errors": (),
+    "clustermgr.backends.simulator.roles.failures": (),
+    "clustermgr.backends.simulator.roles.status": ("creating", "moving-storage"),
+    "clustermgr.backends.pacemaker.libvirt.obstacles": tuple(obstacles.STATE_OPTIONS.values()),
     "vms.domain.drift": (*drift.CODES.values(), "changed-setting"),
 }  # fmt: skip
 """Codes that modules pass to `say` in a variable. Transport errors and outcomes are found where they are created."""

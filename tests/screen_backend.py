@@ -4,12 +4,12 @@ import os
 from dataclasses import replace
 from typing import Any
 
-from clustermgr import backends
-from clusters.backends.base import Observation, Stream
-from clusters.backends.ssh.transport import Local
+from clustermgr.server import backend_table
+from clusters.contract.backend import Observation, Stream
+from clusters.contract.ssh.transport import Local
 from clusters.domain.items import key_of
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 
 PORT = "SCREEN_PORT"
@@ -33,4 +33,4 @@ class WithScreens:
 
 
 def connect(cluster: Cluster, secrets: object = None) -> Any:
-    return WithScreens(backends.connect(cluster))
+    return WithScreens(backend_table.connect(cluster))

@@ -35,8 +35,8 @@ LAYERS: tuple[frozenset[str], ...] = tuple(
 )
 APPS = ("clusters", "vms")
 DOMAINS = ("clusters.domain", "vms.domain")
-BACKENDS = ("clusters.backends", "vms.backends")
-SIMULATORS = ("clusters.backends.simulator", "vms.backends.simulated")
+BACKENDS = ("clusters.contract", "clustermgr.backends")
+SIMULATORS = ("clustermgr.backends.simulator", "clustermgr.backends.simulator.machines")
 RUN_THE_SIMULATOR = tuple(
     f"clustermgr.{name}" for name in "copied_clusters drills recordings setup_check setups".split()
 )
@@ -46,7 +46,7 @@ IMPURE_MODULES = frozenset(
     "asyncio io logging multiprocessing os pathlib random secrets shutil socket subprocess tempfile threading time "
     "uuid".split()
 )
-CLUSTER_BACKENDS = tuple(sorted(file.parent.name for file in (ROOT / "clusters/backends").glob("*/backend.py")))
+CLUSTER_BACKENDS = tuple(sorted(file.parent.name for file in (ROOT / "clusters/contract").glob("*/backend.py")))
 IMPURE_CALLS = frozenset({"open", "print", "input", "datetime.now", "datetime.utcnow", "datetime.today", "date.today"})
 
 
@@ -161,7 +161,7 @@ def test_only_the_table_of_backends_imports_concrete_backends() -> None:
         f"{module.at(node)}: {module.name} imports {target}"
         for module, target, node in _own_imports()
         if (_cluster_backend(target) or _is_hypervisor_backend(target))
-        and not within(module.name, "clustermgr.backends", *BACKENDS)
+        and not within(module.name, "clustermgr.server.backend_table", *BACKENDS)
         and not (module.name in RUN_THE_SIMULATOR and within(target, *SIMULATORS))
     ]
 
@@ -202,11 +202,11 @@ def _layer(name: str) -> int | None:
 
 def _cluster_backend(name: str) -> str:
     """Return the cluster backend of a module, such as "simulator", or "" for modules that all backends share."""
-    return next((backend for backend in CLUSTER_BACKENDS if within(name, f"clusters.backends.{backend}")), "")
+    return next((backend for backend in CLUSTER_BACKENDS if within(name, f"clusters.contract.{backend}")), "")
 
 
 def _is_hypervisor_backend(name: str) -> bool:
-    return within(name, "vms.backends") and name != "vms.backends"
+    return within(name, "clustermgr.backends") and name != "clustermgr.backends"
 
 
 def _is_mutable_dataclass(decorator: ast.expr) -> bool:

@@ -7,8 +7,8 @@ from importlib.util import MAGIC_NUMBER
 
 import pytest
 
-from clustermgr import compiled_dataclasses
-from clustermgr.compiled_dataclasses import CompiledMethods
+from clustermgr.server import compiled_dataclasses
+from clustermgr.server.compiled_dataclasses import CompiledMethods
 
 
 @pytest.fixture

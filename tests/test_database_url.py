@@ -2,7 +2,7 @@
 
 import pytest
 
-from clustermgr import databases
+from clustermgr.server.configuration import databases
 
 
 def test_sqlite_locks_at_the_start_of_a_transaction() -> None:

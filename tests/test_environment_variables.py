@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clustermgr import environment
-from clustermgr.environment import SettingError
+from clustermgr.server.configuration import environment
+from clustermgr.server.configuration.environment import SettingError
 
 seeded = settings(max_examples=60, database=None)
 blanks = st.text(" \t\n", max_size=2)

@@ -43,7 +43,7 @@ def test_a_field_that_is_nested_too_deeply_is_refused(browser: Client, monkeypat
     def fail(*args: object) -> None:
         raise RecursionError
 
-    monkeypatch.setattr("clusters.views.signin.SignIn.form_invalid", fail)
+    monkeypatch.setattr("clustermgr.accounts.views.signin.SignIn.form_invalid", fail)
     assert browser.post("/accounts/login/", {}).status_code == 400
 
 

@@ -6,7 +6,7 @@ from weakref import ref
 
 import pytest
 
-from clustermgr.garbage_collection import EXAMINE_ALL_SECONDS, MAX_SURVIVORS, ShortCollections
+from clustermgr.server.garbage_collection import EXAMINE_ALL_SECONDS, MAX_SURVIVORS, ShortCollections
 
 
 class Clock:

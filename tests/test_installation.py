@@ -6,8 +6,8 @@ from contextlib import closing
 import pytest
 from django.core.management import get_commands
 
-from clustermgr.environment import SettingError
-from clustermgr.installation import NEED_DATABASE, NEED_DATABASE_AND_KEYS, require_installation
+from clustermgr.server.configuration.environment import SettingError
+from clustermgr.server.installation import NEED_DATABASE, NEED_DATABASE_AND_KEYS, require_installation
 from tests.test_settings import manage
 
 WORK_WITHOUT = {"installnovnc", "makemessages", "migrate", "restore", "run", "scenario", "writeendpoint"}

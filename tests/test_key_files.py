@@ -4,9 +4,9 @@ import random
 
 import pytest
 
-from clustermgr import keyfile
-from clustermgr.environment import SettingError
-from clusters.connecting import keyring
+from clustermgr.server.configuration import keyfile
+from clustermgr.server.configuration.environment import SettingError
+from clusters.credentials import keyring
 from clusters.domain.audit.seals import Keys
 from tests.saved_forms import SAVED
 

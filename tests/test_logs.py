@@ -2,7 +2,7 @@
 
 import logging
 
-from clustermgr.logs import RepetitionFilter
+from clustermgr.server.log_filter import RepetitionFilter
 
 
 def record(created, text="the disk is full"):

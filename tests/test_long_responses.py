@@ -9,9 +9,9 @@ from twisted.internet.error import ConnectionDone
 from twisted.internet.testing import StringTransport
 from twisted.python.failure import Failure
 
-from clustermgr.server.websockets import LeanServer
+from clustermgr.maintenance.services.logs.sending import Interrupted
+from clustermgr.server.web_server.websockets import LeanServer
 from clusters.domain.messages import say
-from clusters.logs.sending import Interrupted
 
 LAST_CHUNK = b"0\r\n\r\n"
 

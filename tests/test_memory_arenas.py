@@ -13,7 +13,7 @@ PROGRAM = """
     from concurrent.futures import ThreadPoolExecutor
     from pathlib import Path
 
-    from clustermgr.memory_arenas import share_memory_arenas
+    from clustermgr.server.memory_arenas import share_memory_arenas
 
     def memory():
         return int(re.search(r"VmRSS:\\s+(\\d+)", Path("/proc/self/status").read_text())[1]) // 1024
@@ -47,7 +47,7 @@ PROGRAM_WITH_GAPS = """
     import re
     from pathlib import Path
 
-    from clustermgr.memory_arenas import return_free_memory
+    from clustermgr.server.memory_arenas import return_free_memory
 
     def memory():
         return int(re.search(r"VmRSS:\\s+(\\d+)", Path("/proc/self/status").read_text())[1]) // 1024

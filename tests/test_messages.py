@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from django.utils import translation
 
-from clusters.backends.simulator.engine.event_levels import level_of
-from clusters.backends.simulator.tables import CLUSTER
+from clustermgr.backends.simulator.engine.event_levels import level_of
+from clustermgr.backends.simulator.tables import CLUSTER
 from clusters.domain.log import Level
 from clusters.domain.messages import say
 from clusters.presenters.words import catalogue, values

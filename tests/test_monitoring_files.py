@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.metrics.definitions import AGE, OF_CLUSTERS, OF_ROLES, PROCESSES
+from clustermgr.server.metrics.definitions import AGE, OF_CLUSTERS, OF_ROLES, PROCESSES
 from tests.source_code import ROOT
 
 FOLDER = ROOT / "docs/monitoring"

@@ -10,7 +10,8 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 import pytest
 from django.core.management import call_command
 
-from clustermgr import folders, novnc
+from clustermgr.server import novnc
+from clustermgr.server.configuration import folders
 
 
 def package(**files: str) -> bytes:

@@ -15,9 +15,9 @@ from twisted.internet.error import ConnectionDone
 from twisted.internet.testing import StringTransport
 from twisted.python.failure import Failure
 
-from clustermgr.server.request_size import limit_requests
-from clustermgr.server.websockets import LeanServer
-from clusters.rehearsals.upload_tickets import COOKIE
+from clustermgr.rehearsals.services.upload_tickets import COOKIE
+from clustermgr.server.web_server.request_size import limit_requests
+from clustermgr.server.web_server.websockets import LeanServer
 
 MAX_BYTES = settings.DATA_UPLOAD_MAX_MEMORY_SIZE or 0
 FILE_PAGE = "/clusters/add/file/"

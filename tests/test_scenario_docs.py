@@ -4,13 +4,13 @@ import re
 
 import pytest
 
-from clustermgr.backends import run_scenario
-from clusters.backends.simulator.cluster.settings import RESOURCE, ROLE
-from clusters.backends.simulator.scenario import expecting
-from clusters.backends.simulator.scenario.cluster_verbs import CLUSTER
+from clustermgr.backends.simulator.cluster.settings import RESOURCE, ROLE
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario import expecting
+from clustermgr.backends.simulator.scenario.cluster_verbs import CLUSTER
+from clustermgr.server.backend_table import run_scenario
 from clusters.domain.faults import FaultType
 from tests.source_code import ROOT
-from vms.backends.simulated.scenario import VOCABULARY
 
 DOCUMENT = (ROOT / "docs" / "scenarios.md").read_text(encoding="utf-8")
 EXAMPLES = re.findall(r"```scenario\n(.*?)```", DOCUMENT, flags=re.DOTALL)

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.simulator.scenario.language import ScenarioError, parse
-from clusters.backends.simulator.scenario.runner import run
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.scenario import VOCABULARY
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario.language import ScenarioError, parse
+from clustermgr.backends.simulator.scenario.runner import run
 
 FOLDER = Path(__file__).parent / "scenarios"
 FILES = sorted(FOLDER.glob("*.txt"))

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from clustermgr import keyfile
+from clustermgr.server.configuration import keyfile
 
 
 def test_the_key_is_created_at_the_first_start(tmp_path: Path) -> None:

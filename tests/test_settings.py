@@ -12,7 +12,7 @@ from django.conf import settings
 from django.contrib.auth.models import User
 from django.test import Client
 
-from clusters.management.commands import serve
+from clustermgr.server.management.commands import serve
 from tests.source_code import ROOT
 
 POLICY = {

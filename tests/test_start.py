@@ -13,20 +13,20 @@ from django.db import connection, migrations
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
-from clustermgr.start import database, new_database, static_files
-from clustermgr.upgrades import stored_format
-from clusters.management.commands.firststart import write_password
+from clustermgr.server.management.commands.firststart import write_password
+from clustermgr.server.start import database, new_database, static_files
+from clustermgr.server.upgrades import stored_format
 from tests.source_code import ROOT
 
 MIGRATIONS = frozenset({("clusters", "0001_initial"), ("clusters", "0002_second")})
 SLOW_TO_LOAD = {"apprise", "asyncssh", "fido2", "ninja", "pycdlib", "pydantic", "pypsrp", "requests", "spnego"}
 LOAD_THE_DEMO = """
 import sys
-from clustermgr.garbage_collection import collect_seldom
+from clustermgr.server.garbage_collection import collect_seldom
 collect_seldom()
 import django
 django.setup()
-import clusters.management.commands.run, clustermgr.asgi, clustermgr.urls, clustermgr.backends
+import clustermgr.server.management.commands.run, clustermgr.asgi, clustermgr.urls, clustermgr.server.backend_table
 print(*sys.modules)
 """
 
@@ -35,8 +35,8 @@ def test_a_console_with_simulated_clusters_starts_without_the_slow_libraries(tmp
     environment = os.environ | {"CLUSTERMGR_VAR_DIR": str(tmp_path), "DJANGO_SETTINGS_MODULE": "clustermgr.settings"}
     command = [sys.executable, "-c", LOAD_THE_DEMO]
     loaded = subprocess.check_output(command, cwd=ROOT, env=environment, text=True, timeout=300).split()
-    assert "clusters.views.signin" in loaded
-    assert not {*SLOW_TO_LOAD, "clustermgr.backends.real"}.intersection(loaded)
+    assert "clustermgr.accounts.views.signin" in loaded
+    assert not {*SLOW_TO_LOAD, "clustermgr.server.backend_table.real"}.intersection(loaded)
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ import re
 import pytest
 from django.template import engines
 
-from clustermgr.template_lines import join_lines
+from clustermgr.server.template_lines import join_lines
 from tests.source_code import ROOT
 
 

@@ -5,27 +5,27 @@ import re
 
 import pytest
 
-from clusters.domain.text_files import DamagedText, NotText, text_of
+from clusters.domain.text.text_files import DamagedText, NotText, text_of
 from tests.saved_forms import SAVED
 from tests.source_code import PRODUCT, calls, imports, modules, within
 
-READERS = ("clusters.domain.text_files", "ccon.text_files")
+READERS = ("clusters.domain.text.text_files", "ccon.text_files")
 PASS_ON = {
-    "clusters.connecting.windows.forms": "clusters.connecting.windows.authorities",
-    "clusters.management.cluster_files": "clusters.backends.simulator.scenario.encoding",
-    "clusters.management.commands.scenario": "clusters.backends.simulator.scenario.encoding",
-    "clusters.rehearsals.copy_form": "clusters.backends.simulator.scenario.encoding",
+    "clustermgr.connections.forms.windows": "clustermgr.connections.services.windows.authorities",
+    "clustermgr.server.management.cluster_files": "clustermgr.backends.simulator.scenario.encoding",
+    "clustermgr.server.management.commands.scenario": "clustermgr.backends.simulator.scenario.encoding",
+    "clustermgr.rehearsals.forms": "clustermgr.backends.simulator.scenario.encoding",
     "vms.admin.settings_sheet": "vms.forms.settings_sheet",
 }
 """Modules that get the bytes of a person's file, with the module that gives them to the reader."""
 NOT_SAVED_BY_PEOPLE = frozenset(
     """
     clients.ccon.ccon.completion clients.ccon.ccon.schema
-    clustermgr.api.dispatch clustermgr.backups.postgresql clustermgr.compiled_dataclasses clustermgr.novnc
-    clustermgr.start.notes clustermgr.start.static_files clustermgr.upgrades.shared_files clustermgr.upgrades.version
-    clusters.backends.windows.endpoint.files clusters.backends.windows.endpoint.roles
-    clusters.backends.windows.remoting.runspace clusters.ledger.processes clusters.presenters.documents.library
-    clustermgr.backups.sqlite clusters.presenters.documents.terms clusters.rehearsals.low_priority
+    clustermgr.server.api.dispatch clustermgr.server.backups.postgresql clustermgr.server.compiled_dataclasses clustermgr.server.novnc
+    clustermgr.server.start.notes clustermgr.server.start.static_files clustermgr.server.upgrades.shared_files clustermgr.server.upgrades.version
+    clustermgr.backends.windows.endpoint.files clustermgr.backends.windows.endpoint.roles
+    clustermgr.backends.windows.remoting.runspace clusters.ledger.processes clusters.presenters.documents.library
+    clustermgr.server.backups.sqlite clusters.presenters.documents.terms clustermgr.rehearsals.services.low_priority
     """.split()
 )
 """Modules that read only what programs have written."""

@@ -3,7 +3,7 @@
 from django.apps import AppConfig
 from django.utils.translation import gettext_lazy as _
 
-from clusters.domain.event_ids import EventIds
+from clusters.domain.events.ids import EventIds
 
 HYPERVISOR_EVENTS = EventIds(((12000, 33999),))
 MACHINE_EVENTS = EventIds((*HYPERVISOR_EVENTS.included, (90003, 90004), (90006, 90006)))
@@ -30,32 +30,25 @@ class VmsConfig(AppConfig):
 
     def ready(self) -> None:
         """Add the actions of virtual machines, their tables, and their texts and tabs."""
+        from clustermgr.backends.pacemaker.words import hosts  # noqa: F401 (add texts and tabs when imported)
+        from clustermgr.backends.windows.words import machine_files, machine_settings, migrations, screens  # noqa: F401 (add texts and tabs when imported)
+        from clustermgr.backends.windows.words import machines as hyperv_sentences
+        from clustermgr.maintenance.words import validation_of_machines  # noqa: F401 (add texts and tabs when imported)
         from vms.domain.comparison import add_comparison
         from vms.domain.identities import add_identities
         from vms.domain.rights import add_rights
         from vms.domain.rules import add_rules
-        from vms.presenters import (  # noqa: F401 (add texts and tabs when imported)
-            action_pages,
-            balancing,
-            checkpoints,
-            command_lines,
-            comparison,
-            details,
-            events,
-            host_sentences,
-            hyperv_file_sentences,
-            hyperv_migration_sentences,
-            hyperv_sentences,
-            hyperv_setting_sentences,
-            lifecycle_sentences,
-            lifecycle_words,
-            loss_sentences,
-            repair_words,
-            screen_sentences,
-            sentences,
-            validation_words,
-        )
+        from vms.presenters import action_pages, balancing, checkpoints, command_lines, details  # noqa: F401 (add texts and tabs when imported)
         from vms.screens import region  # noqa: F401 (likewise)
+        from vms.words import (  # noqa: F401 (add texts and tabs when imported)
+            comparison,
+            events,
+            lifecycle_actions,
+            lifecycle_sentences,
+            loss_sentences,
+            repairs,
+            sentences,
+        )
 
         _add_actions()
         add_rules()
@@ -67,8 +60,10 @@ class VmsConfig(AppConfig):
 
 
 def _add_actions() -> None:
-    from clusters.domain import claims, protections, synonyms
+    from clusters.domain import protections
     from clusters.domain.actions import changes, goals, origins, registry
+    from clusters.domain.requests import claims
+    from clusters.domain.text import synonyms
     from vms.domain.actions import ACTIONS
     from vms.domain.actions.goals import GOALS
     from vms.domain.commands import SetMachine, SetOfflineAction
@@ -87,7 +82,9 @@ def _add_actions() -> None:
 
 
 def _add_events() -> None:
-    from clusters.domain import event_logs, event_origins, narration
+    from clusters.domain.events import logs as event_logs
+    from clusters.domain.events import narration
+    from clusters.domain.events import origins as event_origins
     from clusters.ledger import totals
     from vms.domain import settings
 

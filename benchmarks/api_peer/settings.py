@@ -3,7 +3,9 @@
 from clustermgr.settings import *  # noqa: F403
 from clustermgr.settings import MIDDLEWARE
 
-MIDDLEWARE.insert(MIDDLEWARE.index("clustermgr.middleware.api.serve_api"), "benchmarks.api_peer.middleware.serve_peer")
+MIDDLEWARE.insert(
+    MIDDLEWARE.index("clustermgr.server.middleware.api.serve_api"), "benchmarks.api_peer.middleware.serve_peer"
+)
 REST_FRAMEWORK = {
     "DEFAULT_RENDERER_CLASSES": ["rest_framework.renderers.JSONRenderer"],
     "DEFAULT_AUTHENTICATION_CLASSES": [],

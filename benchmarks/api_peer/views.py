@@ -17,7 +17,7 @@ from clusters.api.caller import identify
 from clusters.api.reading.lists import age_of
 from clusters.api.reading.moments import moment_of, moments_of
 from clusters.api.reading.texts import texts_of
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.presenters.current_state import load_states_once
 from vms.api.reading.hosts import ReachableMachineVariables
 from vms.api.reading.inventory import inventory_of

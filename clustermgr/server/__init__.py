@@ -1,1 +1,1 @@
-"""Extensions of Daphne's server."""
+"""Everything that runs the installation: web server, start, upgrades, backups, health and metrics."""

@@ -15,8 +15,8 @@ from django.utils import timezone
 
 from clusters.access import sessions
 from clusters.audit.recording import record
-from clusters.domain.audit_events import AuditEvent
-from clusters.domain.company_names import comparable_group, user_names
+from clusters.domain.audit.events import AuditEvent
+from clusters.domain.text.company_names import comparable_group, user_names
 from clusters.ledger import notify
 from clusters.models import CompanyAccount, DirectoryGroup
 

@@ -21,8 +21,8 @@ from clusters.domain.actions.permits import LimitKind, Permit, Rights
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.rights import reach, requests
-from clusters.domain.scopes import Scope, included
+from clusters.domain.requests.rights import reach, requests
+from clusters.domain.requests.scopes import Scope, included
 from clusters.domain.state import State
 from clusters.models import ApiToken, Cluster, Copy, Grant, GroupGrant, LimitedPermission, UnconfirmedRole
 from clusters.models.limited_permission import valid_at

@@ -8,9 +8,10 @@ from functools import lru_cache
 from django.db.models import QuerySet
 from django.db.models.fields.json import KT
 
+from clustermgr.walls.models import Wall
 from clusters.access import permissions
 from clusters.access.permissions import Audience, User
-from clusters.models import Cluster, Wall
+from clusters.models import Cluster
 from clusters.models.lookups import Prepared, rows
 
 MAX_OUTLINES = 1024

@@ -22,7 +22,7 @@ from django.utils.crypto import constant_time_compare, salted_hmac
 
 from clusters.access.signin import PROVED_AT, REPLACED, SEEN_AT, address_of
 from clusters.audit.recording import record
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.ledger import notify
 
 BEGAN = "began"

@@ -14,8 +14,8 @@ from django.utils import timezone
 
 from clusters.access import programs
 from clusters.audit.recording import record
-from clusters.domain import pauses
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
+from clusters.domain.times import pauses
 from clusters.models import CompanyAccount
 
 PROVED_AT = "proved_at"  # seconds of the epoch

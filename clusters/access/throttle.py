@@ -16,7 +16,7 @@ from django.db import transaction
 from django.db.models import F
 from django.utils.crypto import salted_hmac
 
-from clusters.domain import pauses
+from clusters.domain.times import pauses
 from clusters.models import WrongTries
 
 KEEP_FOR = timedelta(hours=1)  # longer than the longest wait, so that waiting does not reset the counter

@@ -15,10 +15,10 @@ from django.db import transaction
 from clusters.access import throttle
 from clusters.audit import entries, refusals
 from clusters.audit.changes import record_change
-from clusters.domain import pauses
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.scopes import included
+from clusters.domain.requests.scopes import included
+from clusters.domain.times import pauses
 from clusters.ledger import notify
 from clusters.models import ApiToken
 

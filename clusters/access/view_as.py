@@ -7,7 +7,7 @@ from django.middleware.csrf import rotate_token
 
 from clusters.access import permissions
 from clusters.audit.recording import record
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.ledger import notify
 
 VIEWED = "view_as"  # in the session: id and name of the person

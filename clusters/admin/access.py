@@ -14,20 +14,20 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from clustermgr.connections.presenters.connection import removal_refusal
+from clustermgr.connections.services.registration import RESERVED, count_unfinished, name_in_use
+from clustermgr.connections.services.windows import passwords
 from clusters.admin.readonly import BySuperusers, Scoped
-from clusters.connecting.addresses import parse_name
-from clusters.connecting.registration import RESERVED, count_unfinished, name_in_use
-from clusters.connecting.windows import passwords
 from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.permits import LimitKind
 from clusters.domain.messages import say
 from clusters.domain.protections import cluster_refusal
-from clusters.domain.rights.action_sets import possible_actions
+from clusters.domain.requests.rights.action_sets import possible_actions
+from clusters.forms.host_addresses import parse_name
 from clusters.ledger import lease, ledger, notify
 from clusters.models import Cluster, Grant, GroupGrant, LimitedPermission
 from clusters.operations import approvals, connections, services
 from clusters.presenters.current_state import state_of
-from clusters.presenters.pages.connection import removal_refusal
 from clusters.presenters.words.sentences import sentence
 
 if TYPE_CHECKING:

@@ -25,10 +25,10 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import Action
-from clusters.domain.amounts import is_between
-from clusters.domain.form_tokens import form_token
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
+from clusters.domain.requests.form_tokens import form_token
+from clusters.domain.text.amounts import is_between
 from clusters.ledger import snapshots
 from clusters.models import Observed, Operation
 from clusters.operations import batches

@@ -13,7 +13,7 @@ from clusters.access.throttle import MustWait
 from clusters.api.problems import Problem
 from clusters.domain.actions.definition import Tier
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope, included
+from clusters.domain.requests.scopes import Scope, included
 from clusters.models import ApiToken, Cluster
 
 

@@ -12,7 +12,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import Output, json_response
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import Rights
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 
 
 class LimitedActions(Output):

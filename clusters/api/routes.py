@@ -1,4 +1,4 @@
-"""The table of the addresses of the API. `clustermgr/api` makes the API and its schema from it."""
+"""The table of the addresses of the API. `clustermgr/server/api` makes the API and its schema from it."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -6,7 +6,7 @@ from typing import Any, Literal, TypeVar
 
 from django.http import HttpResponseBase
 
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 
 Method = Literal["GET", "POST", "PATCH", "DELETE"]
 View = TypeVar("View", bound=Callable[..., HttpResponseBase])

@@ -15,7 +15,7 @@ from django.utils import translation
 
 from clusters.audit import entries, origin
 from clusters.domain.audit.entry import time_text
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.models import Cluster
 
 BEFORE, IS_LOADED = "_audit_before", "_audit_is_loaded"

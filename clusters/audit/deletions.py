@@ -10,7 +10,7 @@ from django.http import HttpRequest, HttpResponse
 
 from clusters.audit.changes import RECORDED
 from clusters.audit.recording import record
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 
 
 @wraps(actions.delete_selected)

@@ -14,8 +14,8 @@ from django.utils import timezone
 
 from clusters.audit import origin
 from clusters.domain.audit.entry import Entry, bounded, shortened
+from clusters.domain.audit.events import AuditEvent, Way
 from clusters.domain.audit.seals import Keys, content_parts
-from clusters.domain.audit_events import AuditEvent, Way
 from clusters.models import AuditEntry
 
 FIELDS = tuple(field.name for field in fields(Entry))

@@ -7,11 +7,12 @@ from typing import Any
 
 from django.db.models.signals import post_save
 
-from clusters.audit import entries, run_details
-from clusters.domain.audit_events import AuditEvent
+from clustermgr.maintenance.models import PatchingRun, StoredRun, ValidationRun
+from clustermgr.maintenance.services import audit_details
+from clusters.audit import entries
+from clusters.domain.audit.events import AuditEvent
 from clusters.ledger.endings import operation_ended
-from clusters.models import Operation, PatchingRun, ValidationRun
-from clusters.models.run import StoredRun
+from clusters.models import Operation
 
 SECRET = re.compile("password|secret")
 WITHOUT_COMMAND = {"open-screen": AuditEvent.SCREEN_SHOWN, "validate-cluster": None}  # None: its run is recorded
@@ -43,7 +44,7 @@ def _run_saved(instance: StoredRun, created: bool, raw: bool, **also: Any) -> No
         return
     subject = f"{'patching' if isinstance(instance, PatchingRun) else 'validation'} {instance.pk}"
     event, reason = (AuditEvent.RUN_STARTED, instance.reason) if created else (AuditEvent.RUN_ENDED, "")
-    _store(event, instance, subject, {"reason": reason, **run_details.of_run(instance, is_new=created)})
+    _store(event, instance, subject, {"reason": reason, **audit_details.of_run(instance, is_new=created)})
 
 
 def _store(event: AuditEvent, row: Operation | StoredRun, subject: str, details: Mapping[str, object]) -> None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from clusters.domain.audit.entry import Entry
-from clusters.domain.audit_events import Way
+from clusters.domain.audit.events import Way
 from clusters.domain.messages import Message
 
 if TYPE_CHECKING:  # the command line imports this before Django has its settings

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from clusters.audit import entries, origin, refusals
 from clusters.domain.audit.entry import Detail
-from clusters.domain.audit_events import REFUSALS, AuditEvent
+from clusters.domain.audit.events import REFUSALS, AuditEvent
 from clusters.models import Cluster
 
 __all__ = ("Detail", "record", "record_refused_change")

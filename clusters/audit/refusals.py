@@ -18,7 +18,7 @@ from django.db.models import F
 
 from clusters.audit import entries, origin
 from clusters.domain.audit.entry import Entry
-from clusters.domain.audit_events import AuditEvent, Way
+from clusters.domain.audit.events import AuditEvent, Way
 from clusters.models import RefusalCount
 
 STRANGERS, CHANGES, SIGN_INS = "strangers", "(changes)", "(sign-ins)"

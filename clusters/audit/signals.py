@@ -11,7 +11,7 @@ from django.utils import translation
 from clusters.audit import changes, operations, origin, refusals
 from clusters.audit.changes import RECORDED
 from clusters.audit.recording import record
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 
 
 def connect() -> None:

@@ -12,9 +12,9 @@ from typing import ClassVar
 
 from clusters.domain.bookings import nodes_in_use
 from clusters.domain.items import Node, Role
-from clusters.domain.legible import Named
 from clusters.domain.messages import Message
 from clusters.domain.state import State
+from clusters.domain.values.legible import Named
 
 
 class RuleType(StrEnum):

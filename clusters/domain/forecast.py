@@ -8,18 +8,19 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from clusters.domain import codec, placement
+from clusters.domain import codec
 from clusters.domain.bookings import INACTIVE, memory_in_use
-from clusters.domain.changes import between
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
-from clusters.domain.move_methods import MOVE_STATUSES, Method
-from clusters.domain.name_lists import listed
-from clusters.domain.node_states import IN_SERVICE
-from clusters.domain.placement import Capacity
+from clusters.domain.observing.changes import between
+from clusters.domain.observing.move_methods import MOVE_STATUSES, Method
+from clusters.domain.placement import choice as placement
+from clusters.domain.placement.choice import Capacity
 from clusters.domain.quorum import survives_without
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
+from clusters.domain.text.name_lists import listed
+from clusters.domain.values.node_states import IN_SERVICE
 
 MAX_OUTCOMES = 300
 """Maximum number of roles in the list, the most affected first. `counts` includes all."""

@@ -9,11 +9,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import ClassVar, Protocol
 
-from clusters.domain.file_shares import FileShare
 from clusters.domain.keys import Key
-from clusters.domain.legible import Named
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.replication import ReplicationHealth, ReplicationMode
 from clusters.domain.states import (
     AccessState,
     DiskState,
@@ -30,9 +27,12 @@ from clusters.domain.states import (
     WitnessKind,
     WitnessState,
 )
-from clusters.domain.traits import Trait
-from clusters.domain.updating import Updating
-from clusters.domain.utilization import Utilization, utilization
+from clusters.domain.values.file_shares import FileShare
+from clusters.domain.values.legible import Named
+from clusters.domain.values.replication import ReplicationHealth, ReplicationMode
+from clusters.domain.values.traits import Trait
+from clusters.domain.values.updating import Updating
+from clusters.domain.values.utilization import Utilization, utilization
 
 
 class Item(Protocol):

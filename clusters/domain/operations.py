@@ -11,8 +11,8 @@ from enum import StrEnum
 from typing import Any
 
 from clusters.domain.commands import Command, PauseNode, Replay
-from clusters.domain.delays import MAX_DELAY_MINUTES
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.values.delays import MAX_DELAY_MINUTES
 
 
 class Status(StrEnum):

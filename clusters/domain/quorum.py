@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from clusters.domain.items import Node, Witness
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, QuorumModel, WitnessKind, WitnessState
-from clusters.domain.windows_versions import windows_version
+from clusters.domain.versions.windows_versions import windows_version
 
 MEMBER_STATES = frozenset({NodeState.UP, NodeState.PAUSED, NodeState.JOINING})
 """States of nodes that are members of the cluster and may vote."""

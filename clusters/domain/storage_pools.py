@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
-from clusters.domain.legible import Named
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.states import ResourceState
+from clusters.domain.values.legible import Named
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from clusters.domain.items import Disk
-from clusters.domain.legible import Named
+from clusters.domain.values.legible import Named
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,7 @@
 from clusters.domain.items import Disk, Resource, Role
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 
 def has_unread_owners(state: State, role: str) -> bool:

@@ -12,7 +12,7 @@ from clusters.access.permissions import User
 from clusters.audit.recording import record
 from clusters.domain.actions import permits
 from clusters.domain.actions.permits import ACKNOWLEDGE
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.causes import by_cause
 from clusters.domain.incidents.rules import RuleCode

@@ -13,11 +13,11 @@ from itertools import chain
 from django.db import transaction
 from django.db.models import Q
 
-from clusters.domain import pauses
 from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
 from clusters.domain.incidents.incident import Identity, Incident, Problem
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.state import State
+from clusters.domain.times import pauses
 from clusters.incidents import history, records, restarts
 from clusters.incidents.history import KINDS, Moment
 from clusters.incidents.reported import Reports

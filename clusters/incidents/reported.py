@@ -8,7 +8,10 @@ from datetime import datetime, timedelta
 from django.conf import settings
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
-from clusters.domain import codec, pauses
+from clustermgr.maintenance.domain.patching.waiting import waiting_run
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services.patching import run_of
+from clusters.domain import codec
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
 from clusters.domain.incidents.incident import Problem
 from clusters.domain.incidents.problems import Thresholds
@@ -18,13 +21,12 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Status
-from clusters.domain.patching.waiting import waiting_run
+from clusters.domain.times import pauses
 from clusters.ledger.changes_since import SOURCE
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.ledger.sources import MAIN
-from clusters.models import Incident, Operation, PatchingRun, Source, Transition
+from clusters.models import Incident, Operation, Source, Transition
 from clusters.models.lookups import Prepared
-from clusters.runs.patching import run_of
 
 FAILURES = (Status.FAILED, Status.LOST, Status.UNKNOWN)
 FAILURE_STANDS = timedelta(days=1)

@@ -2,9 +2,9 @@
 
 from collections import defaultdict
 
+from clustermgr.alerts.models import AlertRule
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.incidents.rules import RuleCode
-from clusters.models import AlertRule
 
 
 class ChangedThresholds:

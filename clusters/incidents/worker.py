@@ -15,7 +15,7 @@ from clusters.domain.incidents.problems import Thresholds
 from clusters.incidents.evaluator import Evaluator
 from clusters.incidents.thresholds import ChangedThresholds
 from clusters.ledger import notify, processes
-from clusters.ledger.database_threads import in_database_thread
+from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Ledger
 from clusters.models.lookups import Prepared

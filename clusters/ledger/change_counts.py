@@ -14,8 +14,8 @@ from django.db.models import Count, Min, QuerySet
 
 from clusters.domain import log
 from clusters.domain.keys import Key
-from clusters.domain.timebar.counts import FIELDS, STORED_SECONDS, Commit, Outcome, Tally, Weight, tallies
-from clusters.domain.timebar.windows import Window
+from clusters.domain.times.timebar.counts import FIELDS, STORED_SECONDS, Commit, Outcome, Tally, Weight, tallies
+from clusters.domain.times.timebar.windows import Window
 from clusters.models import Change, ChangeCount, Ledger, Transition
 
 CHANGES_PER_STEP = 5000  # of an earlier history; keeps each lock short

@@ -10,8 +10,9 @@ from weakref import WeakSet
 from django.db import connection
 from django.db.models import Model
 
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.ledger import mapping
-from clusters.models import Incident, LogEntry, Operation, PatchingRun, Source, ValidationRun
+from clusters.models import Incident, LogEntry, Operation, Source
 
 SOURCE = "source"
 """The pseudo-kind of changes in the sources of a cluster: one stopped responding, or responds again."""

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.ledger import sources
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.models import Source

@@ -4,10 +4,10 @@ from collections.abc import Iterable
 
 from django.db import connection
 
-from clusters.domain.changes import Change
 from clusters.domain.items import ClusterInfo
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.traits import Trait
+from clusters.domain.observing.changes import Change
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 
 NAMES_LOCK = 4_711_001  # any number that no other lock of PostgreSQL has

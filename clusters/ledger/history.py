@@ -9,13 +9,14 @@ from datetime import datetime
 
 from django.db import connection
 
-from clusters.domain import codec, narration
+from clusters.domain import codec
 from clusters.domain import log as domain
-from clusters.domain.changes import Change as DomainChange
-from clusters.domain.json_texts import json_texts
+from clusters.domain.events import narration
 from clusters.domain.keys import Key
+from clusters.domain.observing.changes import Change as DomainChange
+from clusters.domain.observing.json_texts import json_texts
 from clusters.ledger import mapping
-from clusters.ledger.upsert import insert
+from clusters.ledger.database.upsert import insert
 from clusters.models import Change, LogEntry, Operation, Transition
 from clusters.models.lookups import Prepared
 

@@ -9,14 +9,14 @@ from django.db.models import Max, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.dispatch import Signal
 
-from clusters.domain import identities
 from clusters.domain.commands import RemoveRole
-from clusters.domain.identities import LastSeen, Verdict
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
+from clusters.domain.observing import identities
+from clusters.domain.observing.identities import LastSeen, Verdict
 from clusters.domain.operations import Operation, Status
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.models import EndedRole, UnconfirmedRole
 
 ROLES_PER_STATEMENT = 500

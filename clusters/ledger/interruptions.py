@@ -4,9 +4,9 @@ from datetime import datetime
 
 from django.db.models import F
 
-from clusters.domain.delays import MAX_DELAY
 from clusters.domain.operations import OPEN
-from clusters.domain.traits import Trait
+from clusters.domain.values.delays import MAX_DELAY
+from clusters.domain.values.traits import Trait
 from clusters.ledger import snapshots, sources
 from clusters.models import Operation, Outage
 

@@ -13,7 +13,7 @@ from clusters.domain import codec
 from clusters.domain.operations import OPEN
 from clusters.domain.operations import Operation as OpenOperation
 from clusters.ledger import interruptions, lease, processes, windows_reports
-from clusters.ledger.database_threads import in_database_thread
+from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Blob, Ledger, Operation
 
 PREFIX = "journal/"  # followed by the id of the operation

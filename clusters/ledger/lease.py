@@ -13,7 +13,7 @@ from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.asyncio import async_unsafe
 
-from clusters.domain import pauses
+from clusters.domain.times import pauses
 from clusters.ledger import processes
 from clusters.models import Ledger
 from clusters.models.lookups import Prepared

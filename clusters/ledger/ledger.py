@@ -17,13 +17,15 @@ from django.db import transaction
 from django.db.models import F
 from django.utils import timezone
 
-from clusters.backends.base import Observation
-from clusters.domain import codec, log_downloads, narration, operations
-from clusters.domain.changes import Change, apply, diff
-from clusters.domain.identities import roles_in_question
+from clustermgr.maintenance.domain import log_downloads
+from clusters.contract.backend import Observation
+from clusters.domain import codec, operations
+from clusters.domain.events import narration
 from clusters.domain.keys import Key
 from clusters.domain.log import LogEntry, Transition
 from clusters.domain.messages import NOTHING, say
+from clusters.domain.observing.changes import Change, apply, diff
+from clusters.domain.observing.identities import roles_in_question
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.protections import Protection, shares_objects, with_protections
 from clusters.domain.state import State
@@ -34,18 +36,18 @@ from clusters.ledger import (
     identities,
     mapping,
     masked_numbers,
-    open_transactions,
     outages,
     protections,
     snapshots,
     sources,
     totals,
 )
+from clusters.ledger.database import open_transactions
+from clusters.ledger.database.upsert import upsert
 from clusters.ledger.endings import end_operations
 from clusters.ledger.lease import LeaseLost, revoke
 from clusters.ledger.pace import Pace, is_volatile
 from clusters.ledger.snapshots import Snapshot
-from clusters.ledger.upsert import upsert
 from clusters.models import Blob, Claim, Cluster, Gauge, Ledger, Operation, Sample, Source
 from clusters.models.lookups import Prepared
 

@@ -18,8 +18,8 @@ from django.db.models import DateTimeField, JSONField, QuerySet
 
 from clusters.domain import codec
 from clusters.domain.items import Item
-from clusters.domain.json_texts import json_texts
 from clusters.domain.keys import Key
+from clusters.domain.observing.json_texts import json_texts
 from clusters.models import Observed
 from clusters.models.lookups import Prepared
 

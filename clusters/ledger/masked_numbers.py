@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from django.db.models import Max
 
 from clusters.domain.items import Disk, Item, Network, Node, Role
-from clusters.ledger.upsert import insert
+from clusters.ledger.database.upsert import insert
 from clusters.models import MaskedNumber
 
 KINDS = frozenset({Disk.kind, Network.kind, Node.kind, Role.kind})

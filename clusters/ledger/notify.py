@@ -17,7 +17,7 @@ from asgiref.sync import async_to_sync
 from channels.layers import get_channel_layer
 
 from clusters.ledger import snapshots
-from clusters.ledger.cancellation import kept_cancellation
+from clusters.ledger.database.cancellation import kept_cancellation
 
 SEND_SECONDS = 0.5  # the longest that a request waits for a notification
 PAUSE_SECONDS = 5  # after a failure, so that not every request waits
@@ -25,7 +25,7 @@ CONTROLLERS = "controller"
 WEB_PROCESSES = "sockets"  # the group of all web processes
 
 Account = int | str
-"""The id of a user, or the name of a screen (see `clusters.walls.screens`)."""
+"""The id of a user, or the name of a screen (see `clustermgr.walls.services.screens`)."""
 
 log = logging.getLogger(__name__)
 

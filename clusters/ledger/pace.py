@@ -5,9 +5,9 @@ Nothing is lost: a postponed change is still a difference from the stored state,
 
 from datetime import datetime, timedelta
 
-from clusters.domain import pauses
-from clusters.domain.changes import Change
 from clusters.domain.keys import Key
+from clusters.domain.observing.changes import Change
+from clusters.domain.times import pauses
 from clusters.ledger import mapping
 
 MIN_INTERVAL = timedelta(seconds=1)  # each write sends a frame to every browser

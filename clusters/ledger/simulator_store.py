@@ -16,7 +16,7 @@ from clusters.domain import codec
 from clusters.domain.commands import Command
 from clusters.domain.operations import OPEN
 from clusters.ledger import processes, snapshots, sources
-from clusters.ledger.database_threads import in_database_thread
+from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Blob, Ledger, Operation, Source
 
 CHECKPOINT, ARRIVALS = "checkpoint", "arrivals"

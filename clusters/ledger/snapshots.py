@@ -11,12 +11,13 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from threading import Lock
 
-from clusters.domain.changes import Change, apply
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key
+from clusters.domain.observing.changes import Change, apply
 from clusters.domain.state import State
-from clusters.ledger import mapping, open_transactions
+from clusters.ledger import mapping
 from clusters.ledger.changes_since import Changed, changes_since
+from clusters.ledger.database import open_transactions
 from clusters.models import Ledger
 from clusters.models.lookups import Prepared
 

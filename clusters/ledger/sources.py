@@ -9,10 +9,11 @@ from datetime import datetime, timedelta
 
 from django.conf import settings
 
-from clusters.backends import base
-from clusters.domain import codec, pauses
+from clusters.contract import backend as base
+from clusters.domain import codec
+from clusters.domain.times import pauses
 from clusters.ledger import outages
-from clusters.ledger.deferred_writes import DeferredWrites
+from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.models import Source, lookups
 
 MAIN = base.MAIN_SOURCE

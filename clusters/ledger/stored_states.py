@@ -13,8 +13,9 @@ from django.db.models import QuerySet, TextField
 from django.db.models.functions import Cast
 
 from clusters.domain.state import State
-from clusters.ledger import columns, mapping
-from clusters.ledger.columns import Changed, StoredItems
+from clusters.ledger import mapping
+from clusters.ledger.database import columns
+from clusters.ledger.database.columns import Changed, StoredItems
 from clusters.models import Change, StoredState
 
 CHANGES_PER_STATE = 1000

@@ -20,7 +20,7 @@ from channels.layers import get_channel_layer
 from django.conf import settings
 
 from clusters.ledger import positions
-from clusters.ledger.cancellation import kept_cancellation
+from clusters.ledger.database.cancellation import kept_cancellation
 from clusters.ledger.notify import WEB_PROCESSES, Account, group
 from clusters.ledger.positions import Mark, Position
 from clusters.live.held_changes import HeldChanges

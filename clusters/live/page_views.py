@@ -14,38 +14,40 @@ from urllib.parse import unquote, urlencode, urlsplit
 from django.db.models import Manager
 from django.http import QueryDict
 
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.presenters.patching.cluster_aware_updating import present_updating
+from clustermgr.maintenance.presenters.patching.page import present_run
+from clustermgr.maintenance.presenters.validation.report import present_report
+from clustermgr.rehearsals.presenters.recordings import present_recorder
+from clustermgr.walls import live as wall_view
 from clusters.access import selectors
 from clusters.access.permissions import Audience
 from clusters.ledger.changes_since import SOURCE
-from clusters.live import board_view, regions, wall_view
+from clusters.live import board_view, regions
 from clusters.live.addresses import match_of
 from clusters.live.list_window import PageList
 from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View
-from clusters.models import Cluster, Incident, PatchingRun, ValidationRun
+from clusters.models import Cluster, Incident
 from clusters.models.cluster import all_clusters
 from clusters.presenters.board.looks import LOOK, VIEW, chosen_look
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.details import details, present_selection
+from clusters.presenters.editing.affinity_rules import present_rules
+from clusters.presenters.editing.sites import present_sites
+from clusters.presenters.editing.start_order import present_start_order
 from clusters.presenters.incidents.listing import parse_filter, present_incidents
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.operations.pane import Tray, tray
-from clusters.presenters.pages.affinity_rules import present_rules
 from clusters.presenters.pages.break_panel import power_cut, present_panel
 from clusters.presenters.pages.dependency_report import present_dependencies
 from clusters.presenters.pages.handover import present_handover
 from clusters.presenters.pages.incident import present_incident
 from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.overview import present_overview
-from clusters.presenters.pages.patching import present_run
-from clusters.presenters.pages.recordings import present_recorder
-from clusters.presenters.pages.sites import present_sites
 from clusters.presenters.pages.start import present_line, present_start
-from clusters.presenters.pages.start_order import present_start_order
 from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.pages.tree import TreeItem, cluster_item, cluster_line, flatten
-from clusters.presenters.pages.updating import present_updating
-from clusters.presenters.pages.validation_report import present_report
 
 PageContent = tuple[tuple[PageRegion, ...], PageList | None]
 """The regions of a page, and its list if it has one."""

@@ -16,15 +16,16 @@ from django.contrib.sessions.backends.base import SessionBase
 from django.utils import timezone
 from django.utils.crypto import constant_time_compare
 
+from clustermgr.accounts.services.factors import requirement
+from clustermgr.walls import live as wall_view
+from clustermgr.walls.models import Screen
+from clustermgr.walls.services import screens
 from clusters.access import permissions, view_as
 from clusters.ledger.notify import Account
-from clusters.live import page_limit, page_views, wall_view
+from clusters.live import page_limit, page_views
 from clusters.live.addresses import match_of
 from clusters.live.regions import View
-from clusters.models import Screen
 from clusters.models.lookups import rows
-from clusters.people.factors import requirement
-from clusters.walls import screens
 
 Scope = Mapping[str, Any]
 

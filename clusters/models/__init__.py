@@ -1,7 +1,15 @@
 """Database tables: configuration, observed objects, operations and history. Import all models from here."""
 
+from clustermgr.accounts.models.directory import Directory
+from clustermgr.accounts.models.factor import FactorNotice, FactorRule
+from clustermgr.accounts.models.openid import OpenIdLinkRequest, OpenIdProvider, OpenIdRenewal, OpenIdRevocation
+from clustermgr.alerts.models import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
+from clustermgr.connections.models import SelfTestRun
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.rehearsals.models.recording import Recording
+from clustermgr.rehearsals.models.run import AcceptedLoss, DrillRun, NightlyDrill
+from clustermgr.walls.models import PairingCode, Screen, Wall
 from clusters.models.access import Grant, GroupGrant
-from clusters.models.alerting import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
 from clusters.models.api_token import ApiToken
 from clusters.models.approval import Approval, ApprovalRule, GeneralApprovalRule
 from clusters.models.audit import AuditChain, AuditEntry, AuditReceiver, RefusalCount
@@ -11,9 +19,6 @@ from clusters.models.cluster import Cluster
 from clusters.models.company_account import CompanyAccount, DirectoryGroup
 from clusters.models.copy import Copy
 from clusters.models.credential import Credential
-from clusters.models.directory import Directory
-from clusters.models.drill import AcceptedLoss, DrillRun, NightlyDrill
-from clusters.models.factor import FactorNotice, FactorRule
 from clusters.models.history import Change, LogEntry, Transition
 from clusters.models.identity import EndedRole, UnconfirmedRole
 from clusters.models.incident import Incident
@@ -24,22 +29,17 @@ from clusters.models.limited_permission import LimitedPermission
 from clusters.models.masked_number import MaskedNumber
 from clusters.models.node import Interface, Network, Node
 from clusters.models.observed import Observed
-from clusters.models.openid import OpenIdLinkRequest, OpenIdProvider, OpenIdRenewal, OpenIdRevocation
 from clusters.models.operation import Claim, Operation
 from clusters.models.past import Outage, StoredState
 from clusters.models.process import Process, StaticFile
 from clusters.models.program import Program
 from clusters.models.protection import Protection
 from clusters.models.reading import Gauge, Sample
-from clusters.models.recording import Recording
 from clusters.models.role import AffinityRule, GroupSet, Resource, Role
-from clusters.models.run import PatchingRun, ValidationRun
 from clusters.models.secret import Secret
-from clusters.models.self_test import SelfTestRun
 from clusters.models.signin import RefusedSignIn, WrongTries
 from clusters.models.storage import Disk, StoragePool, UnclusteredDisk, VolumeAccess, Witness
 from clusters.models.total import Total
-from clusters.models.wall import PairingCode, Screen, Wall
 
 __all__ = (
     "AcceptedLoss",

@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.db import models
 
-from clusters.domain.approvals import Outcome
+from clusters.domain.requests.approvals import Outcome
 from clusters.models.api_token import ApiToken
 from clusters.models.cluster import Cluster
 
@@ -12,7 +12,7 @@ class ApprovalRule(models.Model):
     """Which actions of a cluster need approval. Without a row, only `GeneralApprovalRule` applies."""
 
     cluster = models.OneToOneField(Cluster, primary_key=True, on_delete=models.CASCADE, related_name="approval_rule")
-    level = models.CharField(max_length=20)  # a value of `clusters.domain.approvals.Level`
+    level = models.CharField(max_length=20)  # a value of `clusters.domain.requests.approvals.Level`
 
     def __str__(self) -> str:
         return f"{self.cluster}: {self.level}"
@@ -21,7 +21,7 @@ class ApprovalRule(models.Model):
 class GeneralApprovalRule(models.Model):
     """The one level that all clusters have at least, also new ones. It does not apply to copies."""
 
-    level = models.CharField(max_length=20)  # a value of `clusters.domain.approvals.Level`
+    level = models.CharField(max_length=20)  # a value of `clusters.domain.requests.approvals.Level`
 
     def __str__(self) -> str:
         return self.level
@@ -36,7 +36,7 @@ class Approval(models.Model):
     key = models.CharField(max_length=40, unique=True)
     cluster = models.ForeignKey(Cluster, null=True, on_delete=models.SET_NULL, related_name="approvals")
     cluster_name = models.CharField(max_length=255)
-    topic = models.CharField(max_length=20)  # a value of `clusters.domain.approvals.Topic`
+    topic = models.CharField(max_length=20)  # a value of `clusters.domain.requests.approvals.Topic`
     content = models.JSONField()  # what is needed to carry it out; depends on the topic
     digest = models.CharField(max_length=64)  # the same for a repeated request
     risk = models.PositiveSmallIntegerField()

@@ -70,7 +70,7 @@ class AuditReceiver(models.Model):
     """A server that receives each sealed entry, and how far it has received them."""
 
     name = models.CharField(max_length=80, unique=True)
-    format = models.CharField(max_length=20)  # a value of `clusters.domain.audit.formats.Format`
+    format = models.CharField(max_length=20)  # a value of `clustermgr.auditlog.domain.formats.Format`
     host = models.CharField(max_length=255)
     port = models.PositiveIntegerField()
     path = models.CharField(max_length=500, blank=True)  # only for HTTPS
@@ -82,7 +82,9 @@ class AuditReceiver(models.Model):
     due_at = models.DateTimeField(null=True)  # no attempt before this time
     sender = models.CharField(max_length=32, blank=True)  # the attempt in progress, until `due_at`
     failing_since = models.DateTimeField(null=True)
-    failure = models.CharField(max_length=20, blank=True)  # a value of `clusters.forwarding.connections.Failure`
+    failure = models.CharField(
+        max_length=20, blank=True
+    )  # a value of `clustermgr.auditlog.services.connections.Failure`
     failure_detail = models.CharField(max_length=200, blank=True)
 
     class Meta:

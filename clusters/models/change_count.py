@@ -6,7 +6,7 @@ from clusters.models.cluster import Cluster
 
 
 class ChangeCount(models.Model):
-    """The changes or moves of a cluster in one period: a stored `clusters.domain.timebar.counts.Tally`."""
+    """The changes or moves of a cluster in one period: a stored `clusters.domain.times.timebar.counts.Tally`."""
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="change_counts", db_index=False)
     seconds = models.IntegerField()  # the length of the period

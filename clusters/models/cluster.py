@@ -21,7 +21,7 @@ class Cluster(models.Model):
 
     slug = models.SlugField(unique=True)
     name = models.CharField(max_length=255)
-    backend = models.CharField(max_length=40)  # a name known to clustermgr.backends
+    backend = models.CharField(max_length=40)  # a name known to clustermgr.server.backend_table
     options = models.JSONField(default=dict, blank=True)  # addresses and references to files, never secrets
     profile = models.CharField(max_length=40, blank=True)
     time_zone = models.CharField(max_length=64, default="UTC")  # of the hours for failback (P13)

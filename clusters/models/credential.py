@@ -7,7 +7,7 @@ from clusters.models.cluster import Cluster
 
 
 class Credential(models.Model):
-    """A credential of a cluster (see `clusters.connecting.credentials`). Only its public part may be shown."""
+    """A credential of a cluster (see `clusters.credentials.of_clusters`). Only its public part may be shown."""
 
     class Kind(models.TextChoices):
         SSH_KEY = "ssh-key", _("SSH key")

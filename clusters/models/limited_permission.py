@@ -10,7 +10,7 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from clusters.domain.actions.permits import Limit, LimitKind, Permit
-from clusters.domain.rights.action_sets import ActionSet, is_operator, permit_of, possible_actions
+from clusters.domain.requests.rights.action_sets import ActionSet, is_operator, permit_of, possible_actions
 from clusters.models.cluster import Cluster
 
 LIMIT_KINDS = {

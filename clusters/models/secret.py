@@ -4,7 +4,7 @@ from django.db import models
 
 
 class Secret(models.Model):
-    """A secret, such as the password of a directory (see `clusters.connecting.stored_secrets`)."""
+    """A secret, such as the password of a directory (see `clusters.credentials.stored_secrets`)."""
 
     name = models.CharField(max_length=100, unique=True)
     ciphertext = models.BinaryField()

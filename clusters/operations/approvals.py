@@ -1,4 +1,4 @@
-"""Keeps back what needs a second person, and stores it as a request. `clusters.approvals` decides about requests."""
+"""Keeps back what needs a second person, and stores it as a request. `clustermgr.approvals` decides about requests."""
 
 import json
 from collections.abc import Collection, Mapping, Sequence
@@ -19,11 +19,11 @@ from clusters.audit.recording import record
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import effects_of, highest_risk, risk_for_tokens, risk_of
 from clusters.domain.actions.definition import Risk
-from clusters.domain.approvals import Level, Outcome, Topic, highest, valid_requests
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
+from clusters.domain.requests.approvals import Level, Outcome, Topic, highest, valid_requests
 from clusters.domain.state import State
 from clusters.ledger import ledger, notify, snapshots
 from clusters.models import Approval, ApprovalRule, Cluster, GeneralApprovalRule, Operation

@@ -8,11 +8,11 @@ from typing import cast
 from django.conf import settings
 from django.utils.module_loading import import_string
 
-from clusters.backends.access_checks import ConnectionTests, Secrets
-from clusters.backends.base import Backend, BackendError, Question
-from clusters.backends.unusable import Unusable
+from clusters.contract.access_checks import ConnectionTests, Secrets
+from clusters.contract.backend import Backend, BackendError, Question
+from clusters.contract.unusable import Unusable
 from clusters.domain.messages import say
-from clusters.ledger.database_threads import in_database_thread
+from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Cluster
 
 Factory = Callable[..., Backend]

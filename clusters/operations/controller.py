@@ -16,17 +16,17 @@ from time import perf_counter
 from django.conf import settings
 from django.utils import timezone
 
-from clusters.backends.base import MAIN_SOURCE, Backend, BackendError, Observation, Refused, Source
-from clusters.domain import pauses
+from clusters.contract.backend import MAIN_SOURCE, Backend, BackendError, Observation, Refused, Source
 from clusters.domain.items import ClusterInfo, key_of
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Cancel, Effect, Operation, Phase, Status, Submit, Task
+from clusters.domain.times import pauses
 from clusters.ledger import interruptions, ledger, notify, snapshots, sources
-from clusters.ledger.database_threads import in_database_thread
-from clusters.ledger.deferred_writes import DeferredWrites
+from clusters.ledger.database.deferred_writes import DeferredWrites
+from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.pace import Pace
-from clusters.ledger.recorder import Recorder
+from clusters.ledger.readings.recorder import Recorder
 from clusters.operations.decisions import Decision, advance_all, advance_without_time, is_progress_only
 from clusters.operations.replaced_roles import without_replaced
 from clusters.operations.risen_risks import without_risen

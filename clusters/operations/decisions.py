@@ -8,7 +8,6 @@ from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from clusters.domain import pauses
 from clusters.domain.messages import say
 from clusters.domain.operations import (
     OPEN,
@@ -21,6 +20,7 @@ from clusters.domain.operations import (
     advance,
     advance_unreachable,
 )
+from clusters.domain.times import pauses
 
 MAX_SILENCE = timedelta(hours=1)
 """Real time that an operation waits beyond its time limit while the cluster does not respond."""

@@ -16,11 +16,12 @@ from django.db.models import QuerySet
 
 from clusters.access import permissions
 from clusters.access.permissions import User
-from clusters.domain import codec, pauses
+from clusters.domain import codec
 from clusters.domain.commands import Command, FenceNode
 from clusters.domain.forecast import Forecast, fenced_node, is_valid
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.next_loss import UNKNOWN, is_pending, with_next_loss
+from clusters.domain.requests.next_loss import UNKNOWN, is_pending, with_next_loss
+from clusters.domain.times import pauses
 from clusters.ledger import changes_since, notify, snapshots
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Inquiry, Ledger

@@ -14,16 +14,16 @@ from functools import partial
 
 from django.utils import timezone
 
-from clusters.backends.base import Answer, Backend, BackendError, Question
+from clusters.contract.backend import Answer, Backend, BackendError, Question
 from clusters.domain import codec
-from clusters.domain.claims import drained_node
 from clusters.domain.commands import Command
 from clusters.domain.forecast import Forecast, compare
 from clusters.domain.messages import Message, say
-from clusters.domain.move_methods import methods_of, seconds_of
-from clusters.domain.next_loss import PENDING, UNKNOWN
+from clusters.domain.observing.move_methods import methods_of, seconds_of
+from clusters.domain.requests.claims import drained_node
+from clusters.domain.requests.next_loss import PENDING, UNKNOWN
 from clusters.ledger import snapshots
-from clusters.ledger.database_threads import in_database_thread
+from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Inquiry
 from clusters.operations import inquiries

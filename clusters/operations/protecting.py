@@ -9,7 +9,7 @@ from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.audit.recording import record
 from clusters.domain import protections
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
 from clusters.domain.messages import say

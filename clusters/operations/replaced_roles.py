@@ -11,15 +11,16 @@ from django.db.models import Q
 from django.utils import timezone
 
 from clusters.audit.recording import record
-from clusters.domain import codec, identities
+from clusters.domain import codec
 from clusters.domain.actions.permits import LimitKind, role_of
-from clusters.domain.approvals import Outcome
-from clusters.domain.audit_events import AuditEvent
-from clusters.domain.identities import Verdict
+from clusters.domain.audit.events import AuditEvent
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
+from clusters.domain.observing import identities
+from clusters.domain.observing.identities import Verdict
 from clusters.domain.operations import OPEN, Operation, Status
+from clusters.domain.requests.approvals import Outcome
 from clusters.domain.state import State
 from clusters.ledger import identities as stored_identities
 from clusters.ledger import protections, snapshots

@@ -12,22 +12,11 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.access import failed_logins
 from clusters.domain.operations import OPEN, Status
 from clusters.ledger import change_counts, ledger, mapping, sources, stored_states, totals
-from clusters.models import (
-    Approval,
-    Change,
-    Incident,
-    Ledger,
-    LogEntry,
-    Operation,
-    Outage,
-    PatchingRun,
-    Source,
-    Transition,
-    ValidationRun,
-)
+from clusters.models import Approval, Change, Incident, Ledger, LogEntry, Operation, Outage, Source, Transition
 from clusters.operations import inquiries
 
 CLOCK_JUMP = timedelta(days=1)  # clean-ups are an hour apart: more means another clock, or a console that was off

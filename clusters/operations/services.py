@@ -12,27 +12,29 @@ from django.db import IntegrityError, transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from clustermgr.maintenance.models import PatchingRun
 from clusters.access import copies, permissions
 from clusters.access.permissions import User
 from clusters.audit import recording
 from clusters.audit.origin import note_refusal
-from clusters.backends.base import MAIN_SOURCE
-from clusters.domain import codec, protections, undo
+from clusters.contract.backend import MAIN_SOURCE
+from clusters.domain import codec, protections
 from clusters.domain.actions import admission
 from clusters.domain.actions.command_risks import immediate_risk, risk_of
 from clusters.domain.actions.definition import ActionContext, Risk
-from clusters.domain.audit_events import AuditEvent
-from clusters.domain.claims import SETTINGS, SUPERSEDED, claims
+from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import CLUSTER, Command, PatchNode, PauseNode, RenameCluster, ResumeNode, StartUpdating
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
+from clusters.domain.requests import undo
+from clusters.domain.requests.claims import SETTINGS, SUPERSEDED, claims
 from clusters.domain.state import State
 from clusters.ledger import clocks, lease, ledger, notify, snapshots
 from clusters.ledger.cluster_names import name_in_use
 from clusters.ledger.endings import end_operations
 from clusters.ledger.protections import with_stored
-from clusters.models import Claim, Cluster, Ledger, Operation, PatchingRun, Source
+from clusters.models import Claim, Cluster, Ledger, Operation, Source
 from clusters.operations import approvals, repeating, undoing
 
 # Only the context of the last request: an action on 900 objects needs the same one 900 times.

@@ -7,11 +7,13 @@ from math import inf
 
 from django.conf import settings
 
-from clusters.domain import pauses, spread
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.domain.operations import OPEN
+from clusters.domain.requests import spread
+from clusters.domain.times import pauses
 from clusters.ledger import lease, processes
 from clusters.ledger.contact import Contact
-from clusters.models import Inquiry, Operation, PatchingRun, Process, ValidationRun
+from clusters.models import Inquiry, Operation, Process
 
 WAIT_SECONDS = 5  # for the process whose turn it is; then any process takes the cluster
 OUTAGE_SECONDS = 8  # a shorter outage of the database lets no lease expire

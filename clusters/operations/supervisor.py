@@ -19,13 +19,13 @@ from django.conf import settings
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 from django.utils import timezone
 
-from clusters.backends.base import BackendError, Question
+from clusters.contract.backend import BackendError, Question
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.ledger import lease, notify, processes, snapshots, stored_states
-from clusters.ledger.cancellation import kept_cancellation
-from clusters.ledger.database_threads import in_database_thread
-from clusters.ledger.deferred_writes import DeferredWrites
+from clusters.ledger.database.cancellation import kept_cancellation
+from clusters.ledger.database.deferred_writes import DeferredWrites
+from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Cluster, Inquiry, Ledger
 from clusters.models.lookups import Prepared

@@ -5,10 +5,12 @@ from datetime import datetime
 
 from django.db.models import Max, Q
 
-from clusters.domain import codec, pauses, undo
+from clusters.domain import codec
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Status
+from clusters.domain.requests import undo
+from clusters.domain.times import pauses
 from clusters.models import Cluster, Operation
 
 

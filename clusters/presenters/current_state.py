@@ -14,7 +14,7 @@ from django.utils.translation import get_language
 
 from clusters.domain.state import State
 from clusters.ledger import snapshots
-from clusters.ledger.past import Moment
+from clusters.ledger.past.states import Moment
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Ledger
 from clusters.models.lookups import rows

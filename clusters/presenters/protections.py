@@ -11,9 +11,9 @@ from django.utils.translation import ngettext
 from clusters.domain import protections
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
-from clusters.domain.legible import legible
 from clusters.domain.protections import Protection
 from clusters.domain.state import State
+from clusters.domain.values.legible import legible
 from clusters.models import Cluster
 
 

@@ -16,10 +16,10 @@ from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.incidents.records import columns, incident_of
 from clusters.ledger import identities, outages
-from clusters.ledger.past import Moment
+from clusters.ledger.past.states import Moment
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Incident, Operation, Outage, Source
 from clusters.presenters.current_state import moment_of

@@ -1,16 +1,16 @@
-"""The parts of pages in which people prove who they are. `clusters.views.confirmation` checks what they enter."""
+"""The parts of pages in which people prove who they are. `clusters.views.acting.confirmation` checks what they enter."""
 
 from typing import Any
 
 from django import template
 from django.utils import timezone
 
+from clustermgr.accounts.domain.factor_rule import Deadline
+from clustermgr.accounts.models import OpenIdProvider
+from clustermgr.accounts.services import ways
+from clustermgr.accounts.services.factors import checks, passkeys, requirement, stored
+from clustermgr.accounts.services.openid import sign_in_time
 from clusters.access import signin
-from clusters.domain.factor_rule import Deadline
-from clusters.models import OpenIdProvider
-from clusters.people import ways
-from clusters.people.factors import checks, passkeys, requirement, stored
-from clusters.people.openid import sign_in_time
 
 register = template.Library()
 

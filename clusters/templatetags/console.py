@@ -15,7 +15,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from clusters.live.fragment_cache import render_cached
-from clusters.presenters.timebar.addresses import record_address
+from clusters.presenters.moment_addresses import record_address
 from clusters.presenters.words.states import StateMark
 
 register = template.Library()

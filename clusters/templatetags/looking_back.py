@@ -6,7 +6,7 @@ from django import template
 from django.template.context import Context
 
 from clusters.domain.keys import Key
-from clusters.domain.moments import with_moment, write_moment
+from clusters.domain.times.moments import with_moment, write_moment
 from clusters.presenters.pages.earlier_moment import Absence, absence
 
 register = template.Library()

@@ -6,9 +6,10 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from clustermgr.walls.presenters.masked_search import find_masked
 from clusters.access import permissions, selectors
 from clusters.domain.actions.definition import Tier
-from clusters.domain.search_text import normalize
+from clusters.domain.text.search_text import normalize
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
 from clusters.presenters.pages.search_results import MAX_ON_PAGE, Hit, find_all
@@ -18,7 +19,6 @@ from clusters.presenters.search.places import Account
 from clusters.presenters.search.ranking import Searcher, with_numbers
 from clusters.presenters.search.results import search, things_to_do
 from clusters.presenters.search.suggestions import suggestions
-from clusters.presenters.wall.masked_search import find_masked
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.login_required import signed_in
 

@@ -7,7 +7,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from clusters.domain.moments import with_moment
+from clusters.domain.times.moments import with_moment
 from clusters.incidents import acknowledging
 from clusters.models import Incident
 from clusters.presenters.incidents.listing import PERIODS, earlier_incidents_href, parse_filter, present_incidents

@@ -11,8 +11,8 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from clusters.domain.moments import PARAMETER, parse_moment, with_moment
-from clusters.ledger import past
+from clusters.domain.times.moments import PARAMETER, parse_moment, with_moment
+from clusters.ledger.past import states as past
 from clusters.models import Cluster
 from clusters.presenters.current_state import at_moment
 from clusters.presenters.words.moments import moment_text

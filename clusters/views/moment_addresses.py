@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 from django.urls import Resolver404, resolve
 
-from clusters.domain.moments import PARAMETER, with_moment, write_moment
+from clusters.domain.times.moments import PARAMETER, with_moment, write_moment
 
 LISTS = frozenset({"roles", "nodes", "storage", "networks", "events", "operations"})
 PAGES = LISTS | {"cluster", "role", "node", "quorum", "dependencies", "incident"}

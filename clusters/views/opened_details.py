@@ -1,7 +1,7 @@
 """The details of an object that a user opens."""
 
 from clusters.domain.items import Role
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.ledger import notify
 from clusters.models import Cluster
 from clusters.presenters.current_state import moment_of, state_of

@@ -19,8 +19,8 @@ from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.pages.copy_origin import origin_of
 from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.tree import cluster_item
-from clusters.views.action_menus import actions_of, selected_ids
-from clusters.views.board import board_instead_of_list
+from clusters.views.acting.action_menus import actions_of, selected_ids
+from clusters.views.acting.board import board_instead_of_list
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, context_of_all_clusters, render_page
 from clusters.views.login_required import signed_in
 from clusters.views.opened_details import opened_details

@@ -9,7 +9,7 @@ from django.views.decorators.http import require_safe
 
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
-from clusters.ledger.readings import latest_at
+from clusters.ledger.readings.stored import latest_at
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details import readings as presenter
 from clusters.presenters.details.node_roles import node_roles

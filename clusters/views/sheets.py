@@ -9,16 +9,16 @@ from django.utils import timezone, translation
 from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_safe
 
-from clusters.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.presenters.patching.report import report_lines
+from clustermgr.maintenance.presenters.validation.lines import report_sheet
+from clustermgr.maintenance.services.patching import run_of as patching_run_of
+from clustermgr.maintenance.services.validation import run_of
 from clusters.presenters.lists.conditions import problem
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
-from clusters.presenters.pages.patching_report import report_lines
-from clusters.presenters.pages.validation_lines import report_sheet
 from clusters.presenters.sheets import sheets
 from clusters.presenters.sheets.sheets import Line
-from clusters.runs.patching import run_of as patching_run_of
-from clusters.runs.validation import run_of
 from clusters.views.frame import UserRequest, cluster_view
 from clusters.views.visit import Visit
 

@@ -3,9 +3,9 @@
 import pytest
 from django.utils import timezone
 
-from clusters.alerts import addresses
-from clusters.alerts.channels import SERVICES
-from clusters.models import AlertAddress
+from clustermgr.alerts.models import AlertAddress
+from clustermgr.alerts.services import addresses
+from clustermgr.alerts.services.channels import SERVICES
 from tests.alerts.receivers import MailController, Webhook
 
 

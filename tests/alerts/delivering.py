@@ -2,7 +2,7 @@
 
 from asgiref.sync import async_to_sync
 
-from clusters.alerts.delivery import Delivery
+from clustermgr.alerts.services.delivery import Delivery
 
 
 @async_to_sync

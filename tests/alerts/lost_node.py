@@ -4,14 +4,14 @@ from dataclasses import replace
 
 from django.utils import timezone
 
-from clusters.alerts import composing, grouping
-from clusters.backends.base import Observation
+from clustermgr.alerts.models import AlertAddress, AlertMessage
+from clustermgr.alerts.services import composing, grouping
+from clusters.contract.backend import Observation
 from clusters.domain.items import ClusterInfo, Node, Role, key_of
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
 from clusters.incidents.worker import IncidentWorker
-from clusters.models import AlertAddress, AlertMessage
 from tests.alerts.delivering import deliver
 from tests.ledger.conftest import after
 

@@ -3,12 +3,12 @@
 import pytest
 from django.core.management import call_command
 
-from clusters.alerts import addresses
-from clusters.alerts.address_formats import Invalid
-from clusters.alerts.channels import SERVICES
-from clusters.connecting import keyring
-from clusters.connecting.keyring import Unreadable
-from clusters.models import AlertAddress
+from clustermgr.alerts.models import AlertAddress
+from clustermgr.alerts.services import addresses
+from clustermgr.alerts.services.address_formats import Invalid
+from clustermgr.alerts.services.channels import SERVICES
+from clusters.credentials import keyring
+from clusters.credentials.keyring import Unreadable
 from tests.alerts.conftest import add_address
 
 WORKFLOW = (

@@ -9,11 +9,11 @@ import pytest
 from asgiref.sync import sync_to_async
 from django.utils import timezone
 
-from clusters.alerts import delivery, outbox, transport
-from clusters.domain.alerts.attempts import MAX_ATTEMPTS
+from clustermgr.alerts.domain.attempts import MAX_ATTEMPTS
+from clustermgr.alerts.models import AlertMessage
+from clustermgr.alerts.services import delivery, outbox, transport
 from clusters.domain.messages import say
 from clusters.ledger import processes
-from clusters.models import AlertMessage
 from clusters.presenters.words.sentences import sentence
 from tests.alerts.conftest import add_address
 from tests.alerts.delivering import deliver

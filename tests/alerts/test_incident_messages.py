@@ -5,14 +5,14 @@ from datetime import time
 
 import pytest
 
-from clusters.alerts import outbox
-from clusters.backends.base import Observation
+from clustermgr.alerts.models import AlertRule, QuietHours, Silence
+from clustermgr.alerts.services import outbox
+from clusters.contract.backend import Observation
 from clusters.domain.items import key_of
 from clusters.domain.log import Level, LogEntry
 from clusters.domain.states import NodeState
 from clusters.incidents.unobserved import FENCED
 from clusters.incidents.worker import IncidentWorker
-from clusters.models import AlertRule, QuietHours, Silence
 from tests.alerts.conftest import add_address
 from tests.alerts.lost_node import (
     DOWN,

@@ -3,9 +3,9 @@
 import pytest
 from django.utils import timezone
 
-from clusters.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.services import patching
 from clusters.models import Operation
-from clusters.runs import patching
 from tests.alerts.lost_node import Console, addresses_from_noon
 from tests.ledger.conftest import after, alice, books, cluster, pretend
 

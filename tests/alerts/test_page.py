@@ -7,9 +7,9 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
-from clusters.alerts import addresses
-from clusters.alerts.rules import Settings
-from clusters.models import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
+from clustermgr.alerts.models import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
+from clustermgr.alerts.services import addresses
+from clustermgr.alerts.services.rules import Settings
 from tests.alerts.conftest import add_address
 from tests.web.conftest import cluster, pretend
 

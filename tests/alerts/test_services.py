@@ -8,7 +8,7 @@ import pytest
 import requests
 from requests.adapters import BaseAdapter
 
-from clusters.alerts.report import incident_url
+from clustermgr.alerts.services.report import incident_url
 from clusters.domain.messages import say
 from clusters.domain.states import NodeState
 from clusters.models import Incident

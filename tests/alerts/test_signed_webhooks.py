@@ -10,12 +10,13 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.alerts import addresses, composing, signing, trial
-from clusters.alerts.address_formats import Parsed
-from clusters.alerts.events import EventComposer
+from clustermgr.alerts.models import AlertAddress, AlertMessage, Silence
+from clustermgr.alerts.services import addresses, composing, signing, trial
+from clustermgr.alerts.services.address_formats import Parsed
+from clustermgr.alerts.services.events import EventComposer
 from clusters.domain import codec
 from clusters.domain.commands import StopRole
-from clusters.models import AlertAddress, AlertMessage, Incident, Ledger, Operation, Silence
+from clusters.models import Incident, Ledger, Operation
 from tests.alerts.delivering import deliver
 from tests.alerts.lost_node import DOWN, LOST, RESTARTED, ROLES, Console
 from tests.ledger.conftest import after, books, cluster, pretend

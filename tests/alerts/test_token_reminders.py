@@ -8,8 +8,8 @@ from django.contrib.auth.models import User
 from django.core import mail
 from django.utils import timezone
 
+from clustermgr.alerts.worker import token_reminders
 from clusters.access import programs, tokens
-from clusters.alerts import token_reminders
 from clusters.models import ApiToken
 
 LOCAL_MAIL = "django.core.mail.backends.locmem.EmailBackend"

@@ -9,7 +9,7 @@ from django.test import Client
 from django.utils import timezone
 
 from clusters.access import tokens
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 
 
 class ApiClient:
@@ -56,7 +56,7 @@ def check_answer(response, content):
 
 @cache
 def schema():
-    from clustermgr.api.schema import schema_text
+    from clustermgr.server.api.schema import schema_text
 
     return json.loads(schema_text())
 

@@ -73,7 +73,7 @@ def as_text(schema):
 def main():
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
     django.setup()
-    from clustermgr.api.schema import schema_text
+    from clustermgr.server.api.schema import schema_text
 
     schema = json.loads(schema_text())
     if broken := broken_promises(json.loads(FILE.read_text(encoding="ascii")), schema) if FILE.exists() else []:

@@ -3,7 +3,7 @@
 import pytest
 from django.contrib.auth.models import User
 
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.models import Grant
 from tests.api.api_client import ApiClient
 from tests.web.conftest import cluster, pretend  # noqa: F401 (fixtures)

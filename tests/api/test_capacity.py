@@ -6,9 +6,9 @@ import pytest
 from django.utils import timezone
 
 from clusters.domain.items import Node, Role, key_of
+from clusters.domain.placement.survival import survival
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
-from clusters.domain.survival import survival
 from clusters.models import Source
 from clusters.presenters.current_state import state_of
 

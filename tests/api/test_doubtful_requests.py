@@ -4,7 +4,8 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from clusters.models import Ledger, Operation, Source, ValidationRun
+from clustermgr.maintenance.models import ValidationRun
+from clusters.models import Ledger, Operation, Source
 from clusters.operations import services
 from clusters.presenters.current_state import state_of
 from tests.api.acting.conftest import data_stays_current  # noqa: F401 (fixture)

@@ -5,7 +5,8 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from clusters.models import Incident, Silence
+from clustermgr.alerts.models import Silence
+from clusters.models import Incident
 from tests.web import sample_incident
 from tests.web.sample_cluster import NOON
 

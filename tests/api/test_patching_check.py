@@ -6,14 +6,14 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
+from clustermgr.maintenance.services import patching
 from clusters.domain.commands import ShutDownNode
-from clusters.domain.patching.run import NodeWork, Run, Stage
-from clusters.domain.traits import Trait
-from clusters.domain.updating import Updating
+from clusters.domain.values.traits import Trait
+from clusters.domain.values.updating import Updating
 from clusters.ledger import clocks, notify, snapshots
 from clusters.models import Source
 from clusters.operations import services
-from clusters.runs import patching
 from tests.web import sample_cluster
 
 CHECK = "clusters/ams/patching-check/"

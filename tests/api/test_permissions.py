@@ -9,7 +9,7 @@ from django.test import Client
 
 from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.models import Grant, Operation
 from tests.api.api_client import ApiClient, schema
 from tests.api.conftest import user_with

@@ -1,6 +1,6 @@
 """Delete protection in the API."""
 
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.models import ApprovalRule, Operation
 from tests.api.api_client import ApiClient
 

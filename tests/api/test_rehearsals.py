@@ -2,7 +2,7 @@
 
 from django.utils import timezone
 
-from clusters.api.tasks import rehearsals
+from clustermgr.rehearsals.api import runs as rehearsals
 from clusters.api.tasks.stored_rows import row_of
 from tests.rehearsals import test_drill_series as states
 from tests.web.test_drills import in_this_process, observe, step  # noqa: F401 (fixture)

@@ -5,10 +5,11 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.domain.patching.run import Stage
+from clustermgr.maintenance.domain.patching.run import Stage
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.services import patching, validation
 from clusters.ledger import windows_reports
-from clusters.models import Cluster, PatchingRun, ValidationRun
-from clusters.runs import patching, validation
+from clusters.models import Cluster
 
 PATCHING, VALIDATIONS = "clusters/ams/patching", "clusters/ams/validations"
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from clusters.access import permissions, tokens
 from clusters.domain.commands import StopRole
-from clusters.domain.scopes import Scope, included
+from clusters.domain.requests.scopes import Scope, included
 from clusters.models import ApiToken, Grant
 from clusters.operations import services
 from tests.api.api_client import ApiClient

@@ -12,7 +12,7 @@ from django.utils import timezone, translation
 from clusters.access import tokens
 from clusters.api import open_responses, waiting
 from clusters.api.caller import Caller
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.live import page_limit, waits
 from clusters.live.hub import local_hub
 from tests.live.ledger_writer import LedgerWriter

@@ -5,7 +5,8 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
-from clusters.models import AlertAddress, Approval, ApprovalRule, Grant
+from clustermgr.alerts.models import AlertAddress
+from clusters.models import Approval, ApprovalRule, Grant
 from tests.api.conftest import user_with
 from tests.web import sample_cluster
 from tests.web.conftest import alice, bob, charlie, cluster, pretend  # noqa: F401 (fixtures)

@@ -6,7 +6,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.access import programs, tokens
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.models import ApiToken, Approval, Grant, Operation
 from tests.api.api_client import ApiClient
 from tests.api.conftest import user_with

@@ -8,20 +8,11 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.alerts.models import AlertMessage, QuietHours
+from clustermgr.alerts.services import outbox
+from clustermgr.approvals.services import deciding
 from clusters.access import signin
-from clusters.alerts import outbox
-from clusters.approvals import deciding
-from clusters.models import (
-    AlertMessage,
-    Approval,
-    ApprovalRule,
-    AuditEntry,
-    Grant,
-    Inquiry,
-    LimitedPermission,
-    Operation,
-    QuietHours,
-)
+from clusters.models import Approval, ApprovalRule, AuditEntry, Grant, Inquiry, LimitedPermission, Operation
 from clusters.operations.services import Refused
 from tests.approvals.conftest import HTMX, PAGE, browser_of, decide, outcome_of, receiver, turn_off
 from tests.web import sample_cluster

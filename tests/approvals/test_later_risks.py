@@ -5,17 +5,18 @@ from asgiref.sync import async_to_sync
 from django.contrib.auth.models import User
 from django.utils import timezone
 
-from clusters.backends.base import Observation
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching
+from clusters.contract.backend import Observation
 from clusters.domain import codec
 from clusters.domain.commands import SetRole
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.ledger import lease, snapshots
-from clusters.models import Approval, Claim, Grant, Operation, PatchingRun
+from clusters.models import Approval, Claim, Grant, Operation
 from clusters.operations import services
 from clusters.operations.controller import Controller
 from clusters.presenters.words.sentences import sentence
-from clusters.runs import patching
 from tests.api.api_client import ApiClient
 from tests.api.conftest import user_with
 from tests.approvals.conftest import confirmed, with_hardware

@@ -10,7 +10,7 @@ from django.utils import timezone
 from clusters.admin.bulk import PREFIX
 from clusters.domain.items import Resource
 from clusters.domain.keys import Key
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.states import ResourceState
 from clusters.models import Approval, Claim, Grant, Operation
 from clusters.operations import protecting

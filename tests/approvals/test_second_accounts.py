@@ -5,10 +5,10 @@ from django.contrib.auth.models import Group, User
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.accounts.services.proxy.accounts import SOURCE as PROXY
+from clustermgr.approvals.services import second_accounts
 from clusters.access import company_accounts, programs
-from clusters.approvals import second_accounts
 from clusters.models import Approval, DirectoryGroup, Grant, GroupGrant, Operation
-from clusters.people.proxy.accounts import SOURCE as PROXY
 from tests.api.api_client import ApiClient
 from tests.approvals.conftest import HTMX, PAGE, TURN_OFF, browser_of, decide, turn_off
 

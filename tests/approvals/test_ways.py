@@ -7,6 +7,9 @@ from django.db.models import F
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
+from clustermgr.maintenance.domain.validation.failover import NAME, movable_disks
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.services import patching
 from clusters.admin.bulk import PREFIX
 from clusters.domain import protections
 from clusters.domain.actions import registry
@@ -14,12 +17,10 @@ from clusters.domain.actions.command_risks import risk_of
 from clusters.domain.actions.definition import Answer, Risk
 from clusters.domain.commands import CLUSTER, SetRole, StopRole
 from clusters.domain.keys import Key
-from clusters.domain.validation.failover import NAME, movable_disks
-from clusters.models import Approval, Claim, Cluster, Operation, PatchingRun, ValidationRun
+from clusters.models import Approval, Claim, Cluster, Operation
 from clusters.operations import batches, protecting, services
 from clusters.operations.approvals import AwaitsApproval
 from clusters.presenters.current_state import state_of
-from clusters.runs import patching
 from tests.approvals.conftest import HTMX, PAGE, TURN_OFF, browser_of, confirmed, decide, outcome_of, turn_off
 from vms.models import VirtualMachine
 

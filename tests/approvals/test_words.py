@@ -7,7 +7,9 @@ import pytest
 from django.contrib.auth.models import User
 from django.utils import translation
 
-from clusters.approvals.details import settings_of
+from clustermgr.alerts.models import AlertMessage
+from clustermgr.approvals.services.details import settings_of
+from clustermgr.approvals.words.titles import title_of
 from clusters.domain import codec, commands
 from clusters.domain.actions.command_risks import effects_of
 from clusters.domain.actions.definition import Answer
@@ -16,10 +18,9 @@ from clusters.domain.affinity import AffinityRule
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import GroupSet, Role
 from clusters.domain.states import RoleType
-from clusters.models import AlertMessage, Approval
+from clusters.models import Approval
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.actions import QUESTIONS
-from clusters.presenters.words.approvals import title_of
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from tests.api.api_client import ApiClient

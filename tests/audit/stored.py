@@ -4,9 +4,9 @@ from contextlib import contextmanager
 
 from django.utils import timezone
 
-from clusters.audit import sealing
+from clustermgr.auditlog.services import sealing
 from clusters.audit.recording import record
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.models import AuditEntry
 
 

@@ -6,10 +6,12 @@ import pytest
 from asgiref.sync import async_to_sync
 from django.utils import timezone
 
-from clusters.audit import alarms, sealing, worker
+from clustermgr.alerts.models import AlertAddress, AlertMessage
+from clustermgr.auditlog.presenters import states
+from clustermgr.auditlog.services import alarms, connections, sealing
+from clustermgr.auditlog.worker import sealing as worker
 from clusters.domain.audit.seals import Link
-from clusters.forwarding import connections, states
-from clusters.models import AlertAddress, AlertMessage, AuditChain, AuditEntry, AuditReceiver
+from clusters.models import AuditChain, AuditEntry, AuditReceiver
 from tests.audit.stored import write
 from tests.audit.test_seals import LONG_AGO, checkaudit, entry
 

@@ -7,9 +7,10 @@ from django.contrib.auth.models import Permission, User
 from django.test import Client
 from django.utils import timezone
 
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.audit import refusals
-from clusters.domain.scopes import Scope
-from clusters.models import Approval, ApprovalRule, PatchingRun, Source, ValidationRun
+from clusters.domain.requests.scopes import Scope
+from clusters.models import Approval, ApprovalRule, Source
 from clusters.presenters.current_state import state_of
 from tests.api.api_client import ApiClient
 from tests.audit.stored import new_entries

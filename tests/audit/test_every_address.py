@@ -15,16 +15,16 @@ from django.test import Client, RequestFactory
 from django.urls import get_resolver, reverse
 from django.utils import timezone
 
-from clustermgr.api import addresses  # noqa: F401 (fills ROUTES)
+from clustermgr.auditlog.services import connections
+from clustermgr.maintenance.services.logs import downloads
+from clustermgr.server.api import addresses  # noqa: F401 (fills ROUTES)
 from clusters.admin import bulk
 from clusters.api.routes import ROUTES
 from clusters.audit.changes import RECORDED
-from clusters.domain.audit_events import REFUSALS
+from clusters.domain.audit.events import REFUSALS
 from clusters.domain.commands import StopRole
 from clusters.domain.operations import Status
-from clusters.domain.scopes import Scope
-from clusters.forwarding import connections
-from clusters.logs import downloads
+from clusters.domain.requests.scopes import Scope
 from clusters.models import Claim, Cluster, Incident, Operation, Source
 from clusters.operations import services
 from tests.api.api_client import ApiClient
@@ -66,7 +66,7 @@ def end_operations(status):
 def people(root, alice, bob, charlie, monkeypatch, settings):
     """A browser and a token for each user."""
     monkeypatch.setattr(connections, "send_stream", lambda target, content: None)
-    monkeypatch.setattr("clusters.alerts.trial.send", lambda address, now: None)
+    monkeypatch.setattr("clustermgr.alerts.services.trial.send", lambda address, now: None)
     browsers = {"root": root, "alice": alice, "bob": bob}
     scopes = {"root": Scope.ADMIN, "alice": Scope.DESTROY, "bob": Scope.READ}
     return {name: (browsers[name], ApiClient(User.objects.get(username=name), scopes[name])) for name in browsers}

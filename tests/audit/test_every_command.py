@@ -6,8 +6,8 @@ from django.core.management import CommandError, get_commands
 from django.core.management.base import BaseCommand
 
 from clustermgr import command
-from clustermgr.backups import postgresql, sqlite
-from clusters.people.factors import stored as factors
+from clustermgr.accounts.services.factors import stored as factors
+from clustermgr.server.backups import postgresql, sqlite
 from tests.audit.stored import new_entries
 
 ACTS = {

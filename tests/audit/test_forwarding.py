@@ -12,13 +12,12 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.audit import sealing
-from clusters.domain.audit import formats
+from clustermgr.auditlog.domain import formats
+from clustermgr.auditlog.forms import ReceiverForm
+from clustermgr.auditlog.services import connections, delivery, sealing
+from clustermgr.auditlog.services.connections import Failure, NotDelivered, Target
 from clusters.domain.audit.entry import Entry
 from clusters.domain.audit.seals import Link
-from clusters.forwarding import connections, delivery
-from clusters.forwarding.connections import Failure, NotDelivered, Target
-from clusters.forwarding.forms import ReceiverForm
 from clusters.ledger import lease
 from clusters.models import AuditEntry, AuditReceiver, Secret
 from tests.audit.stored import write

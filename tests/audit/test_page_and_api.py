@@ -12,10 +12,10 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.audit import checking, sealing, searching
+from clustermgr.auditlog.services import checking, sealing, searching
 from clusters.audit.recording import record
-from clusters.domain.audit_events import AuditEvent
-from clusters.domain.scopes import Scope
+from clusters.domain.audit.events import AuditEvent
+from clusters.domain.requests.scopes import Scope
 from clusters.models import AuditEntry
 from tests.api.api_client import ApiClient
 from tests.audit.stored import write
@@ -74,7 +74,7 @@ def test_names_stay_text_and_a_wrong_date_is_explained(root, sample):
 @pytest.mark.parametrize("seconds", [0, 60])
 def test_the_links_to_older_entries_reach_each_entry_once(root, monkeypatch, seconds):
     write(9)
-    monkeypatch.setattr("clusters.views.access.audit.PAGE_SIZE", 3)
+    monkeypatch.setattr("clustermgr.auditlog.views.PAGE_SIZE", 3)
     monkeypatch.setattr(searching, "WINDOW", 2)
     monkeypatch.setattr(searching, "SEARCH_SECONDS", seconds)
     seen, links = [], ["?event=setting-changed"]

@@ -12,20 +12,21 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.alerts.services import rules
+from clustermgr.auditlog.services import checking, sealing
+from clustermgr.auditlog.words import EVENTS
+from clustermgr.connections.services import registration
+from clustermgr.maintenance.domain.validation.registry import TESTS
 from clusters.access import permissions, tokens
-from clusters.alerts import rules
-from clusters.audit import checking, origin, sealing
+from clusters.audit import origin
 from clusters.audit.recording import record
-from clusters.connecting import registration
 from clusters.domain.audit.entry import MAX_DETAILS
-from clusters.domain.audit_events import AuditEvent, Way
+from clusters.domain.audit.events import AuditEvent, Way
 from clusters.domain.commands import StopRole
 from clusters.domain.keys import Key
-from clusters.domain.validation.registry import TESTS
 from clusters.ledger import ledger
 from clusters.models import AuditEntry, Grant, GroupGrant, Operation
 from clusters.operations import services
-from clusters.presenters.words.audit import EVENTS
 from tests.api.api_client import ApiClient
 from tests.audit.stored import new_entries
 

@@ -13,12 +13,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clustermgr.asgi import application
-from clustermgr.middleware.audit import record_requests
+from clustermgr.server.middleware.audit import record_requests
 from clusters.access import tokens
 from clusters.audit import origin, refusals
 from clusters.audit.recording import record
-from clusters.domain.audit_events import AuditEvent, Way
-from clusters.domain.scopes import Scope
+from clusters.domain.audit.events import AuditEvent, Way
+from clusters.domain.requests.scopes import Scope
 from clusters.models import AuditEntry, RefusalCount
 from tests.api.api_client import ApiClient
 from tests.audit.stored import new_entries

@@ -11,13 +11,15 @@ from django.core.management import CommandError, call_command
 from django.db.models import F
 from django.utils import timezone
 
-from clustermgr import keyfile
-from clustermgr.environment import SettingError
-from clusters.audit import checking, entries, sealing, worker
+from clustermgr.auditlog.domain import formats
+from clustermgr.auditlog.domain.findings import Finding, Kind
+from clustermgr.auditlog.services import checking, sealing
+from clustermgr.auditlog.worker import sealing as worker
+from clustermgr.server.configuration import keyfile
+from clustermgr.server.configuration.environment import SettingError
+from clusters.audit import entries
 from clusters.audit.recording import record
-from clusters.domain.audit import formats
-from clusters.domain.audit.findings import Finding, Kind
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.models import AuditChain, AuditEntry
 from tests.audit.stored import write
 from tests.saved_forms import SAVED

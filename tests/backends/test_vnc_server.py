@@ -5,12 +5,12 @@ import struct
 
 import pytest
 
-from clusters.backends.base import Refused
+from clustermgr.backends.windows.hyperv.screens.keyboard import Keyboard
+from clustermgr.backends.windows.vnc.requests import KeyEvent, PointerEvent
+from clustermgr.backends.windows.vnc.server import MAX_EVENTS, VncServer
+from clustermgr.backends.windows.vnc.updates import Picture
+from clusters.contract.backend import Refused
 from tests.vnc_viewer import Viewer, key, pointer, strokes
-from vms.backends.hyperv.screens.keyboard import Keyboard
-from vms.backends.vnc.requests import KeyEvent, PointerEvent
-from vms.backends.vnc.server import MAX_EVENTS, VncServer
-from vms.backends.vnc.updates import Picture
 
 COLOURS = Picture(5, 1, struct.pack("<5H", 0xF800, 0x07E0, 0x001F, 0xFFFF, 0x8410))
 

@@ -8,13 +8,13 @@ from unittest.mock import patch
 
 from django.utils import timezone
 
-from clustermgr import first_hour
-from clusters.backends.simulator import backend
+from clustermgr.backends.simulator import backend
+from clustermgr.backends.simulator.machines import samples
+from clustermgr.server import first_hour
 from clusters.domain.commands import SetResource
 from clusters.domain.items import Role
 from clusters.operations import services
 from tests.alerts.conftest import add_address
-from vms.backends.simulated import samples
 
 MACHINE, REASON = "BUILD-01", "Licence is tied to this server"
 STEP = timedelta(hours=2)

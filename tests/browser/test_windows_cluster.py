@@ -30,9 +30,9 @@ ok
 """
 SET_UP = """
 from django.utils import timezone
-from clusters.alerts import addresses
-from clusters.alerts.channels import SERVICES
-from clusters.connecting import credentials
+from clustermgr.alerts import addresses
+from clustermgr.alerts.services.channels import SERVICES
+from clustermgr.connections import credentials
 from clusters.models import AlertAddress, Cluster, Wall
 from clusters.operations import services
 for demo in Cluster.objects.all():

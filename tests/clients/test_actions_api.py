@@ -66,8 +66,8 @@ def test_the_second_request_changes_nothing(call):
 
 ADD_WEBHOOK = """
 from django.utils import timezone
-from clusters.alerts import addresses, signing
-from clusters.alerts.address_formats import Parsed
+from clustermgr.alerts import addresses, signing
+from clustermgr.alerts.services.address_formats import Parsed
 from clusters.models import AlertAddress
 address = AlertAddress(name="Robot", service="signed", created_at=timezone.now())
 addresses.store(address, Parsed(signing.join({url!r}, {secret!r}), "127.0.0.1"))

@@ -8,10 +8,10 @@ from django.contrib.auth.models import User
 from django.test import Client
 from pytest_django.fixtures import Settings
 
-from clusters.backends.ssh import keys
-from clusters.backends.ssh.keys import PrivateKey
-from clusters.connecting import registration
-from clusters.connecting.registration import Registration
+from clustermgr.connections.services import registration
+from clustermgr.connections.services.registration import Registration
+from clusters.contract.ssh import keys
+from clusters.contract.ssh.keys import PrivateKey
 from clusters.models import Cluster
 from clusters.operations import services
 from tests.backends.pacemaker.ssh_node import USER, Node

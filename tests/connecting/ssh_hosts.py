@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from clusters.backends.pacemaker.checks import VERSIONS
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR, QUORUM
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.checks import VERSIONS
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, QUORUM
+from clusters.contract.ssh.transport import Finished
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.ssh_node import Node, ssh_node
-from vms.backends.libvirt.hosts import VIRSH_READ
 
 START_S = 120.0  # only failing tests wait that long, and tests on a very busy computer
 

@@ -8,8 +8,8 @@ from django.test import Client
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from clusters.connecting import addresses
-from clusters.connecting.forms import AccountField
+from clustermgr.connections.forms.wizard import AccountField
+from clusters.forms import host_addresses
 from tests.connecting.wizard_client import WizardClient
 
 quick = settings(max_examples=150)
@@ -21,7 +21,7 @@ ONE = {"n1": {"host": "10.0.0.1"}}
     "n1\u00a010.0.0.1", "  n1   10.0.0.1  ", "n1 10.0.0.1 # first rack", "# nodes\nn1 10.0.0.1\r\n\r\n#n2 10.0.0.2",
 ])  # fmt: skip
 def test_a_list_of_nodes_is_read_in_every_format(line: str) -> None:
-    assert addresses.parse_nodes(line) == ONE
+    assert host_addresses.parse_nodes(line) == ONE
 
 
 @pytest.mark.parametrize(("line", "nodes"), [
@@ -31,7 +31,7 @@ def test_a_list_of_nodes_is_read_in_every_format(line: str) -> None:
     ("- n1", {"n1": {"host": "n1"}}),
 ])  # fmt: skip
 def test_clear_addresses_are_read(line: str, nodes: dict[str, dict[str, Any]]) -> None:
-    assert addresses.parse_nodes(line) == nodes
+    assert host_addresses.parse_nodes(line) == nodes
 
 
 @pytest.mark.parametrize(("line", "invalid"), [
@@ -41,7 +41,7 @@ def test_clear_addresses_are_read(line: str, nodes: dict[str, dict[str, Any]]) -
 ])  # fmt: skip
 def test_an_invalid_address_is_refused_by_name(line: str, invalid: str) -> None:
     with pytest.raises(ValidationError) as caught:
-        addresses.parse_nodes(line)
+        host_addresses.parse_nodes(line)
     assert invalid in caught.value.messages[0]
 
 
@@ -55,7 +55,7 @@ LISTS = st.lists(st.lists(WORDS | st.text(max_size=6), max_size=4).map(" ".join)
 def read(text: str) -> tuple[dict[str, Any], str]:
     """Return the nodes, and the message if the text is refused."""
     try:
-        return addresses.parse_nodes(text), ""
+        return host_addresses.parse_nodes(text), ""
     except ValidationError as refused:
         return {}, refused.messages[0]
 
@@ -67,9 +67,9 @@ def read(text: str) -> tuple[dict[str, Any], str]:
 def test_any_list_is_accepted_or_refused_with_the_invalid_text(text: str) -> None:
     found, refusal = read(text)
     assert not refusal or any(
-        word[: addresses.MAX_SHOWN] in refusal for word in addresses.without_invisible(text).split()
+        word[: host_addresses.MAX_SHOWN] in refusal for word in host_addresses.without_invisible(text).split()
     )
-    again = "\n".join(f"{name} {addresses.format_address(where)}" for name, where in found.items())
+    again = "\n".join(f"{name} {host_addresses.format_address(where)}" for name, where in found.items())
     assert read(again) == (found, "")
 
 

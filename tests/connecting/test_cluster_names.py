@@ -6,8 +6,8 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from clusters.connecting import registration
-from clusters.connecting.registration import Registration
+from clustermgr.connections.services import registration
+from clustermgr.connections.services.registration import Registration
 from clusters.domain import codec
 from clusters.domain.commands import RenameCluster
 from clusters.domain.items import Node

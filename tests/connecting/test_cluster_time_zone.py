@@ -4,8 +4,8 @@ import pytest
 from django.contrib.admin.models import LogEntry
 from django.test import Client
 
-from clusters.connecting import registration
-from clusters.connecting.registration import Registration
+from clustermgr.connections.services import registration
+from clustermgr.connections.services.registration import Registration
 from clusters.models import Cluster
 
 ADDRESS = "/clusters/lab/connection/time-zone/"

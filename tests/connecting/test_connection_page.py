@@ -12,12 +12,13 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
-from clusters.backends.base import MAIN_SOURCE, Question, Refused, Unreachable
-from clusters.backends.ssh import keys
-from clusters.backends.ssh.keys import PrivateKey
-from clusters.backends.ssh.transport import Finished
-from clusters.connecting import credentials, registration
-from clusters.connecting.registration import Registration
+from clustermgr.connections.services import registration
+from clustermgr.connections.services.registration import Registration
+from clusters.contract.backend import MAIN_SOURCE, Question, Refused, Unreachable
+from clusters.contract.ssh import keys
+from clusters.contract.ssh.keys import PrivateKey
+from clusters.contract.ssh.transport import Finished
+from clusters.credentials import of_clusters as credentials
 from clusters.domain import codec
 from clusters.domain.commands import PauseNode
 from clusters.domain.keys import Key

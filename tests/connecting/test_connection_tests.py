@@ -7,18 +7,18 @@ import asyncssh
 import pytest
 from asgiref.sync import async_to_sync
 
-from clusters.backends.access_checks import JUMP, Finding, HostKey, Verdict
-from clusters.backends.pacemaker import checks
-from clusters.backends.pacemaker.observing.queries import CIB, COROSYNC_CONF, MONITOR
-from clusters.backends.ssh.keys import PrivateKey
-from clusters.backends.ssh.transport import Finished
-from clusters.connecting import registration
-from clusters.presenters.pages.connection import CHECKS, checked_machines
+from clustermgr.backends.pacemaker import checks
+from clustermgr.backends.pacemaker.libvirt.checks import access_check
+from clustermgr.backends.pacemaker.observing.queries import CIB, COROSYNC_CONF, MONITOR
+from clustermgr.connections.presenters.connection import CHECKS, checked_machines
+from clustermgr.connections.services import registration
+from clusters.contract.access_checks import JUMP, Finding, HostKey, Verdict
+from clusters.contract.ssh.keys import PrivateKey
+from clusters.contract.ssh.transport import Finished
 from clusters.presenters.words.sentences import CATALOGUE
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.ssh_node import USER, Node, pin
 from tests.connecting.ssh_hosts import host
-from vms.backends.libvirt import access_check
 
 NODES = ("node1", "node2", "node3")
 HEALTHY = {**dict.fromkeys(CHECKS, Verdict.WELL), "check-disks": Verdict.SKIPPED}  # the cluster has no shared volume

@@ -6,9 +6,10 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
-from clusters.backends.ssh.keys import PrivateKey
-from clusters.connecting import credentials, keyring
-from clusters.connecting.keyring import Unreadable
+from clusters.contract.ssh.keys import PrivateKey
+from clusters.credentials import keyring
+from clusters.credentials import of_clusters as credentials
+from clusters.credentials.keyring import Unreadable
 from clusters.models import Cluster, Credential
 from clusters.operations import services
 

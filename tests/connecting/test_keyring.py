@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from pytest_django.fixtures import Settings
 
-from clusters.connecting import keyring
-from clusters.connecting.keyring import KeysInEnvironment, Unreadable
+from clusters.credentials import keyring
+from clusters.credentials.keyring import KeysInEnvironment, Unreadable
 
 SECRET = "correct horse battery staple"
 

@@ -1,7 +1,7 @@
 from django.test import Client
 
-from clusters.backends.pacemaker.observing.queries import COROSYNC_CONF
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.observing.queries import COROSYNC_CONF
+from clusters.contract.ssh.transport import Finished
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.ssh_node import Node
 from tests.connecting.wizard_client import WizardClient

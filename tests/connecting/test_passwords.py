@@ -6,9 +6,9 @@ import pytest
 from asgiref.sync import async_to_sync
 from django.core.management import call_command
 
-from clusters.backends.base import Refused
-from clusters.connecting import credentials
-from clusters.connecting.credentials import PASSWORD, Password
+from clusters.contract.backend import Refused
+from clusters.credentials import of_clusters as credentials
+from clusters.credentials.of_clusters import PASSWORD, Password
 from clusters.models import Credential
 from clusters.operations import services
 

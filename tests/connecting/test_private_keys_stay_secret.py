@@ -14,8 +14,8 @@ from django.urls import reverse
 from django.views.debug import ExceptionReporter
 from pytest_django.fixtures import Settings
 
-from clusters.backends.ssh import keys
-from clusters.connecting import credentials
+from clusters.contract.ssh import keys
+from clusters.credentials import of_clusters as credentials
 from clusters.models import Cluster, Credential
 from clusters.operations import connections
 from tests.backends.pacemaker.ssh_node import HOST, USER, Node

@@ -13,14 +13,16 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from clustermgr.backends.real import SELF_TESTS
-from clusters.backends.access_checks import Finding, Verdict
-from clusters.backends.self_tests import Report, Section
-from clusters.connecting import credentials, self_tests
-from clusters.connecting.self_test_worker import ABANDONED, MAX_ATTEMPTS, SelfTestWorker
+from clustermgr.connections.models import SelfTestRun
+from clustermgr.connections.services import self_tests
+from clustermgr.connections.worker import ABANDONED, MAX_ATTEMPTS, SelfTestWorker
+from clustermgr.server.backend_table.real import SELF_TESTS
+from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.self_tests import Report, Section
+from clusters.credentials import of_clusters as credentials
 from clusters.domain.messages import say
-from clusters.ledger.database_threads import in_database_thread
-from clusters.models import Cluster, Credential, SelfTestRun
+from clusters.ledger.database.threads import in_database_thread
+from clusters.models import Cluster, Credential
 from clusters.operations import services
 from tests.winlab.lab import Lab
 

@@ -9,9 +9,9 @@ from django.core.management.base import CommandError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clusters.backends.ssh import keys
-from clusters.backends.ssh.keys import NoKey
-from clusters.management.commands import addcluster
+from clustermgr.server.management.commands import addcluster
+from clusters.contract.ssh import keys
+from clusters.contract.ssh.keys import NoKey
 
 
 @pytest.mark.parametrize("algorithm", ["ssh-ed25519", "ecdsa-sha2-nistp256", "ssh-rsa"])

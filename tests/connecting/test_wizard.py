@@ -9,9 +9,9 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.urls import reverse
 
-from clusters.backends.ssh import keys
-from clusters.connecting import credentials
-from clusters.connecting.time_zones import own_zone
+from clusters.contract.ssh import keys
+from clusters.credentials import of_clusters as credentials
+from clusters.forms.time_zones import own_zone
 from clusters.models import Cluster, Credential, Ledger
 from clusters.operations import connections
 from tests.backends.pacemaker.ssh_node import HOST, USER, Node

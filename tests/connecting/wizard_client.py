@@ -6,7 +6,7 @@ from pathlib import Path
 from django.http import HttpResponse
 from django.test import Client
 
-from clusters.connecting.drafts import Draft
+from clustermgr.connections.services.drafts import Draft
 from tests.backends.pacemaker.ssh_node import HOST, USER, Node
 
 NAME = "Lab <b>&\"'"

@@ -8,8 +8,8 @@ import pytest
 import yaml
 from django.conf import settings
 
-from clustermgr.server.request_size import FILE_ADDRESS
-from clusters.domain.setup_files import MAX_BYTES
+from clustermgr.rehearsals.domain.setup_files import MAX_BYTES
+from clustermgr.server.web_server.request_size import FILE_ADDRESS
 from tests.source_code import ROOT
 from tests.test_packages import pins
 

@@ -1,12 +1,12 @@
 """A cluster for the contract tests: its backend, and what a test can do to the cluster directly.
 
-The tests use only this class, so that every backend passes the same ones (clusters/backends/base.py)."""
+The tests use only this class, so that every backend passes the same ones (clusters/contract/backend.py)."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 
-from clusters.backends.base import Backend, BackendError, Observation
+from clusters.contract.backend import Backend, BackendError, Observation
 from clusters.domain.commands import Command, Replay, as_command
 from clusters.domain.keys import Key
 from clusters.domain.operations import ENDINGS

@@ -4,11 +4,11 @@ import asyncio
 import math
 from collections.abc import Callable, Mapping, Sequence
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.ssh.errors import NotReached, ServiceStopped, TransportError
-from clusters.backends.ssh.transport import Finished, Transport, within
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.ssh.errors import NotReached, ServiceStopped, TransportError
+from clusters.contract.ssh.transport import Finished, Transport, within
 from tests.contract.cluster_under_test import ClusterWithSources
-from vms.backends.libvirt.backend import Libvirt
 
 GARBAGE = "<pacemaker-result><status code='0'\x00\ufffd ]]> Ω" * 3
 

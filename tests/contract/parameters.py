@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import pytest
 
-from clusters.backends.base import Observation, Refused
+from clusters.contract.backend import Observation, Refused
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message

@@ -5,13 +5,13 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
-from clusters.backends.pacemaker.observing.queries import CIB, EXISTS
-from clusters.backends.ssh.errors import ProgramMissing
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.observing.queries import CIB, EXISTS
+from clusters.contract.ssh.errors import ProgramMissing
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import StopRole
 from tests.backends.pacemaker.recordings import NODES, script
 from tests.contract.pacemaker_cluster import PacemakerCluster, changes
-from vms.backends.libvirt.host_queries import DOMSTATS
 from vms.domain.commands import LiveMigrate
 
 STOPPED, MOVED = "vm-stopped", "one-link-down"

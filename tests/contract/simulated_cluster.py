@@ -7,15 +7,15 @@ from datetime import datetime
 
 import pytest
 
-from clusters.backends.base import Observation
-from clusters.backends.simulator.backend import Saved, Simulator
-from clusters.backends.simulator.engine import checkpoint
-from clusters.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.backend import Saved, Simulator
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clusters.contract.backend import Observation
 from clusters.domain.commands import Command, StopRole
 from tests.backends.simulator.memory_store import MemoryStore, WallClock
 from tests.backends.simulator.random_commands import cluster
 from tests.contract.cluster_under_test import ClusterUnderTest
-from vms.backends.simulated import VIRTUAL_MACHINES
 from vms.domain.commands import LiveMigrate
 
 STEP_S = 10

@@ -1,10 +1,10 @@
-"""What every backend guarantees for commands (clusters/backends/base.py)."""
+"""What every backend guarantees for commands (clusters/contract/backend.py)."""
 
 import asyncio
 
 import pytest
 
-from clusters.domain.changes import diff
+from clusters.domain.observing.changes import diff
 from clusters.domain.operations import ENDINGS, Phase
 from tests.contract.cluster_under_test import ClusterUnderTest
 from tests.contract.parameters import RESPONSE_TIMEOUT_S, for_every_cluster

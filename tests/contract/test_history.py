@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain.log import LogEntry
 from tests.contract.cluster_under_test import ClusterUnderTest
 from tests.contract.parameters import for_every_cluster, keys

@@ -1,12 +1,12 @@
-"""What every backend guarantees for observations (clusters/backends/base.py)."""
+"""What every backend guarantees for observations (clusters/contract/backend.py)."""
 
 import asyncio
 
 import pytest
 
-from clusters.backends.base import MAIN_SOURCE, Answer, BackendError, Question
-from clusters.domain.changes import diff
+from clusters.contract.backend import MAIN_SOURCE, Answer, BackendError, Question
 from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Node, Resource, Role, VolumeAccess, key_of
+from clusters.domain.observing.changes import diff
 from tests.contract.cluster_under_test import ClusterUnderTest
 from tests.contract.parameters import for_every_cluster, has_text, keys
 from vms.domain.items import VirtualMachine

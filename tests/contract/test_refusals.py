@@ -1,12 +1,12 @@
 """What every backend guarantees for commands that it cannot carry out: a refusal with a reason, and no change."""
 
 from clusters.domain import commands as clusters
-from clusters.domain.changes import diff
 from clusters.domain.commands import Command
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Limits
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
+from clusters.domain.observing.changes import diff
 from clusters.domain.states import RoleType
 from tests.contract.cluster_under_test import ClusterUnderTest, UnsupportedCommand
 from tests.contract.parameters import for_every_cluster, has_text, reason_of_failure

@@ -5,7 +5,7 @@ import asyncio
 
 import pytest
 
-from clusters.backends.base import Answer, BackendError, Question
+from clusters.contract.backend import Answer, BackendError, Question
 from tests.contract import pacemaker_cluster
 from tests.contract.cluster_under_test import ClusterUnderTest, ClusterWithSources
 from tests.contract.parameters import RESPONSE_TIMEOUT_S, for_every_failure, has_text, keys, with_several_sources

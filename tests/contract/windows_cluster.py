@@ -3,10 +3,11 @@
 from dataclasses import replace
 from functools import partial
 
-from clustermgr.backends.real import COMMANDS, WINDOWS_HANDLERS
-from clusters.backends.base import Observation, Question
-from clusters.backends.windows.acting.executor import Acting
-from clusters.backends.windows.backend import Windows
+from clustermgr.backends.windows.acting.executor import Acting
+from clustermgr.backends.windows.backend import Windows
+from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.server.backend_table.real import COMMANDS, WINDOWS_HANDLERS
+from clusters.contract.backend import Observation, Question
 from clusters.domain.commands import Command, StopRole
 from clusters.domain.state import State
 from tests.backends.windows.acting.stored_journals import StoredJournals
@@ -14,7 +15,6 @@ from tests.backends.windows.connecting import PATIENT, StoredPassword
 from tests.contract.cluster_under_test import ClusterWithSources
 from tests.winlab.ids import group_id
 from tests.winlab.lab import Lab
-from vms.backends.hyperv.mirror import HyperVMirror
 from vms.domain.commands import LiveMigrate
 
 STEP_S = 10

@@ -5,8 +5,8 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
-from clustermgr.backends import create_simulator, run_scenario
-from clusters.backends.base import Observation, Source
+from clustermgr.server.backend_table import create_simulator, run_scenario
+from clusters.contract.backend import Observation, Source
 from clusters.ledger import lease, ledger, processes, snapshots
 from clusters.ledger.pace import Pace
 from clusters.ledger.sources import MAIN

@@ -7,15 +7,16 @@ import pytest
 from django.contrib.auth.models import User
 from django.urls import reverse
 
+from clustermgr.connections.services import registration
+from clustermgr.connections.services.registration import Registration
+from clustermgr.rehearsals.services import copies
+from clustermgr.walls.models import Wall
 from clusters.access import permissions
-from clusters.connecting import registration
-from clusters.connecting.registration import Registration
 from clusters.domain.commands import RenameCluster
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.live import page_views
-from clusters.models import Cluster, Copy, Operation, Role, Wall
+from clusters.models import Cluster, Copy, Operation, Role
 from clusters.operations import services
-from clusters.rehearsals import copies
 from tests.api.api_client import ApiClient
 from tests.copies.originals import browser_of
 from tests.live.page_updates import update_page

@@ -6,14 +6,14 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import CommandError, call_command
 from django.utils import timezone
 
-from clustermgr import backends
-from clustermgr.setup_check import checked
+from clustermgr.rehearsals.domain.setup_files import MAX_BYTES
+from clustermgr.rehearsals.services import copies, setup_files
+from clustermgr.server import backend_table
+from clustermgr.server.backend_table.setup_check import checked
 from clusters.domain.items import Role
-from clusters.domain.setup_files import MAX_BYTES
 from clusters.models import Cluster, Copy
 from clusters.operations.services import Refused
 from clusters.presenters.words.sentences import sentence
-from clusters.rehearsals import copies, setup_files
 from tests.copies.originals import SETUP, add_original, browser_of, start
 
 
@@ -34,7 +34,7 @@ def upload(browser, raw, name=""):
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_a_file_is_read_as_editors_save_it(encoding):
     raw = f"\n# Größe\n\n{SETUP}\n\nvm last on=N3\n".replace("\n", "\r\n").encode(encoding)
-    assert backends.run_scenario(checked(raw).setup).state.find(Role, "last").owner == "N3"
+    assert backend_table.run_scenario(checked(raw).setup).state.find(Role, "last").owner == "N3"
 
 
 def test_only_the_first_block_is_used():
@@ -59,8 +59,8 @@ def test_a_wrong_file_gets_its_reason(raw, reason):
 def test_the_limit_is_that_of_scenarios_and_needs_no_process(monkeypatch):
     monkeypatch.setattr(setup_files, "call_with_low_priority", None)
     with pytest.raises(Refused) as refused:
-        setup_files.add_from_file(bytes(backends.MAX_BYTES + 1), "large.txt", None)
-    assert (refused.value.message.code, MAX_BYTES) == ("setup-file-too-large", backends.MAX_BYTES)
+        setup_files.add_from_file(bytes(backend_table.MAX_BYTES + 1), "large.txt", None)
+    assert (refused.value.message.code, MAX_BYTES) == ("setup-file-too-large", backend_table.MAX_BYTES)
 
 
 @pytest.mark.django_db(transaction=True)

@@ -6,18 +6,21 @@ import pytest
 from django.contrib.auth.models import Group, Permission, User
 from django.utils import timezone
 
-from clustermgr.metrics.rendering import render
+from clustermgr.alerts.models import AlertAddress
+from clustermgr.alerts.services import announcements
+from clustermgr.connections.services import registration
+from clustermgr.rehearsals.models import DrillRun, NightlyDrill
+from clustermgr.rehearsals.services.copies import create_copy, reset_copy
+from clustermgr.server.metrics.rendering import render
 from clusters.access import permissions
-from clusters.alerts import announcements
-from clusters.connecting import registration
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Role
-from clusters.domain.moments import write_moment
-from clusters.domain.scopes import Scope
-from clusters.ledger import past, stored_states
-from clusters.models import AlertAddress, AuditEntry, Change, Cluster, Copy, DrillRun, Grant, GroupGrant, NightlyDrill
-from clusters.presenters.wall.names import Names
-from clusters.rehearsals.copies import create_copy, reset_copy
+from clusters.domain.requests.scopes import Scope
+from clusters.domain.times.moments import write_moment
+from clusters.ledger import stored_states
+from clusters.ledger.past import states as past
+from clusters.models import AuditEntry, Change, Cluster, Copy, Grant, GroupGrant
+from clusters.presenters.board.names import Names
 from tests.api.api_client import ApiClient
 from tests.copies.originals import SETUP, add_original, browser_of, observe, start, user_of
 

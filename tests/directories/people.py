@@ -7,8 +7,9 @@ from django.contrib.auth.models import Group, User
 from django.test import Client
 from django.urls import reverse
 
-from clusters.models import AuditEntry, Directory, DirectoryGroup
-from clusters.people.directory import worker
+from clustermgr.accounts.models import Directory
+from clustermgr.accounts.worker import directory as worker
+from clusters.models import AuditEntry, DirectoryGroup
 from tests.directories.server import PASSWORD, DirectoryServer
 
 LOCAL_PASSWORD = "local-password-1"

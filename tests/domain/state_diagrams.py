@@ -8,7 +8,8 @@ from collections.abc import Mapping, Set
 from enum import StrEnum
 from typing import Any
 
-from clusters.domain import lifecycle, operations
+from clusters.domain import operations
+from clusters.domain.observing import lifecycle
 
 INTRODUCTION = """\
 # States
@@ -18,7 +19,7 @@ make only these changes. For real clusters, the console shows every state that t
 
 Nodes, resources and roles can change from `unknown` to every other state. The diagrams leave out these arrows.
 
-This page is generated from `clusters/domain/lifecycle.py` and `clusters/domain/operations.py`. After a change in these
+This page is generated from `clusters/domain/observing/lifecycle.py` and `clusters/domain/operations.py`. After a change in these
 files, run `.venv/bin/python -m tests.domain.state_diagrams > docs/states.md`.
 """
 

@@ -3,14 +3,14 @@
 import pytest
 
 from clusters.domain.affinity import AffinityRule, RuleType, Strength, anti_affinity_rules, is_kept, places_of
-from clusters.domain.affinity_changes import refusal, rule_of
 from clusters.domain.commands import AddAffinityRule, Command, RemoveAffinityRule, SetAffinityRule
+from clusters.domain.editing.affinity_changes import refusal, rule_of
 from clusters.domain.items import ClusterInfo, Item, Node, Role
-from clusters.domain.placement import Capacity, best, rank
+from clusters.domain.placement.choice import Capacity, best, rank
+from clusters.domain.requests.undo import undo_command
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
-from clusters.domain.traits import Trait
-from clusters.domain.undo import undo_command
+from clusters.domain.values.traits import Trait
 
 NODES = [Node(f"N{n}", f"N{n}", memory_mb=1000, site="A" if n < 3 else "B") for n in range(1, 5)]
 

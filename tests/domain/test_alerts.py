@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clusters.domain.alerts.attempts import MAX_ATTEMPTS, pause
-from clusters.domain.alerts.quiet_hours import Hours
-from clusters.domain.alerts.stages import Course, SentMessage, Stage, due_stage
+from clustermgr.alerts.domain.attempts import MAX_ATTEMPTS, pause
+from clustermgr.alerts.domain.quiet_hours import Hours
+from clustermgr.alerts.domain.stages import Course, SentMessage, Stage, due_stage
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
 NOW = timedelta()

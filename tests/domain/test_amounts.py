@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from clusters.domain.actions.definition import Answer, Question
-from clusters.domain.amounts import UNITS, amount
+from clusters.domain.text.amounts import UNITS, amount
 
 
 @pytest.mark.parametrize(

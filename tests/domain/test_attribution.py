@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 import pytest
 
 from clusters.domain import commands
-from clusters.domain.attribution import with_operations
+from clusters.domain.events.attribution import with_operations
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition

@@ -7,12 +7,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from clusters.domain.affinity import AffinityRule, RuleType
-from clusters.domain.balancing import Level, Mode, ProcessorUse, level, mode, recommend
 from clusters.domain.items import ClusterInfo, Item, Node, Resource, Role, key_of
 from clusters.domain.messages import say
-from clusters.domain.profiles import PROFILES
+from clusters.domain.placement.balancing import Level, Mode, ProcessorUse, level, mode, recommend
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
+from clusters.domain.versions.profiles import PROFILES
 
 GB = 1024
 UNKNOWN = ProcessorUse()

@@ -4,10 +4,10 @@ import random
 
 import pytest
 
-from clusters.backends.simulator.engine.facts import Facts
+from clustermgr.backends.simulator.engine.facts import Facts
 from clusters.domain.bookings import Bookings, memory_in_use
 from clusters.domain.items import Item, Node, Resource, Role, key_of
-from clusters.domain.placement import Capacity, best
+from clusters.domain.placement.choice import Capacity, best
 from clusters.domain.states import RoleState, RoleType
 
 NODES = ("n1", "n2", "n3")

@@ -3,8 +3,8 @@
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clusters.domain.changes import apply, diff
 from clusters.domain.items import Node, Resource, Role, key_of
+from clusters.domain.observing.changes import apply, diff
 from clusters.domain.state import State
 from tests.domain.random_values import any_state
 

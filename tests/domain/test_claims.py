@@ -2,7 +2,6 @@
 
 import pytest
 
-from clusters.domain.claims import claims
 from clusters.domain.commands import (
     AddResource,
     AssignDisk,
@@ -16,6 +15,7 @@ from clusters.domain.commands import (
     SetWitness,
 )
 from clusters.domain.items import Disk, Resource
+from clusters.domain.requests.claims import claims
 from clusters.domain.states import DiskUse, RoleType
 from tests.domain.small_cluster import cluster
 

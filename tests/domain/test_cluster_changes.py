@@ -2,11 +2,11 @@
 
 import pytest
 
-from clusters.domain.cluster_changes import best_host, core_state, name_refusal, possible_hosts, rename_refusal
 from clusters.domain.commands import MoveCore, RenameCluster
+from clusters.domain.editing.cluster_changes import best_host, core_state, name_refusal, possible_hosts, rename_refusal
 from clusters.domain.items import Witness
+from clusters.domain.requests.undo import undo_command
 from clusters.domain.states import NodeState, ResourceState, WitnessKind
-from clusters.domain.undo import undo_command
 from tests.domain.small_cluster import cluster, node, refusal
 
 STATE = cluster(current_host="N2")

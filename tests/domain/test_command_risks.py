@@ -14,10 +14,10 @@ from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.items import Disk, Limits, Network, Resource
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
-from clusters.domain.rights import requests
-from clusters.domain.rights.action_sets import ActionSet, permit_of
+from clusters.domain.requests.rights import requests
+from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
 from clusters.domain.states import DiskUse, ResourceState, RoleState
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from tests.domain.small_cluster import FILES, N1, N2, VM, WEB, cluster
 from vms.domain import commands as machines
 from vms.domain.hardware import NetworkAdapter, NewDisk, VirtualDisk

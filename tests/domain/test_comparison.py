@@ -7,12 +7,12 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from clusters.domain.affinity import AffinityRule, Strength
-from clusters.domain.comparison.differences import differences
-from clusters.domain.comparison.periods import read_moment
-from clusters.domain.comparison.weakness import weaknesses
 from clusters.domain.items import ClusterInfo, Interface, Node, Resource, Role, Witness, key_of
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState, NodeState, RoleState, WitnessKind, WitnessState
+from clusters.domain.times.comparison.differences import differences
+from clusters.domain.times.comparison.periods import read_moment
+from clusters.domain.times.comparison.weakness import weaknesses
 from vms.domain.hardware import NetworkAdapter, VirtualDisk
 from vms.domain.items import VirtualMachine
 

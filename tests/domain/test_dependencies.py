@@ -5,10 +5,17 @@ from dataclasses import replace
 import pytest
 
 from clusters.domain.commands import SetDependencies
-from clusters.domain.dependencies import dependents, is_satisfied, needed_by, refusal, role_state_of, with_dependencies
+from clusters.domain.editing.dependencies import (
+    dependents,
+    is_satisfied,
+    needed_by,
+    refusal,
+    role_state_of,
+    with_dependencies,
+)
 from clusters.domain.items import Resource
+from clusters.domain.requests.undo import undo_command
 from clusters.domain.states import ResourceState, RoleState
-from clusters.domain.undo import undo_command
 from tests.domain.small_cluster import cluster
 
 ONLINE = ResourceState.ONLINE

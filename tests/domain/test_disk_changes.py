@@ -8,14 +8,14 @@ from clusters.domain.actions import admission
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS, consequences
 from clusters.domain.commands import AddDisk, AssignDisk, RemoveDisk, RepairDisk
-from clusters.domain.disk_changes import replacements
+from clusters.domain.editing.disk_changes import replacements
+from clusters.domain.editing.quorum_settings import witness_disk
 from clusters.domain.items import Disk, Resource
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
-from clusters.domain.quorum_settings import witness_disk
+from clusters.domain.requests.undo import undo_command
 from clusters.domain.states import DiskState, DiskUse
 from clusters.domain.unclustered_disks import UnclusteredDisk
-from clusters.domain.undo import undo_command
 from tests.domain.small_cluster import FILES, VM, cluster, refusal
 from vms.domain.items import UnclusteredMachine
 

@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clusters.domain.event_ids import InvalidIds, parse_ids
-from clusters.domain.event_logs import LOGS, log_of
-from clusters.domain.event_origins import CATEGORIES, category_of, source_of
-from clusters.domain.periods import InvalidMoment, Period, ReversedPeriod
+from clusters.domain.events.ids import InvalidIds, parse_ids
+from clusters.domain.events.logs import LOGS, log_of
+from clusters.domain.events.origins import CATEGORIES, category_of, source_of
+from clusters.domain.times.periods import InvalidMoment, Period, ReversedPeriod
 
 NOON = datetime(2026, 12, 20, 12, tzinfo=UTC)
 CODES = (1135, 1176, 1177, 1178, 1180, 1196, 1201)

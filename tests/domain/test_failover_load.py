@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from clusters.domain.failover_load import failover_loads
 from clusters.domain.items import Node
+from clusters.domain.placement.failover_load import failover_loads
 from clusters.domain.states import NodeState
 
 FIGURES = st.lists(st.tuples(st.integers(1, 512), st.integers(0, 512)), max_size=8)

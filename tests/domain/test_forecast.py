@@ -8,7 +8,7 @@ from clusters.domain.items import ClusterInfo, Item, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Transition
 from clusters.domain.messages import say
-from clusters.domain.move_methods import Method, methods_of, seconds_of
+from clusters.domain.observing.move_methods import Method, methods_of, seconds_of
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
 

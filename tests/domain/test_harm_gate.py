@@ -4,8 +4,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.domain.harm_gate import FRESH_FOR, Closed, Proof, against_stopping, check
 from clusters.domain.messages import say
+from clusters.domain.requests.harm_gate import FRESH_FOR, Closed, Proof, against_stopping, check
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 TOO_LONG = FRESH_FOR + timedelta(seconds=1)

@@ -4,7 +4,7 @@ from itertools import repeat
 
 import pytest
 
-from clusters.domain.ip_addresses import MAX_ADDRESSES, found_address, usable_addresses
+from clusters.domain.text.ip_addresses import MAX_ADDRESSES, found_address, usable_addresses
 
 
 @pytest.mark.parametrize(

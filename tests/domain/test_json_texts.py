@@ -6,12 +6,12 @@ from datetime import UTC, datetime
 
 import pytest
 
+from clustermgr.backends.simulator.machines import samples
 from clusters.domain import codec
 from clusters.domain.items import Node
-from clusters.domain.json_texts import COMPACT, FEW, WITH_SPACES, json_texts
 from clusters.domain.messages import say
+from clusters.domain.observing.json_texts import COMPACT, FEW, WITH_SPACES, json_texts
 from clusters.domain.states import NodeState, Priority
-from vms.backends.simulated import samples
 
 AT = datetime(2026, 1, 5, 8, tzinfo=UTC)
 NODE = Node("n1", "hv-01")

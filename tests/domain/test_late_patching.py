@@ -5,14 +5,14 @@ from datetime import timedelta
 
 import pytest
 
+from clustermgr.maintenance.domain.patching.run import DECISIONS, Stage, hold
+from clustermgr.maintenance.domain.patching.steps import Result, continue_run, continue_unseen, requests
+from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clusters.domain.commands import ResumeNode
-from clusters.domain.delays import MAX_DELAY
 from clusters.domain.items import key_of
 from clusters.domain.messages import say
-from clusters.domain.patching.run import DECISIONS, Stage, hold
-from clusters.domain.patching.steps import Result, continue_run, continue_unseen, requests
-from clusters.domain.patching.waiting import waiting_run
 from clusters.domain.states import NodeState
+from clusters.domain.values.delays import MAX_DELAY
 from tests.domain.test_patching import MINUTE, NAMES, START, Site, run_of, stages
 
 NIGHT = timedelta(hours=11)

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from clusters.domain import lifecycle
-from clusters.domain.lifecycle import CHANGING, CRITICAL, NORMAL, UNKNOWN, WARNING, role_state
+from clusters.domain.observing import lifecycle
+from clusters.domain.observing.lifecycle import CHANGING, CRITICAL, NORMAL, UNKNOWN, WARNING, role_state
 from clusters.domain.states import DrainState, NodeState, ResourceState, RoleState
 
 TABLES: list[tuple[type[StrEnum], dict[Any, frozenset[Any]]]] = [

@@ -8,7 +8,7 @@ import pytest
 from clusters.domain.items import Disk
 from clusters.domain.messages import NOTHING
 from clusters.domain.states import DiskUse
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from tests.domain.small_cluster import VM, cluster
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk, VirtualDisk

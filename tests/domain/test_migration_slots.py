@@ -2,10 +2,10 @@
 
 from clusters.domain.items import ClusterInfo, Item, Node, Role
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.migration_slots import Slots
+from clusters.domain.placement.migration_slots import Slots
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 NODES = tuple(Node(name, name) for name in ("n1", "n2", "n3", "n4"))
 

@@ -6,13 +6,13 @@ from itertools import product
 
 import pytest
 
-from clusters.domain.changes import diff
 from clusters.domain.commands import MoveRole, PauseNode, ResumeNode, SetRole
+from clusters.domain.events.narration import RECORDED_FIELDS, entries, transitions
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Level, Transition
 from clusters.domain.messages import say
-from clusters.domain.narration import RECORDED_FIELDS, entries, transitions
+from clusters.domain.observing.changes import diff
 from clusters.domain.operations import Operation
 from clusters.domain.state import State
 from clusters.domain.states import (

@@ -5,16 +5,11 @@ from dataclasses import replace
 import pytest
 
 from clusters.domain.commands import SetMigrationNetworks, SetNetwork
+from clusters.domain.editing.networks import automatic_metrics, migration_refusal, refusal, without_migration_network
 from clusters.domain.items import Interface, Item, Network, Resource
 from clusters.domain.migration_networks import migration_networks
-from clusters.domain.networks import (
-    automatic_metrics,
-    migration_refusal,
-    refusal,
-    without_migration_network,
-)
+from clusters.domain.requests.undo import undo_command
 from clusters.domain.states import NetworkState, NetworkUse
-from clusters.domain.undo import undo_command
 from tests.domain.small_cluster import cluster
 from tests.domain.small_cluster import refusal as action_refusal
 from vms.domain.actions.moves import against_target

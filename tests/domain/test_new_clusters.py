@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.domain.new_clusters import address_refusal, names_refusal, node_names
+from clusters.domain.editing.new_clusters import address_refusal, names_refusal, node_names
 
 
 @pytest.mark.parametrize(

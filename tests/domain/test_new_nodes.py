@@ -6,10 +6,10 @@ from typing import Any
 import pytest
 
 from clusters.domain.commands import AddNode
+from clusters.domain.editing.new_nodes import Result, findings, next_name, refusal
 from clusters.domain.items import ClusterInfo, Network
-from clusters.domain.new_nodes import Result, findings, next_name, refusal
 from clusters.domain.states import NetworkUse
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from tests.domain.small_cluster import N1, N2, N3, cluster
 
 NODES = [replace(node, cpus=16) for node in (N1, N2, N3)]

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.domain.client_access import free_address
 from clusters.domain.commands import (
     AddResource,
     AddShare,
@@ -14,15 +13,16 @@ from clusters.domain.commands import (
     RemoveRole,
     RemoveShare,
 )
-from clusters.domain.file_shares import FileShare
+from clusters.domain.editing.client_access import free_address
+from clusters.domain.editing.new_roles import added_resources, problems, refusal, resources_of
+from clusters.domain.editing.role_removal import refusal as removal_refusal
+from clusters.domain.editing.share_changes import refusal as share_refusal
+from clusters.domain.editing.share_changes import shares_after
 from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Resource
-from clusters.domain.new_roles import added_resources, problems, refusal, resources_of
-from clusters.domain.role_removal import refusal as removal_refusal
-from clusters.domain.share_changes import refusal as share_refusal
-from clusters.domain.share_changes import shares_after
+from clusters.domain.requests.undo import undo_command
 from clusters.domain.states import DiskUse, NetworkUse, RoleType
-from clusters.domain.traits import Trait
-from clusters.domain.undo import undo_command
+from clusters.domain.values.file_shares import FileShare
+from clusters.domain.values.traits import Trait
 from tests.domain.small_cluster import FILES, cluster
 
 LAN = Network("lan", "LAN", subnet="10.1.0.0/24")

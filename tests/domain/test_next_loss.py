@@ -10,7 +10,14 @@ from clusters.domain.forecast import compare
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.next_loss import PENDING, UNKNOWN, is_pending, remaining_nodes, with_next_loss, worst_next_loss
+from clusters.domain.requests.next_loss import (
+    PENDING,
+    UNKNOWN,
+    is_pending,
+    remaining_nodes,
+    with_next_loss,
+    worst_next_loss,
+)
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
 

@@ -6,13 +6,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from clusters.domain import node_losses as module
 from clusters.domain.items import ClusterInfo, Item, Node, Resource, Role
 from clusters.domain.messages import say
-from clusters.domain.node_losses import losses
+from clusters.domain.placement import node_losses as module
+from clusters.domain.placement.node_losses import losses
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 GB = 1024
 

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from clusters.domain.lifecycle import ROLE_SEVERITY
 from clusters.domain.messages import NOTHING, say
+from clusters.domain.observing.lifecycle import ROLE_SEVERITY
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 from vms.domain.offline import DEFAULT, EFFECTS, RUNS_ON, Occasion, choices, effects, refusal
 

@@ -3,14 +3,14 @@
 from dataclasses import replace
 from datetime import timedelta
 
+from clustermgr.maintenance.domain.patching.other_updating import needs_check
+from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.steps import continue_run
+from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clusters.domain.items import key_of
 from clusters.domain.messages import say
-from clusters.domain.patching.other_updating import needs_check
-from clusters.domain.patching.run import DECISIONS, Decided, NodeWork, Run, Stage
-from clusters.domain.patching.steps import continue_run
-from clusters.domain.patching.waiting import waiting_run
-from clusters.domain.traits import Trait
-from clusters.domain.updating import Updating
+from clusters.domain.values.traits import Trait
+from clusters.domain.values.updating import Updating
 from tests.domain.test_patching import MINUTE, START, Site
 
 RUN = Run((NodeWork("N1"), NodeWork("N2")), START, restarts=True)

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.pacemaker.state.nodes import TRAITS
+from clustermgr.backends.pacemaker.state.nodes import TRAITS
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.registry import ACTIONS, consequences, menu
 from clusters.domain.items import Node, Resource
@@ -12,7 +12,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from tests.domain.small_cluster import VM, WEB, cluster, node, refusal
 
 

@@ -4,17 +4,17 @@ from dataclasses import replace
 
 import pytest
 
+from clustermgr.maintenance.domain.patching.run import DECISIONS, Run, Stage
+from clustermgr.maintenance.domain.patching.steps import Result, continue_run, requests
+from clustermgr.maintenance.domain.patching.updates import Installation, Outcome, Update, with_installation
 from clusters.domain import codec
 from clusters.domain.commands import PatchNode, PauseNode, ResumeNode
+from clusters.domain.editing.patch_command import MAX_LENGTH, InvalidCommand, arguments
 from clusters.domain.incidents.requests import FailedOperation, without_incident
 from clusters.domain.items import Limits, Node, key_of
 from clusters.domain.limits import ANY, with_limits
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.patching.command import MAX_LENGTH, InvalidCommand, arguments
-from clusters.domain.patching.refusals import against_command
-from clusters.domain.patching.run import DECISIONS, Run, Stage
-from clusters.domain.patching.steps import Result, continue_run, requests
-from clusters.domain.patching.updates import Installation, Outcome, Update, with_installation
+from clusters.domain.requests.out_of_service import against_command
 from clusters.domain.states import DrainState, NodeState
 from tests.domain.test_patching import MINUTE, NAMES, Site, run_of, stages
 

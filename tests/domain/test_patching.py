@@ -5,15 +5,15 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.steps import Result, continue_run, requests
 from clusters.domain.commands import PatchNode, PauseNode, ResumeNode, ShutDownNode
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.patching.refusals import against_start, refusal
-from clusters.domain.patching.run import DECISIONS, NodeWork, Run, Stage
-from clusters.domain.patching.steps import Result, continue_run, requests
+from clusters.domain.requests.out_of_service import against_start, refusal
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, NodeState, RoleState, RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 START = datetime(2026, 12, 12, 20, tzinfo=UTC)
 NAMES = tuple(f"N{number}" for number in range(1, 7))

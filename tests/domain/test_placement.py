@@ -9,10 +9,10 @@ from hypothesis import strategies as st
 
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Resource, Role, VolumeAccess, key_of
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.placement import Capacity, best, rank, refusal
+from clusters.domain.placement.choice import Capacity, best, rank, refusal
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, NodeState, RoleState, RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.items import VirtualMachine
 from vms.domain.volumes import users_of
 

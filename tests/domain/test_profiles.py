@@ -2,8 +2,8 @@
 
 import pytest
 
-from clusters.domain.profiles import PROFILES, Profile, migration_limit, number
 from clusters.domain.states import QuorumModel, WitnessKind
+from clusters.domain.versions.profiles import PROFILES, Profile, migration_limit, number
 
 OLD = PROFILES["2008R2"]
 LATER = [profile for profile in PROFILES.values() if profile is not OLD]

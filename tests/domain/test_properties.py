@@ -12,11 +12,11 @@ from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import SetCluster, SetRole, SetWitness
 from clusters.domain.items import ClusterInfo
 from clusters.domain.messages import NOTHING
-from clusters.domain.profiles import PROFILES
-from clusters.domain.properties import PROPERTIES, Kind, has_effect, value_refusal
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
-from clusters.domain.versions import not_in_version
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.features import not_in_version
+from clusters.domain.versions.profiles import PROFILES
+from clusters.domain.versions.properties import PROPERTIES, Kind, has_effect, value_refusal
 
 STORIES = "\n".join(
     path.read_text(encoding="utf-8") for path in (Path(__file__).parents[1] / "scenarios").glob("*.txt")

@@ -26,7 +26,7 @@ from clusters.domain.quorum import (
 )
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, QuorumModel, WitnessKind, WitnessState
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from tests.domain.quorum_survival import NO, SURVIVAL, YES, Row
 
 DISK = WitnessVote(WitnessKind.DISK)

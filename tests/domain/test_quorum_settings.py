@@ -8,14 +8,14 @@ import pytest
 
 from clusters.domain.commands import SetWitness
 from clusters.domain.commands.quorum import present_settings
+from clusters.domain.editing.quorum_settings import expected_votes, refusal
 from clusters.domain.items import ClusterInfo, Disk, Node, Witness
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.quorum import Ballot, Voter, WitnessVote, adjust, lose, survives, survives_in_turn
-from clusters.domain.quorum_settings import expected_votes, refusal
+from clusters.domain.requests.undo import undo_command
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, NodeState, QuorumModel, WitnessKind, WitnessState
-from clusters.domain.traits import Trait
-from clusters.domain.undo import undo_command
+from clusters.domain.values.traits import Trait
 
 SHARE = "\\\\files\\witness"
 

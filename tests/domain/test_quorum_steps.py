@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.domain import quorum_steps
 from clusters.domain.commands import SetWitness
 from clusters.domain.commands.quorum import present_settings
+from clusters.domain.editing import quorum_steps
+from clusters.domain.editing.quorum_settings import change_refusal
+from clusters.domain.editing.quorum_steps import DYNAMIC, WITNESS
 from clusters.domain.items import ClusterInfo, Disk, Node, Witness
-from clusters.domain.quorum_settings import change_refusal
-from clusters.domain.quorum_steps import DYNAMIC, WITNESS
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, QuorumModel, WitnessKind
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 SHARE = "\\\\files\\witness"
 CLOUD = Witness("witness", "contoso01", WitnessKind.CLOUD)

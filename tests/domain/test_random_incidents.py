@@ -13,7 +13,7 @@ from clusters.domain.incidents.outcomes import is_running
 from clusters.domain.incidents.problems import find_problems, is_healthy
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Role, Witness, key_of
-from clusters.domain.lifecycle import ROLE_STATUSES
+from clusters.domain.observing.lifecycle import ROLE_STATUSES
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, NodeState, RoleState, WitnessKind, WitnessState
 

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.messages import say
-from clusters.domain.recovery import (
+from clusters.domain.placement.recovery import (
     Decision,
     MoveMethod,
     RecoveryStep,

@@ -5,13 +5,13 @@ from dataclasses import replace
 import pytest
 
 from clusters.domain.actions.registry import ACTIONS, consequences
+from clusters.domain.editing.quorum_settings import witness_disk
 from clusters.domain.items import ActiveFault, Disk, Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.quorum_settings import witness_disk
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, ResourceState, RoleState
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from tests.domain.small_cluster import FILES, N1, N2, N3, VM, WEB, cluster, node, refusal
 from vms.domain.items import Heartbeat, MigrationState, OfflineAction, Power
 

@@ -9,8 +9,8 @@ from clusters.domain.incidents.requests import FailedOperation, without_incident
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition
-from clusters.domain.replication import ReplicationHealth
 from clusters.domain.state import State
+from clusters.domain.values.replication import ReplicationHealth
 
 AT, WEB = datetime(2026, 1, 1, tzinfo=UTC), Key("role", "web")
 STOPPED = Transition(AT, WEB, "state", "online", "offline", Cause.USER)

@@ -9,8 +9,8 @@ from clusters.domain.actions.permits import Limit, LimitKind
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.affinity import AffinityRule, RuleType
 from clusters.domain.items import GroupSet, Role
-from clusters.domain.rights import requests
-from clusters.domain.rights.action_sets import ActionSet, permit_of, possible_actions
+from clusters.domain.requests.rights import requests
+from clusters.domain.requests.rights.action_sets import ActionSet, permit_of, possible_actions
 from clusters.domain.states import RoleState, RoleType
 from tests.domain.small_cluster import VM, WEB, cluster
 from vms.domain import commands as machines

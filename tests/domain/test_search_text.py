@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.domain.search_text import Match, Request, match, requests
+from clusters.domain.text.search_text import Match, Request, match, requests
 
 
 @pytest.mark.parametrize(

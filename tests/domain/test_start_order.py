@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 from clusters.domain.items import GroupSet
-from clusters.domain.start_order import may_start, providers_of, ready_at, roles_before
+from clusters.domain.placement.start_order import may_start, providers_of, ready_at, roles_before
 
 T0 = datetime(2026, 3, 4, tzinfo=UTC)
 DATABASES = GroupSet("A", "A", ("sql1", "sql2"))

@@ -3,12 +3,12 @@
 import pytest
 
 from clusters.domain.commands import AddStartSet, ChangeStartSet, Command, RemoveStartSet
+from clusters.domain.editing.start_sets import in_order, refusal, set_of
 from clusters.domain.items import ClusterInfo, GroupSet, Role
-from clusters.domain.start_sets import in_order, refusal, set_of
+from clusters.domain.requests.undo import undo_command
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
-from clusters.domain.undo import undo_command
-from clusters.domain.versions import not_in_version
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.features import not_in_version
 
 ROLES = [Role(name, name.upper()) for name in ("db1", "db2", "app", "web")]
 DATABASES = GroupSet("Databases", "Databases", ("db1", "db2"))

@@ -6,10 +6,18 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from clusters.domain.keys import Key
-from clusters.domain.timebar import layout
-from clusters.domain.timebar.counts import STORED_SECONDS, WEIGHTS, Commit, Outcome, Weight, most_telling, tallies
-from clusters.domain.timebar.layout import PHONE, WIDE, Episode, Side
-from clusters.domain.timebar.windows import LENGTHS, Window, length_named, separating, ticks, window_around, window_of
+from clusters.domain.times.timebar import layout
+from clusters.domain.times.timebar.counts import STORED_SECONDS, WEIGHTS, Commit, Outcome, Weight, most_telling, tallies
+from clusters.domain.times.timebar.layout import PHONE, WIDE, Episode, Side
+from clusters.domain.times.timebar.windows import (
+    LENGTHS,
+    Window,
+    length_named,
+    separating,
+    ticks,
+    window_around,
+    window_of,
+)
 from clusters.presenters.words import states
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.domain.typed_networks import NotANetwork, parse_networks
+from clusters.domain.text.typed_networks import NotANetwork, parse_networks
 
 
 @pytest.mark.parametrize(

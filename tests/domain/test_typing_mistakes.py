@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.domain.typing_mistakes import corrected
+from clusters.domain.text.typing_mistakes import corrected
 
 KNOWN = frozenset({"drain", "prod", "sql", "snapshot"})
 

@@ -20,9 +20,9 @@ from clusters.domain.commands import (
     StopRole,
 )
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Resource, Role
+from clusters.domain.requests.undo import undo_command
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
-from clusters.domain.undo import undo_command
 from vms.domain.commands import (
     LiveMigrate,
     PauseMachine,

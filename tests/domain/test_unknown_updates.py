@@ -2,10 +2,10 @@
 
 import pytest
 
+from clustermgr.maintenance.domain.patching.run import DECISIONS
+from clustermgr.maintenance.domain.patching.steps import Result, continue_run
+from clustermgr.maintenance.domain.patching.updates import Installation, with_installation
 from clusters.domain.messages import say
-from clusters.domain.patching.run import DECISIONS
-from clusters.domain.patching.steps import Result, continue_run
-from clusters.domain.patching.updates import Installation, with_installation
 from tests.domain.test_patch_command import begun, ended
 from tests.domain.test_patching import stages
 

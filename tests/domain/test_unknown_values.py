@@ -5,17 +5,18 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.domain import codec, forecast, placement
-from clusters.domain.balancing import ProcessorUse, recommend
-from clusters.domain.failover_load import failover_loads
+from clustermgr.maintenance.domain.validation.definition import Result
+from clusters.domain import codec, forecast
 from clusters.domain.incidents.problems import find_causes, is_healthy
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Node, Role, key_of
-from clusters.domain.node_losses import losses
+from clusters.domain.placement import choice as placement
+from clusters.domain.placement.balancing import ProcessorUse, recommend
+from clusters.domain.placement.failover_load import failover_loads
+from clusters.domain.placement.node_losses import losses
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState, RoleType
-from clusters.domain.traits import Trait
-from clusters.domain.validation.definition import Result
+from clusters.domain.values.traits import Trait
 from tests.domain.test_validation import find
 from vms.domain import capacity
 from vms.domain.hardware import Checkpoint, VirtualDisk

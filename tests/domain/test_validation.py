@@ -5,6 +5,10 @@ from datetime import timedelta
 
 import pytest
 
+from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.registry import TESTS, applicable, run_test
+from clustermgr.maintenance.words.advice import ADVICE
+from clustermgr.maintenance.words.test_names import TESTS as NAMES
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.items import Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.messages import say
@@ -22,12 +26,8 @@ from clusters.domain.states import (
     RoleState,
     WitnessState,
 )
-from clusters.domain.traits import Trait
-from clusters.domain.validation.definition import Result
-from clusters.domain.validation.registry import TESTS, applicable, run_test
-from clusters.presenters.words.advice import ADVICE
+from clusters.domain.values.traits import Trait
 from clusters.presenters.words.sentences import CATALOGUE
-from clusters.presenters.words.validation import TESTS as NAMES
 from tests.domain.validated_cluster import (
     ACCESSES,
     ADAPTERS,

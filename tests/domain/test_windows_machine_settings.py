@@ -7,7 +7,7 @@ import pytest
 from clusters.domain.items import ClusterInfo, Role, key_of
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import Checkpoint, Firmware, NetworkAdapter, NewDisk, VirtualDisk, VlanMode
 from vms.domain.items import Power, VirtualMachine

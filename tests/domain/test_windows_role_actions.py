@@ -4,18 +4,19 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.domain import client_access, commands
+from clusters.domain import commands
 from clusters.domain.actions import admission, registry
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.affinity import AffinityRule
-from clusters.domain.claims import claims
-from clusters.domain.file_shares import FileShare
+from clusters.domain.editing import client_access
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
+from clusters.domain.requests.claims import claims
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, ResourceState, RoleState, RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.file_shares import FileShare
+from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.fields import dialog_field
 
 NAME = Resource("name", "FILES", "files", "network-name", ResourceState.ONLINE)

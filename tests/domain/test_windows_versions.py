@@ -4,13 +4,16 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.pacemaker.state.nodes import TRAITS
-from clusters.domain import commands, migration_slots, properties, versions
+from clustermgr.backends.pacemaker.state.nodes import TRAITS
+from clusters.domain import commands
 from clusters.domain.items import ClusterInfo
-from clusters.domain.profiles import PROFILES, simulated_version
+from clusters.domain.placement import migration_slots
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
-from clusters.domain.windows_versions import is_windows, version_of_build, windows_version
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions import features as versions
+from clusters.domain.versions import properties
+from clusters.domain.versions.profiles import PROFILES, simulated_version
+from clusters.domain.versions.windows_versions import is_windows, version_of_build, windows_version
 
 
 def real(build, **values):

@@ -16,10 +16,10 @@ from clusters.domain.items import (
     VolumeAccess,
     Witness,
 )
-from clusters.domain.profiles import PROFILES
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, NetworkUse, ResourceState, RoleState, RoleType, WitnessKind
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.profiles import PROFILES
 from vms.domain.hardware import NetworkAdapter, VirtualDisk
 from vms.domain.items import Heartbeat, HostOffer, Power, VirtualMachine
 

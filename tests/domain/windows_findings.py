@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from clustermgr.maintenance.domain.validation.definition import Result
 from clusters.domain.items import Disk, Node, Resource, Witness
 from clusters.domain.messages import say
 from clusters.domain.states import (
@@ -14,8 +15,7 @@ from clusters.domain.states import (
     RoleState,
     WitnessKind,
 )
-from clusters.domain.traits import Trait
-from clusters.domain.validation.definition import Result
+from clusters.domain.values.traits import Trait
 from tests.domain.validated_cluster import (
     ACCESSES,
     ADAPTERS,

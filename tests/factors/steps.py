@@ -16,10 +16,10 @@ from fido2.cose import ES256
 from fido2.utils import websafe_encode
 from fido2.webauthn import AttestationObject, AttestedCredentialData, AuthenticatorData
 
+from clustermgr.accounts.services.factors import codes, recovery
 from clusters.access import signin
 from clusters.models import Cluster, Grant
 from clusters.operations import services
-from clusters.people.factors import codes, recovery
 
 PASSWORD = "a password of hers"
 SECRET = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP"

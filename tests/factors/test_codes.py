@@ -14,8 +14,8 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 from django.utils import timezone
 
+from clustermgr.accounts.services.factors import codes
 from clusters.models import ApiToken, AuditEntry, Secret, WrongTries
-from clusters.people.factors import codes
 from tests.factors.steps import (
     PASSWORD,
     SECRET,

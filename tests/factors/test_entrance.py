@@ -13,12 +13,13 @@ from django.test import Client, RequestFactory
 from django.urls import get_resolver
 from django.utils import timezone
 
+from clustermgr.accounts.domain.factor_rule import RequiredFor
+from clustermgr.accounts.services import entrance, ways
+from clustermgr.accounts.services.factors import requirement
+from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clusters.access import sessions
 from clusters.access.signin import SignInWay
-from clusters.domain.factor_rule import RequiredFor
-from clusters.models import AlertAddress, AlertMessage, AuditEntry, CompanyAccount, Grant, RefusedSignIn
-from clusters.people import entrance, ways
-from clusters.people.factors import requirement
+from clusters.models import AuditEntry, CompanyAccount, Grant, RefusedSignIn
 from tests.factors.conftest import Directory
 from tests.factors.steps import (
     PASSWORD,

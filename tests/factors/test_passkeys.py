@@ -8,8 +8,8 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
+from clustermgr.accounts.services.factors import passkeys
 from clusters.models import ApiToken
-from clusters.people.factors import passkeys
 from tests.factors.steps import WITH_PASSKEYS, Device, create_token, enter_password, is_signed_in, make_old
 
 pytestmark = WITH_PASSKEYS

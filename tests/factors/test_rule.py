@@ -8,10 +8,11 @@ from django.contrib.auth.models import Group, User
 from django.test import Client
 from django.utils import timezone
 
-from clusters.domain.factor_rule import RequiredFor
+from clustermgr.accounts.domain.factor_rule import RequiredFor
+from clustermgr.accounts.models import FactorNotice
+from clustermgr.accounts.services.factors import requirement
 from clusters.live.visitors import signed_in_user
-from clusters.models import ApiToken, AuditEntry, FactorNotice, Grant, GroupGrant, LimitedPermission
-from clusters.people.factors import requirement
+from clusters.models import ApiToken, AuditEntry, Grant, GroupGrant, LimitedPermission
 from tests.factors.steps import PASSWORD, create_token, enter_password, grant, make_old, set_up_app
 
 RULE = "/access/sign-in/second-factor/"

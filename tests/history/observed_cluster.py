@@ -12,17 +12,17 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
-from clusters.backends.base import MAIN_SOURCE, Observation, Source
-from clusters.backends.simulator.backend import Saved, Simulator
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.domain.moments import whole_second, with_moment
+from clustermgr.backends.simulator.backend import Saved, Simulator
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clusters.contract.backend import MAIN_SOURCE, Observation, Source
+from clusters.domain.times.moments import whole_second, with_moment
 from clusters.incidents.evaluator import Evaluator
 from clusters.ledger import lease
 from clusters.models import Ledger
 from clusters.operations import services
 from clusters.operations.controller import Controller
 from tests.simulation import storm
-from vms.backends.simulated import VIRTUAL_MACHINES
 
 
 class NoStore:
@@ -51,7 +51,7 @@ class ObservedCluster:
         self.cluster = services.add_cluster(slug, slug.upper(), "simulator")
         self.path = f"/clusters/{slug}/"
         began = self.wall
-        monkeypatch.setattr("clusters.backends.simulator.backend.MAX_STEP_S", 3600)
+        monkeypatch.setattr("clustermgr.backends.simulator.backend.MAX_STEP_S", 3600)
         backend = Simulator(lambda: engine, VIRTUAL_MACHINES, NoStore(), lambda: (self.wall - began).total_seconds())
         observe = backend.observe
 

@@ -8,9 +8,11 @@ import pytest
 from django.apps import apps
 from django.contrib.auth.models import User
 
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario import runner
+from clustermgr.backends.simulator.scenario.language import parse
 from clusters.access import permissions
-from clusters.backends.simulator.scenario import runner
-from clusters.backends.simulator.scenario.language import parse
 from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
 from clusters.models import AuditEntry, EndedRole, Grant, Incident, LimitedPermission, Operation, Transition
@@ -18,8 +20,6 @@ from clusters.operations import undoing
 from clusters.presenters.details.why import transitions
 from tests.history.observed_cluster import ObservedCluster, texts
 from tests.web.responses import text
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.scenario import VOCABULARY
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -7,9 +7,9 @@ from html import unescape
 import pytest
 from django.contrib.auth.models import User
 
-from clusters.backends.base import Unreachable
+from clusters.contract.backend import Unreachable
 from clusters.domain.messages import say
-from clusters.domain.moments import with_moment, write_moment
+from clusters.domain.times.moments import with_moment, write_moment
 from clusters.models import Operation
 from clusters.presenters.lists import moves
 from tests.history.observed_cluster import ObservedCluster, texts

@@ -7,12 +7,13 @@ from zoneinfo import ZoneInfo
 import pytest
 from django.utils import timezone
 
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain.items import ClusterInfo, Role
-from clusters.domain.moments import parse_moment, whole_second
 from clusters.domain.state import State
-from clusters.ledger import lease, ledger, outages, past, stored_states
+from clusters.domain.times.moments import parse_moment, whole_second
+from clusters.ledger import lease, ledger, outages, stored_states
 from clusters.ledger.pace import Pace
+from clusters.ledger.past import states as past
 from clusters.models import Change, Cluster, Ledger, StoredState
 from clusters.operations import retention
 from clusters.presenters.words.moments import clock_text

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from clusters.domain.moments import with_moment
+from clusters.domain.times.moments import with_moment
 from clusters.ledger import stored_states
 from clusters.models import Incident, StoredState
 from tests.history.observed_cluster import ObservedCluster, texts

@@ -10,8 +10,9 @@ from clusters.domain.bookings import Bookings
 from clusters.domain.items import Resource, Role, key_of
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
-from clusters.ledger import columns, mapping
-from clusters.ledger.columns import StoredItems
+from clusters.ledger import mapping
+from clusters.ledger.database import columns
+from clusters.ledger.database.columns import StoredItems
 
 MISLEADING = '"role":[["other"],null]'  # looks like the beginning of a column
 STORED = [Resource(f"r{number}", MISLEADING, f"role{number % 3}") for number in range(12)]

@@ -4,7 +4,7 @@ from uuid import uuid4
 
 from hypothesis import HealthCheck, given, settings
 
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain.items import Item
 from clusters.incidents.evaluator import Evaluator
 from clusters.models import Incident, Ledger

@@ -6,14 +6,15 @@ import pytest
 from django.contrib.auth.models import User
 from django.urls import reverse
 
+from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run, Stage
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching as runs
 from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.messages import say
-from clusters.domain.patching.run import DECISIONS, NodeWork, Run, Stage
 from clusters.incidents.records import incident_of
-from clusters.models import Incident, PatchingRun
+from clusters.models import Incident
 from clusters.presenters.incidents.steps import next_steps
 from clusters.presenters.incidents.texts import incident_title
-from clusters.runs import patching as runs
 from tests.incidents.test_worker import Console
 from tests.ledger.conftest import LedgerWriter, after
 

@@ -9,7 +9,8 @@ from django.contrib.auth.models import User
 from django.db import OperationalError, connection
 from django.test.utils import CaptureQueriesContext
 
-from clusters.backends.base import MAIN_SOURCE, Observation, Source
+from clustermgr.alerts.models import AlertRule
+from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.commands import MoveRole, PauseNode, StartRole
 from clusters.domain.items import ClusterInfo, Item, Node, Role, key_of
 from clusters.domain.messages import say
@@ -21,7 +22,7 @@ from clusters.incidents.acknowledging import acknowledge
 from clusters.incidents.worker import IncidentWorker
 from clusters.ledger import lease, snapshots
 from clusters.ledger.changes_since import changes_since
-from clusters.models import AlertRule, Claim, Ledger, Operation
+from clusters.models import Claim, Ledger, Operation
 from clusters.models import Incident as Row
 from clusters.operations import retention, services
 from clusters.presenters.incidents.texts import incident_title

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from datetime import datetime
 from typing import Any
 
-from clusters.backends.base import Answer, Backend, Observation, Question, Unreachable
+from clusters.contract.backend import Answer, Backend, Observation, Question, Unreachable
 from clusters.domain import codec
 from clusters.domain.commands import Command
 from clusters.domain.log import Transition

@@ -3,7 +3,7 @@
 import pytest
 from django.utils import timezone
 
-from clusters.models import AlertMessage
+from clustermgr.alerts.models import AlertMessage
 from tests.alerts.conftest import desk, own_keys, webhook
 from tests.kill.console import END_SECONDS, Console, wait_until
 

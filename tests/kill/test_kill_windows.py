@@ -8,7 +8,7 @@ import os
 import pytest
 from django.contrib.auth.models import User
 
-from clusters.connecting import credentials
+from clusters.credentials import of_clusters as credentials
 from clusters.domain.commands import MoveRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.operations import OPEN, Status

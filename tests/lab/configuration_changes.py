@@ -4,7 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 
-from clusters.backends.pacemaker.parsing.document import Element, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import Element, parse_xml
 
 LABEL = re.compile(r'"(console-[^"]*)"')
 CONTAINERS = frozenset({"instance_attributes", "meta_attributes", "utilization", "cluster_property_set", "acls"})

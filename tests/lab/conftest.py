@@ -8,14 +8,14 @@ import pytest
 import pytest_asyncio
 from playwright.sync_api import Browser
 
-from clusters.backends.base import Backend
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.options import transports
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.options import transports
+from clusters.contract.backend import Backend
 from tests.chromium import CLICK_AT_ONCE
 from tests.console_process import Console
 from tests.lab.administrator import Administrator
 from tests.lab.lab_cluster import PAUSE_S, Lab
-from vms.backends.libvirt.backend import Libvirt
 
 TEST_TIMEOUT_S = 300
 MAX_CLEANUP_S = 20  # the settings of a finished move are removed after three seconds, and later during other moves

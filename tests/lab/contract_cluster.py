@@ -2,7 +2,7 @@
 
 import asyncio
 
-from clusters.backends.pacemaker.options import transports
+from clustermgr.backends.pacemaker.options import transports
 from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.states import RoleState

@@ -8,18 +8,18 @@ import pytest
 from django.core.management import call_command
 from django.core.management.base import CommandError
 
-from clusters.backends.base import Refused, Unreachable
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing import large_clusters
-from clusters.backends.pacemaker.observing.queries import STAMP, query_node
-from clusters.backends.pacemaker.options import transports
-from clusters.backends.pacemaker.parsing.cib import read_stamp
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.observing import large_clusters
+from clustermgr.backends.pacemaker.observing.queries import STAMP, query_node
+from clustermgr.backends.pacemaker.options import transports
+from clustermgr.backends.pacemaker.parsing.cib import read_stamp
+from clusters.contract.backend import Refused, Unreachable
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Interface, Network
 from clusters.domain.states import NetworkState
 from tests.lab.conftest import Closing
 from tests.lab.lab_cluster import Lab
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.items import Power, VirtualMachine
 
 pytestmark = pytest.mark.lab

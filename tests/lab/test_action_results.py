@@ -4,7 +4,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from clusters.backends.base import Refused
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import Refused
 from clusters.domain.commands import MoveRole, PauseNode, StartRole, StopRole
 from clusters.domain.operations import Phase
 from clusters.domain.states import NodeState
@@ -14,7 +15,6 @@ from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
 from tests.lab.test_machine_actions import do, is_clean, machine, names
 from tests.lab.test_queued_migrations import MODERATE, migrating_machines, one_at_a_time  # noqa: F401 (a fixture)
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import LiveMigrate, ShutDownMachine, TurnOffMachine
 from vms.domain.items import Power
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from clusters.backends.ssh import keys as sshkeys
+from clusters.contract.ssh import keys as sshkeys
 from tests.console_process import Console
 from tests.lab.administrator import Administrator
 from tests.lab.lab_cluster import Lab

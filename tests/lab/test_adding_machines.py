@@ -2,13 +2,13 @@
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.domain.items import Role
 from clusters.domain.states import RoleState
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import until
 from tests.lab.test_machine_actions import do, has_output, is_clean, machine, names
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import AddMachine, LiveMigrate, RefreshConfiguration, RemoveMachine, TurnOffMachine
 from vms.domain.items import OfflineAction, Power
 

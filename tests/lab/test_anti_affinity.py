@@ -1,13 +1,13 @@
 import pytest
 
-from clusters.backends.base import Refused
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import Refused
 from clusters.domain.commands import SetRole
 from clusters.domain.items import Role
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
 from tests.lab.test_machine_actions import do, has_output, is_clean, names
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import LiveMigrate
 
 pytestmark = pytest.mark.lab

@@ -5,16 +5,16 @@ from pathlib import Path
 import asyncssh
 import pytest
 
-from clusters.backends.base import Observation, Question, Reading, Unreachable
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.options import transports
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.options import transports
+from clusters.contract.backend import Observation, Question, Reading, Unreachable
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.operations import Phase
 from clusters.domain.states import NodeState
 from tests.lab.conftest import Closing
 from tests.lab.lab_cluster import Lab
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import LiveMigrate
 from vms.domain.items import Power, VirtualMachine
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.domain.commands import PauseNode, StartRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.messages import from_parameter
@@ -11,7 +12,6 @@ from tests.lab.conftest import HOSTS
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
 from tests.lab.test_machine_actions import do, names
-from vms.backends.libvirt.backend import Libvirt
 
 pytestmark = pytest.mark.lab
 

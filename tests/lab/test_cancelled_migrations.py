@@ -5,7 +5,8 @@ from collections.abc import Callable
 
 import pytest
 
-from clusters.backends.base import Observation
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import Observation
 from clusters.domain.items import Role
 from clusters.domain.log import Level
 from clusters.domain.operations import Phase
@@ -13,7 +14,6 @@ from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
 from tests.lab.test_machine_actions import do, has_output, is_clean, machine, names
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import CancelMigration, LiveMigrate
 
 pytestmark = pytest.mark.lab

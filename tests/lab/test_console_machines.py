@@ -5,15 +5,15 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.options import transports
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.checks.migration_check import errors_of
+from clustermgr.backends.pacemaker.options import transports
 from clusters.domain.commands import StartRole
-from clusters.domain.migration_transport import MigrationTransport
+from clusters.domain.values.migration_transport import MigrationTransport
 from tests.lab.conftest import Closing
 from tests.lab.lab_cluster import MACHINES, Lab
 from tests.lab.test_life_of_a_machine import NODES, TEMPLATE, do
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.migration_check import errors_of
 from vms.domain.commands import CreateMachine, DiskSource, LiveMigrate, RepairMachine
 
 pytestmark = pytest.mark.lab

@@ -2,11 +2,11 @@
 
 import pytest
 
-from clustermgr.backends import run_scenario
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.server.backend_table import run_scenario
 from clusters.domain.items import Node, Role
 from tests.backends.simulator.setups.comparing import copy_of, different, is_calm, text_of, unlisted
 from tests.lab.test_backend import until
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.items import VirtualMachine
 
 pytestmark = pytest.mark.lab

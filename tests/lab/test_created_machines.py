@@ -6,12 +6,12 @@ from xml.etree.ElementTree import Element
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import read_definition
 from clusters.domain.commands import StartRole
 from tests.lab.cluster import medium
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_life_of_a_machine import FOLDER, NODES, TEMPLATE, do
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.definition_edits import read_definition
 from vms.domain.commands import CreateMachine, DiskSource, SetMachine, TurnOffMachine
 from vms.domain.hardware import GuestSystem, NetworkAdapter, NewDisk
 

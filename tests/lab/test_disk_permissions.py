@@ -4,17 +4,17 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from clusters.backends.access_checks import Verdict
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.options import transports
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.checks.disk_check import disks_are_usable
+from clustermgr.backends.pacemaker.options import transports
+from clusters.contract.access_checks import Verdict
 from clusters.domain.commands import StartRole
 from tests.lab.conftest import Closing
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import until
 from tests.lab.test_life_of_a_machine import FOLDER, NODES, TEMPLATE, do
 from tests.lab.test_machine_actions import is_clean
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.disk_check import disks_are_usable
 from vms.domain.commands import (
     CreateCheckpoint,
     CreateMachine,

@@ -5,6 +5,7 @@ from contextlib import contextmanager
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.domain.commands import MoveDisk
 from clusters.domain.items import Disk, VolumeAccess
 from clusters.domain.keys import Key
@@ -13,7 +14,6 @@ from tests.lab.administrator import Administrator
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import until
 from tests.lab.test_machine_actions import do, is_clean, names
-from vms.backends.libvirt.backend import Libvirt
 
 pytestmark = pytest.mark.lab
 

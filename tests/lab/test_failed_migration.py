@@ -2,6 +2,7 @@
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.domain.commands import CleanUp
 from clusters.domain.operations import Phase
 from tests.lab.guest_console import Guest
@@ -9,7 +10,6 @@ from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
 from tests.lab.test_cancelled_migrations import check_unaffected
 from tests.lab.test_machine_actions import do, is_clean, machine, names
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import LiveMigrate
 
 pytestmark = pytest.mark.lab

@@ -5,14 +5,14 @@ from collections.abc import Callable
 
 import pytest
 
-from clusters.backends.base import Observation
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import Observation
 from clusters.domain.items import Node, Role
 from clusters.domain.states import NodeState, RoleState
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import until
 from tests.lab.test_machine_actions import names
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import LiveMigrate, QuickMigrate
 
 pytestmark = pytest.mark.lab

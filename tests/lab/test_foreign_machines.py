@@ -6,15 +6,15 @@ from itertools import count
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.options import transports
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.options import transports
 from clusters.domain.commands import StartRole
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Phase
 from tests.lab.test_backend import ended, until
 from tests.lab.test_life_of_a_machine import FOLDER, NODES, volumes  # noqa: F401 a fixture
 from tests.lab.test_machine_actions import is_clean
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import CreateMachine, DeleteMachine, MoveStorage, SetMachine, TurnOffMachine
 from vms.domain.items import VirtualMachine
 

@@ -5,13 +5,13 @@ from collections.abc import Iterator
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.domain.states import NodeState, RoleState
 from tests.lab.administrator import Administrator
 from tests.lab.conftest import HOSTS
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_failures import node, observe_until, role, runs_elsewhere
 from tests.lab.test_machine_actions import names
-from vms.backends.libvirt.backend import Libvirt
 
 pytestmark = pytest.mark.lab
 

@@ -7,13 +7,13 @@ from itertools import count
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.domain.commands import Command
 from clusters.domain.operations import Phase
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
 from tests.lab.test_machine_actions import do as done
 from tests.lab.test_machine_actions import is_clean
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import (
     ApplyCheckpoint,
     CreateCheckpoint,

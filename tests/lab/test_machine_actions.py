@@ -5,7 +5,8 @@ from collections.abc import Callable
 
 import pytest
 
-from clusters.backends.base import Observation
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import Observation
 from clusters.domain.commands import Command, MoveRole, StartRole
 from clusters.domain.operations import Phase
 from clusters.domain.states import NodeState
@@ -13,7 +14,6 @@ from tests.lab.cluster.plan import VOLUME
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import (
     LiveMigrate,
     QuickMigrate,

@@ -4,7 +4,8 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from clusters.backends.base import Observation, Refused
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import Observation, Refused
 from clusters.domain.commands import CleanUp, Failback, ManageRole, PauseNode, ResumeNode, StopNode
 from clusters.domain.operations import Phase, Task
 from clusters.domain.states import DrainState
@@ -13,7 +14,6 @@ from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
 from tests.lab.test_machine_actions import do, has_output, machine, names
-from vms.backends.libvirt.backend import Libvirt
 
 pytestmark = [pytest.mark.lab, pytest.mark.timeout(900)]
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.domain.commands import MaintainCluster, ManageRole, SetRole
 from clusters.domain.items import Resource, Role
 from clusters.domain.log import Cause
@@ -9,7 +10,6 @@ from clusters.domain.states import RoleState
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import until
 from tests.lab.test_machine_actions import do
-from vms.backends.libvirt.backend import Libvirt
 
 pytestmark = pytest.mark.lab
 

@@ -4,7 +4,8 @@ from collections.abc import Callable
 
 import pytest
 
-from clusters.backends.base import Observation
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import Observation
 from clusters.domain.commands import (
     CleanUp,
     Failback,
@@ -27,7 +28,6 @@ from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
 from tests.lab.test_machine_actions import do, has_output, is_clean, names
-from vms.backends.libvirt.backend import Libvirt
 
 pytestmark = pytest.mark.lab
 

@@ -5,11 +5,11 @@ from collections.abc import Awaitable, Callable
 
 import pytest
 
-from clusters.backends.base import MAIN_SOURCE, Observation
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import MAIN_SOURCE, Observation
 from clusters.domain.items import Node
 from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import until
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.items import Power, VirtualMachine
 
 pytestmark = pytest.mark.lab

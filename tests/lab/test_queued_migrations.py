@@ -4,7 +4,8 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from clusters.backends.base import Observation
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import Observation
 from clusters.domain.commands import Failback, PauseNode, ResumeNode
 from clusters.domain.items import Role
 from clusters.domain.operations import Phase
@@ -13,7 +14,6 @@ from tests.lab.lab_cluster import Lab
 from tests.lab.test_backend import ended, until
 from tests.lab.test_cancelled_migrations import start_slow_migration
 from tests.lab.test_machine_actions import do, has_output, is_clean, machine, names
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import LiveMigrate
 
 pytestmark = pytest.mark.lab

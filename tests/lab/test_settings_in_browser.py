@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.backends.pacemaker.parsing.document import parse_xml
+from clustermgr.backends.pacemaker.parsing.document import parse_xml
 from tests.lab.administrator import Administrator
 from tests.lab.conftest import owner_node
 from tests.lab.lab_cluster import Lab

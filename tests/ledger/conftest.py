@@ -6,7 +6,7 @@ import pytest
 from django.contrib.auth.models import User
 from pytest_django.fixtures import Settings
 
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain.items import Item, Node, Role
 from clusters.domain.operations import Operation
 from clusters.domain.state import State

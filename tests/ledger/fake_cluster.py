@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from random import Random
 
-from clusters.backends.base import Answer, Observation, Question, Reading, Refused, Unreachable
+from clusters.contract.backend import Answer, Observation, Question, Reading, Refused, Unreachable
 from clusters.domain.commands import Command, MoveRole
 from clusters.domain.items import ClusterInfo, Item, Node, Role
 from clusters.domain.keys import Key

@@ -228,7 +228,7 @@ def test_a_cluster_that_is_added_here_has_a_ledger(admin: Client) -> None:
 def test_invalid_options_are_not_stored(
     admin: Client, settings: Settings, backend: str, options: str, message: str
 ) -> None:
-    settings.BACKEND_FACTORY = "clustermgr.backends.connect"
+    settings.BACKEND_FACTORY = "clustermgr.server.backend_table.connect"
     inline = {f"grants-{name}": "0" for name in ("TOTAL_FORMS", "INITIAL_FORMS")}
     fields = {"slug": "new", "name": "New", "backend": backend, "options": options, "time_zone": "UTC"}
     page = admin.post("/admin/clusters/cluster/add/", {**fields, **inline}).content.decode()

@@ -26,14 +26,15 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 from pytest_django.fixtures import Settings
 
-from clustermgr.backups import occupancy, postgresql, sqlite
+from clustermgr.auditlog.services import sealing
+from clustermgr.server.backups import occupancy, postgresql, sqlite
+from clustermgr.walls.models import Screen, Wall
+from clustermgr.walls.services import screens
 from clusters.access import tokens
-from clusters.audit import sealing
-from clusters.ledger import database_threads
+from clusters.ledger.database import threads as database_threads
 from clusters.live import frames
-from clusters.models import AuditChain, AuditEntry, Cluster, Ledger, Screen, Wall
+from clusters.models import AuditChain, AuditEntry, Cluster, Ledger
 from clusters.operations import services
-from clusters.walls import screens
 from tests.audit.stored import write
 
 pytestmark = pytest.mark.django_db(transaction=True)

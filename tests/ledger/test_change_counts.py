@@ -9,7 +9,7 @@ from django.db.models import Sum
 from django.test.utils import CaptureQueriesContext
 
 from clusters.domain.states import NodeState
-from clusters.domain.timebar.counts import STORED_SECONDS, Weight
+from clusters.domain.times.timebar.counts import STORED_SECONDS, Weight
 from clusters.ledger import change_counts, ledger
 from clusters.models import Change, ChangeCount
 from clusters.operations import retention

@@ -8,8 +8,9 @@ from datetime import datetime
 import pytest
 from asgiref.sync import async_to_sync
 
-from clusters.backends.base import Observation, Source
-from clusters.backends.simulator.backend import Simulator
+from clustermgr.backends.simulator.backend import Simulator
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clusters.contract.backend import Observation, Source
 from clusters.domain.items import ClusterInfo
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -19,7 +20,6 @@ from clusters.presenters.lists.summary import contact_of
 from tests.backends.simulator.memory_store import MemoryStore, WallClock
 from tests.backends.simulator.random_commands import cluster as build
 from tests.ledger.conftest import N1, NOON, LedgerWriter, after
-from vms.backends.simulated import VIRTUAL_MACHINES
 
 STOPPED_S = 47 * 60
 

@@ -8,7 +8,7 @@ import pytest
 from django.core.management import call_command
 from django.db import transaction
 
-from clusters.backends.base import Observation, Source
+from clusters.contract.backend import Observation, Source
 from clusters.domain.commands import MoveRole
 from clusters.domain.items import Limits, Role
 from clusters.domain.keys import Key

@@ -11,13 +11,13 @@ import pytest
 from channels.db import database_sync_to_async as in_thread
 from django.contrib.auth.models import User
 
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain.commands import Command, MoveRole, PauseNode, ShutDownNode
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase, Status
 from clusters.domain.state import State
 from clusters.ledger import lease, ledger, notify, snapshots
-from clusters.ledger.deferred_writes import DeferredWrites
+from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Claim, Cluster, Ledger, Operation, Source, Transition
 from clusters.operations import services

@@ -6,7 +6,7 @@ import threading
 import pytest
 from django.db import DatabaseError, connection
 
-from clusters.ledger.database_threads import in_database_thread
+from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Cluster
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -3,11 +3,11 @@
 import pytest
 from django.db import DatabaseError
 
-from clusters.backends.base import Observation, Source
+from clusters.contract.backend import Observation, Source
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.ledger import sources
-from clusters.ledger.deferred_writes import DeferredWrites
+from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.models import Source as StoredSource
 from tests.ledger.conftest import N1, NOON, LedgerWriter, after
 

@@ -7,7 +7,8 @@ from django.utils import timezone
 
 from clusters.domain.keys import Key
 from clusters.domain.operations import Status
-from clusters.ledger import readings, recorder
+from clusters.ledger.readings import recorder
+from clusters.ledger.readings import stored as readings
 from clusters.ledger.simulator_store import CHECKPOINT
 from clusters.models import Blob, Cluster, Ledger, LogEntry, Operation, Transition
 

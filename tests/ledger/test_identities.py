@@ -9,21 +9,22 @@ from asgiref.sync import async_to_sync
 from django.apps import apps
 from django.utils import timezone
 
+from clustermgr.approvals.services import deciding
+from clustermgr.approvals.words.titles import outcome_mark
 from clusters.access import permissions
-from clusters.approvals import deciding
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain import operations, protections
-from clusters.domain.approvals import Outcome
 from clusters.domain.commands import CreateRole, RemoveRole, SetResource, SetRole
-from clusters.domain.comparison.differences import with_replaced
 from clusters.domain.items import ClusterInfo, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.operations import Status
+from clusters.domain.requests.approvals import Outcome
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.times.comparison.differences import with_replaced
+from clusters.domain.values.traits import Trait
 from clusters.ledger import identities, ledger, snapshots
-from clusters.ledger.last_changes import Span, origins
+from clusters.ledger.past.last_changes import Span, origins
 from clusters.models import (
     Approval,
     ApprovalRule,
@@ -37,7 +38,6 @@ from clusters.models import (
 )
 from clusters.operations import approvals, protecting, repeating, services, undoing
 from clusters.operations.controller import Controller
-from clusters.presenters.words.approvals import outcome_mark
 from tests.ledger.conftest import N1, N2, NOON, after
 from tests.ledger.fake_cluster import FakeBackend, FakeCluster
 from vms.domain.commands import DeleteMachine, RemoveMachine

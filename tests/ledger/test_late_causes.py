@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain import log
 from clusters.domain.items import key_of
 from clusters.domain.messages import say

@@ -8,21 +8,22 @@ import pytest
 from channels.db import database_sync_to_async as in_thread
 from django.utils import timezone
 
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.failover import Failover, FailoverMove
+from clustermgr.maintenance.domain.validation.run import Validation
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching, validation
 from clusters.domain import codec
 from clusters.domain.commands import MoveRole, PauseNode
-from clusters.domain.delays import MAX_DELAY
 from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.operations import Status
-from clusters.domain.patching.run import NodeWork, Run
-from clusters.domain.traits import Trait
-from clusters.domain.validation.definition import Result
-from clusters.domain.validation.failover import Failover, FailoverMove
-from clusters.domain.validation.run import Validation
+from clusters.domain.values.delays import MAX_DELAY
+from clusters.domain.values.traits import Trait
 from clusters.ledger import interruptions, processes
 from clusters.ledger.journal_store import JournalStore
-from clusters.models import Claim, Ledger, Operation, PatchingRun
+from clusters.models import Claim, Ledger, Operation
 from clusters.operations import services
-from clusters.runs import patching, validation
 from tests.ledger.conftest import NOON
 from tests.ledger.test_controller import ControlledCluster
 

@@ -11,7 +11,7 @@ from django.db.models import JSONField
 
 from clusters.domain.messages import Message, say
 from clusters.ledger import mapping
-from clusters.ledger.upsert import VALUES_PER_STATEMENT, upsert
+from clusters.ledger.database.upsert import VALUES_PER_STATEMENT, upsert
 from clusters.models import Cluster
 
 MOMENT = datetime(2026, 3, 1, 12, 0, 0, 123456, tzinfo=UTC)

@@ -5,9 +5,9 @@ from importlib import import_module
 import pytest
 from django.apps import apps
 
-from clusters.backends.pacemaker.state.nodes import TRAITS
+from clustermgr.backends.pacemaker.state.nodes import TRAITS
 from clusters.domain.items import ClusterInfo
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.ledger import snapshots
 from clusters.models import Cluster
 from tests.live.ledger_writer import LedgerWriter

@@ -8,11 +8,11 @@ import pytest
 from channels.db import database_sync_to_async as in_thread
 from django.contrib.auth.models import User
 
-from clusters.backends.base import Answer, Question, Unreachable
+from clusters.contract.backend import Answer, Question, Unreachable
 from clusters.domain.commands import Command, PauseNode, StopRole
 from clusters.domain.forecast import RoleEffect
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.next_loss import PENDING, UNKNOWN
+from clusters.domain.requests.next_loss import PENDING, UNKNOWN
 from clusters.domain.state import State
 from clusters.models import Cluster, Inquiry
 from clusters.operations import inquiries

@@ -7,16 +7,17 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from clusters.backends.base import Observation, Reading
+from clusters.contract.backend import Observation, Reading
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.ledger import ledger, readings
-from clusters.ledger.deferred_writes import DeferredWrites
-from clusters.ledger.reading_rows import UNKNOWN
-from clusters.ledger.readings import Recent
-from clusters.ledger.recorder import Recorder
-from clusters.ledger.spans import DAY, HOUR, WEEK, Span
+from clusters.ledger import ledger
+from clusters.ledger.database.deferred_writes import DeferredWrites
+from clusters.ledger.readings import stored as readings
+from clusters.ledger.readings.recorder import Recorder
+from clusters.ledger.readings.rows import UNKNOWN
+from clusters.ledger.readings.spans import DAY, HOUR, WEEK, Span
+from clusters.ledger.readings.stored import Recent
 from clusters.models import Gauge, Ledger, Sample
 from tests.ledger.conftest import N1, N2, NOON, WEB, LedgerWriter, after
 from tests.ledger.test_controller import ControlledCluster, controlled  # noqa: F401 (a fixture)

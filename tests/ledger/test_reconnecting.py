@@ -8,8 +8,9 @@ from unittest.mock import Mock
 import pytest
 from django.db import OperationalError
 
-from clusters.alerts import token_reminders
-from clusters.ledger import database_threads, notify
+from clustermgr.alerts.worker import token_reminders
+from clusters.ledger import notify
+from clusters.ledger.database import threads as database_threads
 
 PATIENCE_SECONDS = 120
 

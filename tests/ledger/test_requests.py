@@ -6,7 +6,7 @@ from pytest_django import DjangoCaptureOnCommitCallbacks
 
 from clusters.access import selectors
 from clusters.access.permissions import Denied, audience
-from clusters.backends.base import Observation, Source
+from clusters.contract.backend import Observation, Source
 from clusters.domain.commands import MoveRole, PauseNode, SetClock, StopRole
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say

@@ -13,36 +13,25 @@ from django.core.management.base import CommandError
 from django.db import connection
 from django.utils import timezone
 
-from clustermgr.backups import postgresql, rules
+from clustermgr.accounts.models import OpenIdLinkRequest, OpenIdProvider
+from clustermgr.accounts.services.factors import recovery
+from clustermgr.alerts.models import AlertAddress, AlertMessage, Silence
+from clustermgr.alerts.services import outbox
+from clustermgr.connections.models import SelfTestRun
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.validation.failover import Failover, FailoverMove
+from clustermgr.maintenance.domain.validation.run import Validation
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.services import patching, validation
+from clustermgr.server.backups import postgresql, rules
+from clustermgr.walls.models import PairingCode, Screen, Wall
+from clustermgr.walls.services import screens
 from clusters.access import token_lists, tokens
-from clusters.alerts import outbox
-from clusters.domain.approvals import Outcome
 from clusters.domain.commands import MoveRole
 from clusters.domain.operations import Status
-from clusters.domain.patching.run import NodeWork, Run
-from clusters.domain.validation.failover import Failover, FailoverMove
-from clusters.domain.validation.run import Validation
-from clusters.models import (
-    AlertAddress,
-    AlertMessage,
-    Approval,
-    Blob,
-    Claim,
-    OpenIdLinkRequest,
-    OpenIdProvider,
-    Operation,
-    PairingCode,
-    PatchingRun,
-    Screen,
-    SelfTestRun,
-    Silence,
-    ValidationRun,
-    Wall,
-)
+from clusters.domain.requests.approvals import Outcome
+from clusters.models import Approval, Blob, Claim, Operation
 from clusters.operations import approvals, services
-from clusters.people.factors import recovery
-from clusters.runs import patching, validation
-from clusters.walls import screens
 from tests.ledger.test_backup import manage, no_old_connections, recorded_migrations, renew_threads
 from tests.ledger.test_controller import ControlledCluster
 from vms.models import ScreenTicket
@@ -56,7 +45,7 @@ HOUR = timedelta(hours=1)
 def test_every_table_has_one_rule_for_a_restore():
     kept = [f"{group.app}.{name}" for group in rules.KEPT for name in group.names.split()]
     tables = [model._meta.label for model in apps.get_models(include_auto_created=True) if not model._meta.proxy]
-    assert Counter([*rules.CHANGED, *rules.DELETED, *kept]) == Counter(tables), "see clustermgr/backups/rules.py"
+    assert Counter([*rules.CHANGED, *rules.DELETED, *kept]) == Counter(tables), "see clustermgr/server/backups/rules.py"
 
 
 def lose_database():

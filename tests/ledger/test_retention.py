@@ -10,7 +10,8 @@ import pytest
 from django.conf import settings
 from django.db import connection
 
-from clusters.models import Change, Ledger, Node, PatchingRun
+from clustermgr.maintenance.models import PatchingRun
+from clusters.models import Change, Ledger, Node
 from clusters.operations import retention
 from tests.ledger.conftest import N1, N2, NOON, LedgerWriter, after
 

@@ -9,7 +9,7 @@ from django.db import connection, transaction
 
 from clusters.access import selectors
 from clusters.access.permissions import audience
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain.commands import StopRole
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Level, LogEntry, Transition

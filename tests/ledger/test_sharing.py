@@ -6,8 +6,9 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from clustermgr.maintenance.models import PatchingRun
 from clusters.ledger import processes
-from clusters.models import Cluster, PatchingRun, Process
+from clusters.models import Cluster, Process
 from clusters.operations import sharing
 from clusters.operations.sharing import Holder, Sharing
 

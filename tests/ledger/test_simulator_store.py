@@ -9,7 +9,7 @@ from clusters.domain import codec
 from clusters.domain.commands import SetRole
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.ledger import processes, sources
-from clusters.ledger.deferred_writes import DeferredWrites
+from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.ledger.simulator_store import SimulatorStore
 from clusters.models import Ledger, Operation
 from clusters.operations import services

@@ -4,10 +4,10 @@ import asyncio
 
 import pytest
 
-from clusters.alerts import worker
-from clusters.alerts.delivery import Delivery
-from clusters.alerts.worker import AlertWorker
-from clusters.ledger.cancellation import kept_cancellation
+from clustermgr.alerts.services.delivery import Delivery
+from clustermgr.alerts.worker import alerts as worker
+from clustermgr.alerts.worker.alerts import AlertWorker
+from clusters.ledger.database.cancellation import kept_cancellation
 from clusters.operations.supervisor import Supervisor
 
 pytestmark = pytest.mark.django_db(transaction=True)

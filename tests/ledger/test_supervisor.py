@@ -16,7 +16,7 @@ from django.db import OperationalError
 from django.utils import timezone
 from pytest_django.fixtures import Settings
 
-from clusters.backends.base import Answer, Backend, Observation, Question
+from clusters.contract.backend import Answer, Backend, Observation, Question
 from clusters.domain.commands import Command, MoveRole
 from clusters.domain.operations import OPEN, Status
 from clusters.ledger import lease, ledger, notify, processes

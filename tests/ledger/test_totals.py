@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.contrib.auth.models import User
 
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain.commands import StopRole
 from clusters.domain.keys import Key
 from clusters.domain.log import Level, LogEntry

@@ -10,7 +10,7 @@ from django.db.models.functions import Concat
 from clusters.domain.items import Item, Role, key_of
 from clusters.domain.keys import Key
 from clusters.ledger import mapping, masked_numbers
-from clusters.ledger.upsert import upsert
+from clusters.ledger.database.upsert import upsert
 from clusters.models import Cluster, Ledger, LogEntry
 
 

@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from clustermgr.middleware import admission
+from clustermgr.server.middleware import admission
 
 
 async def settle() -> None:

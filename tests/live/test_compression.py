@@ -6,7 +6,7 @@ from websockets.frames import Frame, Opcode
 from websockets.sync.client import connect
 
 from benchmarks.sockets import live_address
-from clustermgr.server.websocket_messages import MIN_COMPRESSED_CHARACTERS, encode, encode_compressed
+from clustermgr.server.web_server.websocket_messages import MIN_COMPRESSED_CHARACTERS, encode, encode_compressed
 
 PATIENCE_SECONDS = 120
 ROW = '<div class="row">Büro & Lager 漢 {}</div>'

@@ -7,13 +7,13 @@ from django.contrib.auth.models import User
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
+from clustermgr.walls.live import view_of_wall
+from clustermgr.walls.models import Wall
 from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.states import NodeState
 from clusters.ledger import positions
 from clusters.live import list_window, page_views, updates
 from clusters.live.updates import Resync
-from clusters.live.wall_view import view_of_wall
-from clusters.models import Wall
 from tests.live.ledger_writer import LedgerWriter, key, role
 from tests.live.page_updates import page_of, update_page
 from tests.live.simulated_browser import Browser

@@ -4,7 +4,7 @@ import pytest
 from channels.testing import HttpCommunicator
 
 from clustermgr.asgi import application
-from clustermgr.middleware.probes import AnsweredProbes
+from clustermgr.server.middleware.probes import AnsweredProbes
 from tests.live.socket_messages import PATIENCE_SECONDS
 
 

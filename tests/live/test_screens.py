@@ -10,10 +10,11 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django.fixtures import Settings
 
+from clustermgr.alerts.models import Silence
+from clustermgr.walls.models import Screen, Wall
+from clustermgr.walls.services import pairing, screens, settings
 from clusters.ledger import notify
 from clusters.live import consumers
-from clusters.models import Screen, Silence, Wall
-from clusters.walls import pairing, screens, settings
 from tests.live.ledger_writer import LedgerWriter, role
 from tests.live.simulated_browser import Browser
 from tests.live.test_sockets import PATIENCE_SECONDS, Connect, closed, connect, next_message

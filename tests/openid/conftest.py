@@ -3,8 +3,9 @@ from django.contrib.auth.models import Group, User
 from django.core.cache import cache
 from django.test import Client
 
-from clusters.models import DirectoryGroup, OpenIdProvider
-from clusters.people.openid import provider_secrets
+from clustermgr.accounts.models import OpenIdProvider
+from clustermgr.accounts.services.openid import provider_secrets
+from clusters.models import DirectoryGroup
 from tests.openid.signer import CLIENT_ID, ISSUER, SECRET, Signer
 
 

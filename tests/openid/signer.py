@@ -14,7 +14,7 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from django.test import Client
 from django.urls import reverse
 
-from clusters.domain.openid_claims import SIGN_OUT_EVENT
+from clustermgr.accounts.domain.openid_claims import SIGN_OUT_EVENT
 
 ISSUER, CLIENT_ID, SECRET = "https://login.example.org", "console", "secret: of+the tests"
 BASIC = "Basic " + base64.b64encode(b"console:secret%3A%20of%2Bthe%20tests").decode()

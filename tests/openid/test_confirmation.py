@@ -7,9 +7,9 @@ from django.contrib.auth import SESSION_KEY
 from django.test import Client
 from django.urls import reverse
 
-from clusters.domain.openid_claims import Problem
+from clustermgr.accounts.domain.openid_claims import Problem
+from clustermgr.accounts.services.openid.sentences import SENTENCES
 from clusters.models import ApiToken, AuditEntry
-from clusters.people.openid.sentences import SENTENCES
 
 CONFIRM = "/accounts/openid/confirm/"
 TOKEN = {"name": "script", "scope": "read", "days": 1, "all_clusters": "yes", "password": "anything"}

@@ -3,9 +3,10 @@
 import pytest
 from django.contrib.auth.models import Group, User
 
-from clusters.domain.patching.waiting import waiting_run
-from clusters.models import GroupGrant, Operation, PatchingRun
-from clusters.runs import patching
+from clustermgr.maintenance.domain.patching.waiting import waiting_run
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching
+from clusters.models import GroupGrant, Operation
 from tests.api.api_client import ApiClient
 from tests.openid.test_renewal import renew_after
 from tests.web.conftest import cluster, pretend

@@ -10,10 +10,12 @@ from django.contrib.sessions.models import Session
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.accounts.models import OpenIdRenewal
+from clustermgr.accounts.services.openid import renewal
+from clustermgr.maintenance.models import PatchingRun
 from clusters.access import tokens
-from clusters.models import DirectoryGroup, OpenIdRenewal, PatchingRun, Secret
+from clusters.models import DirectoryGroup, Secret
 from clusters.operations import services
-from clusters.people.openid import renewal
 
 
 class Access:

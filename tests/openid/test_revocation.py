@@ -10,8 +10,9 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import OpenIdProvider, OpenIdRevocation, Secret
-from clusters.people.openid import provider_secrets, renewal, revocation
+from clustermgr.accounts.models import OpenIdProvider, OpenIdRevocation
+from clustermgr.accounts.services.openid import provider_secrets, renewal, revocation
+from clusters.models import Secret
 from tests.openid.signer import CLIENT_ID, ISSUER, SECRET
 
 CONFIRM = "/accounts/openid/confirm/"

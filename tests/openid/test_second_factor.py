@@ -9,9 +9,10 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.accounts.domain.factor_rule import RequiredFor
+from clustermgr.accounts.models import FactorNotice, FactorRule, OpenIdProvider
 from clusters.access import signin
-from clusters.domain.factor_rule import RequiredFor
-from clusters.models import ApiToken, FactorNotice, FactorRule, Grant, GroupGrant, OpenIdProvider
+from clusters.models import ApiToken, Grant, GroupGrant
 from tests.factors.steps import WITH_PASSKEYS, Device, code, create_token, give_app, make_old, set_up_app
 from tests.openid.signer import CLIENT_ID, ISSUER
 

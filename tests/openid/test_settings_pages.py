@@ -10,10 +10,11 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.accounts.models import OpenIdLinkRequest, OpenIdProvider
+from clustermgr.accounts.services.openid import provider_secrets
+from clustermgr.accounts.views.openid.urls import urlpatterns
 from clusters.access.signin import PROVED_AT
-from clusters.models import AuditEntry, CompanyAccount, DirectoryGroup, OpenIdLinkRequest, OpenIdProvider, Secret
-from clusters.people.openid import provider_secrets
-from clusters.views.openid.urls import urlpatterns
+from clusters.models import AuditEntry, CompanyAccount, DirectoryGroup, Secret
 from tests.openid.signer import CLIENT_ID, ISSUER, SECRET
 
 SETTINGS = {

@@ -11,10 +11,11 @@ from django.test import Client
 from django.urls import get_resolver, reverse
 from django.utils.html import escape
 
-from clusters.domain.openid_claims import Problem, groups_of, has_second_factor
-from clusters.models import AuditEntry, DirectoryGroup, OpenIdProvider
-from clusters.people.openid import attempts, provider_secrets
-from clusters.people.openid.sentences import SENTENCES
+from clustermgr.accounts.domain.openid_claims import Problem, groups_of, has_second_factor
+from clustermgr.accounts.models import OpenIdProvider
+from clustermgr.accounts.services.openid import attempts, provider_secrets
+from clustermgr.accounts.services.openid.sentences import SENTENCES
+from clusters.models import AuditEntry, DirectoryGroup
 from tests.openid.signer import CLIENT_ID, ISSUER, SECRET
 
 

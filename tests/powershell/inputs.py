@@ -7,11 +7,11 @@ from xml.etree import ElementTree
 
 from pypsrp.serializer import Serializer
 
-from clusters.backends.windows.endpoint.files import Endpoint, write_endpoint
-from clusters.backends.windows.reads import Part, Read, Step
-from clusters.backends.windows.remoting.parameters import sendable
-from clusters.backends.windows.remoting.runspace import LOADER, MODULE
-from clusters.backends.windows.remoting.session import SIGN_OF_LIFE
+from clustermgr.backends.windows.endpoint.files import Endpoint, write_endpoint
+from clustermgr.backends.windows.reads import Part, Read, Step
+from clustermgr.backends.windows.remoting.parameters import sendable
+from clustermgr.backends.windows.remoting.runspace import LOADER, MODULE
+from clustermgr.backends.windows.remoting.session import SIGN_OF_LIFE
 
 READERS = r"CONTOSO\Console readers"
 ENDPOINTS = {

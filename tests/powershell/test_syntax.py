@@ -8,8 +8,8 @@ import pytest
 import tree_sitter_powershell
 from tree_sitter import Language, Node, Parser
 
-from clusters.backends.windows.endpoint.files import Endpoint, write_endpoint
-from clusters.backends.windows.endpoint.roles import SCRIPTS
+from clustermgr.backends.windows.endpoint.files import Endpoint, write_endpoint
+from clustermgr.backends.windows.endpoint.roles import SCRIPTS
 from tests.source_code import ROOT
 
 CLIENT = sorted((ROOT / "clients" / "powershell" / "ClusterConsole").iterdir())

@@ -7,11 +7,13 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
+from clustermgr.alerts.models import AlertAddress
+from clustermgr.alerts.services import addresses, signing
+from clustermgr.alerts.services.address_formats import Parsed
+from clustermgr.alerts.services.channels import SERVICES
+from clustermgr.walls.models import Wall
 from clusters.access import tokens
-from clusters.alerts import addresses, signing
-from clusters.alerts.address_formats import Parsed
-from clusters.alerts.channels import SERVICES
-from clusters.models import AlertAddress, ApprovalRule, Cluster, Grant, Wall
+from clusters.models import ApprovalRule, Cluster, Grant
 from clusters.operations.services import add_cluster
 from vms.screens import tickets
 

@@ -10,17 +10,17 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from clustermgr import recordings, setups
-from clustermgr.backends import SimulatorStorage, create_simulator
-from clusters.backends.simulator.backend import Simulator
+from clustermgr.backends.simulator.backend import Simulator
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.rehearsals.models import Recording
+from clustermgr.rehearsals.worker import recordings as recording_worker
+from clustermgr.server.backend_table import SimulatorStorage, create_simulator, recordings, setups
 from clusters.domain.commands import Command
 from clusters.ledger import lease, snapshots
 from clusters.ledger.simulator_store import SimulatorStore
-from clusters.models import Cluster, Recording
+from clusters.models import Cluster
 from clusters.operations import services
 from clusters.operations.controller import Controller
-from clusters.rehearsals import recording_worker
-from vms.backends.simulated import VIRTUAL_MACHINES
 
 SETUP = """cluster profile=2025 nodes=3 witness=share name=Lab
 csv vol1 on=N3

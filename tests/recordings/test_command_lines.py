@@ -2,16 +2,16 @@
 
 import pytest
 
-from clustermgr.backends.real import COMMANDS
-from clustermgr.setups import engine_from_setup
-from clusters.backends.simulator.recordings.command_lines import line_for
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.scenario.command_lines import WRITERS
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.recordings.command_lines import line_for
+from clustermgr.server.backend_table.real import COMMANDS
+from clustermgr.server.backend_table.setups import engine_from_setup
 from clusters.domain import commands as cluster
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.states import RoleType
 from tests.recordings.conftest import SETUP
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.command_lines import WRITERS
-from vms.backends.simulated.scenario import VOCABULARY
 from vms.domain import commands as vm
 from vms.domain.hardware import NetworkAdapter, NewDisk
 from vms.domain.items import OfflineAction

@@ -8,15 +8,15 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.backends.base import MAIN_SOURCE, Observation, Source
+from clustermgr.rehearsals.domain.comparison import by_key
+from clustermgr.rehearsals.domain.results import Obstacle, Verdict
+from clustermgr.rehearsals.services.copies import create_copy
+from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.commands import InjectFault
-from clusters.domain.drills.comparison import by_key
-from clusters.domain.drills.results import Obstacle, Verdict
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Resource
 from clusters.ledger import snapshots
 from clusters.operations import services
-from clusters.rehearsals.copies import create_copy
 from tests.backends.pacemaker import recordings
 from tests.backends.simulator.setups.test_same_state import windows
 from tests.copies.originals import OPTIONS, commit

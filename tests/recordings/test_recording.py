@@ -8,13 +8,14 @@ from django.core.management import call_command
 from django.test import Client
 from django.utils import timezone
 
-from clustermgr.backends import run_scenario
+from clustermgr.rehearsals.models import Recording
+from clustermgr.rehearsals.worker import recordings
+from clustermgr.server.backend_table import run_scenario
 from clusters.domain.commands import ClearFault, InjectFault, PauseNode, SetClock, SetResource, StopRole
 from clusters.domain.faults import Fault, FaultType
-from clusters.models import AuditEntry, Grant, Operation, Recording
+from clusters.models import AuditEntry, Grant, Operation
 from clusters.operations import inquiries, services
 from clusters.operations.planner import Planner
-from clusters.rehearsals import recording_worker
 from tests.recordings.conftest import work
 from vms.domain.commands import CreateMachine, LiveMigrate
 
@@ -132,7 +133,7 @@ def test_a_failed_job_is_shown_and_can_be_tried_again(lab, monkeypatch):
     lab.switch("on")
     lab.do(CUT)
     with monkeypatch.context() as patch:
-        patch.setattr(recording_worker, "_recorded", None)
+        patch.setattr(recordings, "_recorded", None)
         row = lab.stop()
     assert "The calculation has failed" in lab.page(row)
     assert not work()

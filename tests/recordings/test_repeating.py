@@ -5,16 +5,17 @@ import asyncio
 import pytest
 from django.utils import timezone
 
-from clustermgr.backends import run_scenario
+from clustermgr.rehearsals.models import Recording
+from clustermgr.rehearsals.services.copies import create_copy
+from clustermgr.rehearsals.worker import recordings
+from clustermgr.server.backend_table import run_scenario
 from clusters.domain import codec
 from clusters.domain.commands import ClearFault, InjectFault, PauseNode, SetNode, SetResource, SetWitness, StopRole
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.messages import say
-from clusters.ledger.database_threads import in_database_thread
-from clusters.models import Grant, Recording, Source
+from clusters.ledger.database.threads import in_database_thread
+from clusters.models import Grant, Source
 from clusters.operations import services
-from clusters.rehearsals import recording_worker
-from clusters.rehearsals.copies import create_copy
 from tests.copies.originals import user_of
 from tests.recordings.conftest import Rig, work
 from vms.domain.commands import DeleteMachine, LiveMigrate
@@ -107,7 +108,7 @@ def test_deleting_a_recording_ends_its_calculation(lab, monkeypatch):
         await asyncio.Event().wait()
 
     lab.post(rehearse(lab), "repeat")
-    monkeypatch.setattr(recording_worker, "call_with_low_priority", delete_and_wait)
-    monkeypatch.setattr(recording_worker, "RENEW_SECONDS", 0.05)
+    monkeypatch.setattr(recordings, "call_with_low_priority", delete_and_wait)
+    monkeypatch.setattr(recordings, "RENEW_SECONDS", 0.05)
     assert work()
     assert not Recording.objects.exists()

@@ -5,15 +5,15 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.backends.simulator.drills import series
+from clustermgr.backends.simulator.machines import samples
+from clustermgr.backends.simulator.machines.rehearsals import MACHINES
+from clustermgr.backends.simulator.rehearsals import series
+from clustermgr.rehearsals.domain.comparison import by_key
+from clustermgr.rehearsals.domain.results import Change, Obstacle, Verdict
 from clusters.domain import codec
 from clusters.domain.affinity import AffinityRule, Strength
-from clusters.domain.drills.comparison import by_key
-from clusters.domain.drills.results import Change, Obstacle, Verdict
 from clusters.domain.items import Disk, Node, Resource, Role, key_of
 from clusters.domain.states import Priority
-from vms.backends.simulated import samples
-from vms.backends.simulated.drills import MACHINES
 
 AT = datetime(2026, 12, 1, tzinfo=UTC)
 

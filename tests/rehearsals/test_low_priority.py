@@ -7,8 +7,8 @@ from itertools import count
 
 import pytest
 
-from clusters.rehearsals import low_priority
-from clusters.rehearsals.low_priority import ProcessFailed, call_with_low_priority, report_progress
+from clustermgr.rehearsals.services import low_priority
+from clustermgr.rehearsals.services.low_priority import ProcessFailed, call_with_low_priority, report_progress
 
 
 def report_and_wait():

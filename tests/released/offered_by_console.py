@@ -6,18 +6,18 @@ import tomllib
 
 from django.urls import get_resolver
 
-from clustermgr.api.schema import schema_text
-from clustermgr.metrics import definitions
-from clusters.alerts.channels import SERVICES
+from clustermgr.alerts.services.channels import SERVICES
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.maintenance.presenters.patching.report import report_lines
+from clustermgr.maintenance.presenters.validation.lines import report_sheet
+from clustermgr.server.api.schema import schema_text
+from clustermgr.server.metrics import definitions
 from clusters.domain.actions.registry import ACTIONS
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
-from clusters.presenters.pages.patching_report import report_lines
-from clusters.presenters.pages.validation_lines import report_sheet
 from clusters.presenters.sheets import sheets
 from tests.released import test_names as names
 from tests.source_code import PRODUCT, ROOT
-from vms.backends.simulated.scenario import VOCABULARY
 
 OF = " | "
 """Between an address or a command, and one of its parts."""

@@ -7,19 +7,19 @@ import pytest
 from django.core.management import get_commands, load_command_class
 from django.urls import get_resolver
 
-from clusters.backends.simulator.scenario import expecting
-from clusters.backends.simulator.scenario.cluster_verbs import CLUSTER
-from clusters.backends.simulator.scenario.forms import ANYTHING
-from clusters.backends.simulator.scenario.runner import OF_CLUSTER, WAITING
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario import expecting
+from clustermgr.backends.simulator.scenario.cluster_verbs import CLUSTER
+from clustermgr.backends.simulator.scenario.forms import ANYTHING
+from clustermgr.backends.simulator.scenario.runner import OF_CLUSTER, WAITING
 from clusters.domain.faults import FaultType
-from clusters.domain.profiles import PROFILES
+from clusters.domain.versions.profiles import PROFILES
 from clusters.models import Cluster
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.sheets import sheets
 from tests.source_code import ROOT
 from tests.test_docs import environment
-from vms.backends.simulated.scenario import VOCABULARY
 
 RELEASED = json.loads((ROOT / "tests/released/f341888.json").read_text(encoding="utf-8"))
 

@@ -13,8 +13,8 @@ from typing import get_args, get_origin, get_type_hints
 
 import pytest
 
-from clusters.backends.simulator.engine import checkpoint
-from clusters.backends.windows.acting.journal import Journal
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.windows.acting.journal import Journal
 from clusters.domain import codec
 from tests.source_code import PRODUCT, ROOT, modules
 

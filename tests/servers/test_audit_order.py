@@ -7,9 +7,9 @@ import pytest
 from django.db import connection, transaction
 from django.utils import timezone
 
-from clusters.audit import checking, sealing
+from clustermgr.auditlog.services import checking, sealing
 from clusters.audit.recording import record
-from clusters.domain.audit_events import AuditEvent
+from clusters.domain.audit.events import AuditEvent
 from clusters.models import AuditEntry
 from tests.audit.stored import write
 

@@ -9,7 +9,7 @@ import pytest
 pytestmark = pytest.mark.servers
 
 NAMES = "print(Cluster.objects.filter(name__startswith='Same').count())"
-REMOVE = """from clusters.connecting.registration import remove
+REMOVE = """from clustermgr.connections.services.registration import remove
 for copy in Cluster.objects.filter(name__startswith='Same'): remove(copy)"""
 
 

@@ -4,10 +4,10 @@ import asyncio
 
 import pytest
 
-from clusters.backends.windows.options import parse_options
-from clusters.backends.windows.remoting.account import Account, is_kerberos_installed
-from clusters.backends.windows.remoting.errors import Lost, WrongPassword
-from clusters.backends.windows.remoting.session import short_session
+from clustermgr.backends.windows.options import parse_options
+from clustermgr.backends.windows.remoting.account import Account, is_kerberos_installed
+from clustermgr.backends.windows.remoting.errors import Lost, WrongPassword
+from clustermgr.backends.windows.remoting.session import short_session
 from tests.winlab.kdc import PROGRAMS, REALM, Kdc
 from tests.winlab.server.server import Server
 

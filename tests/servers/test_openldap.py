@@ -15,11 +15,13 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.accounts.domain.directories import parse_server
+from clustermgr.accounts.models import Directory
+from clustermgr.accounts.services.directory import connection
+from clustermgr.accounts.services.directory.problems import DirectoryError
+from clustermgr.accounts.worker import directory as worker
 from clusters.access import signin, tokens
-from clusters.domain.directories import parse_server
-from clusters.models import AuditEntry, CompanyAccount, Directory, GroupGrant, Secret, WrongTries
-from clusters.people.directory import connection, worker
-from clusters.people.directory.problems import DirectoryError
+from clusters.models import AuditEntry, CompanyAccount, GroupGrant, Secret, WrongTries
 from tests.directories import people, relay
 from tests.directories.openldap import OpenLdap
 from tests.directories.people import LOCAL_PASSWORD, WRONG, attempt, check_everybody, map_group, sign_in, steps, user_of

@@ -5,7 +5,8 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import CompanyAccount, Directory, DirectoryGroup
+from clustermgr.accounts.models import Directory
+from clusters.models import CompanyAccount, DirectoryGroup
 from tests.directories import people
 from tests.directories.openldap import OpenLdap
 from tests.directories.people import attempt, last_refusal, map_group, save_mapping, sign_in

@@ -13,10 +13,9 @@ import pytest
 from cryptography.hazmat.primitives import serialization
 from django.core.management import call_command
 
-from clusters.audit import sealing
-from clusters.domain.audit.formats import link_in
-from clusters.forwarding import connections, delivery
-from clusters.forwarding.forms import ReceiverForm
+from clustermgr.auditlog.domain.formats import link_in
+from clustermgr.auditlog.forms import ReceiverForm
+from clustermgr.auditlog.services import connections, delivery, sealing
 from clusters.models import AuditReceiver
 from tests.audit.stored import write
 from tests.free_ports import free_port

@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from clusters.backends.ssh import sessions
-from clusters.backends.ssh import transport as module
-from clusters.backends.ssh.errors import TimedOut, TooFewSessions, TooMuchOutput
-from clusters.backends.ssh.transport import Finished, Ssh
+from clusters.contract.ssh import sessions
+from clusters.contract.ssh import transport as module
+from clusters.contract.ssh.errors import TimedOut, TooFewSessions, TooMuchOutput
+from clusters.contract.ssh.transport import Finished, Ssh
 from tests.backends.pacemaker.openssh_server import needs_sshd, real_sshd
 
 pytestmark = [pytest.mark.servers, needs_sshd]

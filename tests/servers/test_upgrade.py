@@ -12,7 +12,7 @@ from uuid import uuid4
 import pytest
 from websockets.exceptions import ConnectionClosed
 
-from clustermgr.middleware.versions import OTHER_VERSION
+from clustermgr.server.middleware.versions import OTHER_VERSION
 from tests.console_process import REQUEST_SECONDS, STOP_SECONDS, Console, Visitor
 from tests.processes.waiting import wait_until
 from tests.servers.proxy import HOST, SITE, nginx, printed

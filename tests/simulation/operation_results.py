@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from clusters.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.engine.engine import Engine
 from clusters.domain import commands
 from clusters.domain.commands import Command
 from clusters.domain.items import Node

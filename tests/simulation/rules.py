@@ -6,16 +6,16 @@ can have noticed a failure.
 
 from collections.abc import Iterable, Iterator
 
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.engine.records import Service
-from clusters.backends.simulator.nodes import lost_roles
-from clusters.backends.simulator.nodes.membership import main_side
-from clusters.backends.simulator.quorum.services import is_missing, members
-from clusters.backends.simulator.roles.free_memory import reservations
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.engine.records import Service
+from clustermgr.backends.simulator.nodes import lost_roles
+from clustermgr.backends.simulator.nodes.membership import main_side
+from clustermgr.backends.simulator.quorum.services import is_missing, members
+from clustermgr.backends.simulator.roles.free_memory import reservations
 from clusters.domain.bookings import INACTIVE, Bookings
-from clusters.domain.dependencies import role_state_of
+from clusters.domain.editing.dependencies import role_state_of
 from clusters.domain.items import Node, Resource, Role
-from clusters.domain.placement import node_refusal
+from clusters.domain.placement.choice import node_refusal
 from clusters.domain.states import Priority, ResourceState, RoleState
 from vms.domain.items import Power, VirtualMachine
 

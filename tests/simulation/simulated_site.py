@@ -10,8 +10,9 @@ import pytest
 from django.contrib.auth.models import User
 from django.utils import timezone
 
-from clusters.backends.base import MAIN_SOURCE, Observation, Source
-from clusters.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import samples
+from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.commands import (
     ClearFault,
     Command,
@@ -32,7 +33,6 @@ from clusters.ledger.pace import Pace
 from clusters.models import Cluster, Ledger
 from clusters.operations import services
 from clusters.operations.decisions import advance_all
-from vms.backends.simulated import samples
 from vms.domain.commands import LiveMigrate, TurnOffMachine
 
 EVENING = datetime(2026, 3, 1, 22, 30, tzinfo=UTC)

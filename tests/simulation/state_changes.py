@@ -1,10 +1,10 @@
-"""Checks that nodes, drains, resources and roles change only as the tables of `clusters.domain.lifecycle` allow."""
+"""Checks that nodes, drains, resources and roles change only as the tables of `clusters.domain.observing.lifecycle` allow."""
 
 from collections.abc import Mapping
 from typing import Any
 
-from clusters.domain import lifecycle
 from clusters.domain.items import Item, Node, Resource, Role, key_of
+from clusters.domain.observing import lifecycle
 
 STATE_FIELDS: tuple[tuple[type[Item], str, Mapping[Any, frozenset[Any]]], ...] = (
     (Node, "state", lifecycle.NODE),

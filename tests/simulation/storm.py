@@ -9,22 +9,22 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from clusters.backends.simulator.engine import checkpoint, rest
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.scenario import runner
-from clusters.backends.simulator.scenario.language import Line, parse
-from clusters.domain.changes import apply, diff
+from clustermgr.backends.simulator.engine import checkpoint, rest
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario import runner
+from clustermgr.backends.simulator.scenario.language import Line, parse
 from clusters.domain.commands import Command
 from clusters.domain.items import Item, Resource, Role, key_of
 from clusters.domain.log import Cause, Transition
+from clusters.domain.observing.changes import apply, diff
 from clusters.domain.operations import Phase
 from clusters.domain.state import State
 from tests.simulation import rules
 from tests.simulation.operation_results import contradicts_success
 from tests.simulation.random_scenario import HOUR_MS, RandomScenario
 from tests.simulation.state_changes import illegal_changes
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.scenario import VOCABULARY
 from vms.domain.items import Power
 
 RECOVERY_MS = 4 * 3_600_000  # after that, quarantine and the retry period are over

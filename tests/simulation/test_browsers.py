@@ -8,9 +8,10 @@ from random import Random
 import pytest
 from django.contrib.auth.models import User
 
+from clustermgr.walls.models import Wall
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.states import NodeState
-from clusters.models import Ledger, Wall
+from clusters.models import Ledger
 from tests.live.ledger_writer import LedgerWriter, key, role
 from tests.live.simulated_browser import Browser
 from tests.simulation.open_pages import OpenPage, start_with_empty_caches

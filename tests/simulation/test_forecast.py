@@ -7,14 +7,14 @@ from random import Random
 
 import pytest
 
-from clusters.backends.simulator.engine import checkpoint, rest
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.forecast import MAX_FORECAST_MS, MAX_TIMERS, forecast
-from clusters.domain.claims import drained_node
+from clustermgr.backends.simulator.engine import checkpoint, rest
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.forecast import MAX_FORECAST_MS, MAX_TIMERS, forecast
 from clusters.domain.commands import Command, InjectFault, PauseNode, StopNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.forecast import Forecast, compare
-from clusters.domain.move_methods import methods_of
+from clusters.domain.observing.move_methods import methods_of
+from clusters.domain.requests.claims import drained_node
 from tests.backends.simulator.random_commands import cluster, plan
 
 SEEDS = [*range(10), *(pytest.param(seed, marks=pytest.mark.simulation) for seed in range(10, 60))]

@@ -4,8 +4,8 @@ from random import Random
 
 import pytest
 
-from clusters.domain.changes import diff
 from clusters.domain.items import Disk, Role
+from clusters.domain.observing.changes import diff
 from tests.simulation import storm
 from tests.simulation.random_scenario import RandomScenario, create_scenario
 from vms.domain.items import FileType, StoredFile, UnclusteredMachine, VirtualMachine

@@ -14,9 +14,10 @@ from django.contrib.auth.models import User
 from django.test import Client
 from pytest_django.fixtures import Settings
 
-from clusters.connecting import registration
+from clustermgr.connections.services import registration
+from clustermgr.walls.models import Wall
 from clusters.live import updates
-from clusters.models import Cluster, Grant, Wall
+from clusters.models import Cluster, Grant
 from clusters.operations import retention
 from tests.simulation.open_pages import OpenPage, start_with_empty_caches
 from tests.simulation.simulated_site import SimulatedCluster, Site

@@ -9,7 +9,7 @@ from itertools import combinations, permutations
 
 import pytest
 
-from clustermgr.backends import run_scenario
+from clustermgr.server.backend_table import run_scenario
 from tests.domain.quorum_survival import SURVIVAL, Row
 
 SETUP = "cluster profile={profile} nodes={nodes} witness={witness}\n----\nok\n"

@@ -4,8 +4,8 @@ from random import Random
 
 import pytest
 
-from clusters.domain.changes import diff
 from clusters.domain.items import Disk, Resource, Role
+from clusters.domain.observing.changes import diff
 from clusters.domain.states import DiskUse
 from tests.simulation import storm
 from tests.simulation.random_scenario import RandomScenario, create_scenario

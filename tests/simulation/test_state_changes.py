@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends import run_scenario
-from clusters.backends.simulator.cluster import building
-from clusters.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.cluster import building
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.server.backend_table import run_scenario
 from clusters.domain.items import Item, key_of
 from tests.simulation.state_changes import illegal_changes
 from tests.source_code import ROOT

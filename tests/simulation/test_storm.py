@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from clusters.backends.simulator.engine.world import World
+from clustermgr.backends.simulator.engine.world import World
 from tests.simulation.random_scenario import create_scenario
 from tests.simulation.storm import BrokenRule, replay, run_scenario
 

@@ -6,8 +6,8 @@ import pytest
 from django.db import connections
 from django.utils import timezone
 
-from clustermgr.upgrades import stored_format, watch
-from clustermgr.upgrades.stored_format import Difference
+from clustermgr.server.upgrades import stored_format, watch
+from clustermgr.server.upgrades.stored_format import Difference
 from clusters.models import Process
 
 OWN = frozenset({("clusters", "0001_first"), ("clusters", "0002_second")})

@@ -8,8 +8,8 @@ from django.core.management import CommandError, call_command
 from django.core.management.commands import migrate
 from django.db import OperationalError
 
-from clustermgr.backups import occupancy
-from clustermgr.upgrades import refusals, registry, stored_format
+from clustermgr.server.backups import occupancy
+from clustermgr.server.upgrades import refusals, registry, stored_format
 from clusters.ledger import lease, processes
 from clusters.models import Process
 from clusters.operations import services

@@ -8,11 +8,11 @@ from types import SimpleNamespace
 import pytest
 from django.utils import timezone
 
-from clustermgr.metrics.rendering import render
-from clustermgr.middleware.versions import OTHER_VERSION, SameVersionOnly
-from clustermgr.upgrades import registry, shared_files, stored_format, watch
-from clustermgr.upgrades.stored_format import Difference
-from clustermgr.upgrades.version import own_version
+from clustermgr.server.metrics.rendering import render
+from clustermgr.server.middleware.versions import OTHER_VERSION, SameVersionOnly
+from clustermgr.server.upgrades import registry, shared_files, stored_format, watch
+from clustermgr.server.upgrades.stored_format import Difference
+from clustermgr.server.upgrades.version import own_version
 from clusters.ledger import lease
 from clusters.live.hub import Hub
 from clusters.models import StaticFile

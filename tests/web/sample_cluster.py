@@ -6,7 +6,7 @@ was changed outside the cluster.
 
 from datetime import UTC, datetime, timedelta
 
-from clusters.backends.base import Observation, Source
+from clusters.contract.backend import Observation, Source
 from clusters.domain.items import (
     ClusterInfo,
     Disk,
@@ -34,7 +34,7 @@ from clusters.domain.states import (
     RoleType,
     WitnessKind,
 )
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.ledger import lease, ledger
 from clusters.ledger.pace import Pace
 from clusters.models import Cluster

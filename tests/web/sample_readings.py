@@ -4,10 +4,10 @@ import re
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 
-from clusters.backends.base import Observation, Reading
+from clusters.contract.backend import Observation, Reading
 from clusters.domain.keys import Key
-from clusters.ledger.deferred_writes import DeferredWrites
-from clusters.ledger.recorder import Recorder
+from clusters.ledger.database.deferred_writes import DeferredWrites
+from clusters.ledger.readings.recorder import Recorder
 from clusters.models import Cluster, Ledger
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.readings import Readings, readings

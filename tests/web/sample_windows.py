@@ -8,15 +8,15 @@ from datetime import UTC, datetime
 from enum import Enum
 from uuid import NAMESPACE_OID, uuid5
 
-from clusters.backends.base import Observation, Source
+from clusters.contract.backend import Observation, Source
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.items import ClusterInfo, Disk, GroupSet, Node, Resource, Role
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, ResourceState
-from clusters.domain.traits import Trait
-from clusters.domain.windows_versions import version_of_build
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.windows_versions import version_of_build
 from clusters.ledger import lease, ledger
 from clusters.ledger.pace import Pace
 from clusters.models import Cluster

@@ -175,7 +175,7 @@ def test_an_operation_that_cannot_be_cancelled_has_no_cancel_button(alice: Clien
 def test_the_page_says_if_an_action_affects_only_the_first_matches(
     alice: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("clusters.views.action_menus.MAX_OBJECTS", 4)
+    monkeypatch.setattr("clusters.views.acting.action_menus.MAX_OBJECTS", 4)
     selection = "kind=role&all=1&q=APP-PROD"
     assert "The first 4 of 6" in alice.get(f"/clusters/ams/selection/?{selection}").content.decode()
     assert "the first 4 of 6 objects" in alice.get(f"/clusters/ams/do/set-priority?{selection}").content.decode()

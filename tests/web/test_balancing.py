@@ -10,13 +10,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.backends.base import Reading
+from clusters.contract.backend import Reading
 from clusters.domain.actions.definition import Tier
-from clusters.domain.balancing import recommend
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
-from clusters.domain.profiles import PROFILES
+from clusters.domain.placement.balancing import recommend
 from clusters.domain.state import State
+from clusters.domain.versions.profiles import PROFILES
 from clusters.models import Operation
 from tests.web import sample_cluster
 from tests.web.test_readings import SampleReadings

@@ -34,15 +34,15 @@ PAGE_MODULES = (
     "vms.views",
 )
 SUPERUSER_MODULES = tuple(f"clusters.views.{page}" for page in ("adding", "alerts", "connection", "self_test", "walls"))
-SUPERUSER_MODULES += ("clusters.views.programs",)
+SUPERUSER_MODULES += ("clustermgr.accounts.views.programs",)
 SUPERUSER_MODULES += tuple(
-    f"clusters.views.access.{page}"
+    f"clustermgr.accounts.views.access.{page}"
     for page in "giving mapped_groups right_form rights sign_in_page sources view_as".split()
     + "all_sessions audit directory ways.openid ways.proxy".split()
 )
-SUPERUSER_MODULES += ("clusters.views.openid.providers",)
-SIGN_IN_MODULES = ("clusters.views.factors.own", "clusters.views.openid.visits")
-TOKEN_MODULES = ("clusters.views.tokens", "clusters.presenters.pages.tokens")
+SUPERUSER_MODULES += ("clustermgr.accounts.views.openid.providers",)
+SIGN_IN_MODULES = ("clustermgr.accounts.views.factors.own", "clustermgr.accounts.views.openid.visits")
+TOKEN_MODULES = ("clustermgr.accounts.views.tokens", "clustermgr.accounts.presenters.tokens")
 """Tokens belong to accounts. Their page filters the names of clusters itself, because it also names disabled ones."""
 MODELS = [model for app in ("clusters", "vms") for model in apps.get_app_config(app).get_models()]
 

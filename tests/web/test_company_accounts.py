@@ -9,7 +9,7 @@ from django.test import Client
 
 from clusters.access import company_accounts, tokens
 from clusters.access.company_accounts import NoMappedGroup
-from clusters.domain.company_names import comparable_group
+from clusters.domain.text.company_names import comparable_group
 from clusters.models import AuditEntry, CompanyAccount, DirectoryGroup
 
 pytestmark = pytest.mark.django_db

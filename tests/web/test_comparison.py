@@ -10,21 +10,22 @@ import pytest
 from django.contrib.auth.models import User
 from django.utils.html import strip_tags
 
-from clusters.backends.base import Observation
+from clusters.contract.backend import Observation
 from clusters.domain import codec
 from clusters.domain.commands import SetResource
-from clusters.domain.comparison.fields import COMPARED
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key
 from clusters.domain.states import NodeState
-from clusters.ledger import lease, ledger, past, snapshots
+from clusters.domain.times.comparison.fields import COMPARED
+from clusters.ledger import lease, ledger, snapshots
 from clusters.ledger.pace import Pace
+from clusters.ledger.past import states as past
 from clusters.models import Cluster, Operation
-from clusters.presenters.comparison.words import _label
 from clusters.presenters.current_state import at_moment
 from clusters.presenters.details.details import details
 from clusters.presenters.lists.page import list_page
 from clusters.presenters.lists.specification import parse_spec
+from clusters.presenters.words.comparison import _label
 from tests.web.responses import text
 from tests.web.sample_cluster import NOON
 from vms.domain.commands import SetMachine

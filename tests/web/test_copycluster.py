@@ -5,10 +5,11 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from clustermgr.setups import engine_from_setup
+from clustermgr.server.backend_table.setups import engine_from_setup
 from clusters.domain.items import Role
-from clusters.domain.moments import write_moment
-from clusters.ledger import past, snapshots
+from clusters.domain.times.moments import write_moment
+from clusters.ledger import snapshots
+from clusters.ledger.past import states as past
 
 
 def printed(*arguments):

@@ -10,15 +10,18 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
+from clustermgr.alerts.models import Silence
+from clustermgr.alerts.worker.alerts import AlertWorker
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching as runs
+from clustermgr.walls.models import PairingCode, Screen, Wall
+from clustermgr.walls.services import pairing
 from clusters.access.signin import PROVED_AT
-from clusters.alerts.worker import AlertWorker
 from clusters.domain.commands import PauseNode
 from clusters.ledger import clocks, snapshots
 from clusters.ledger.pace import Pace
-from clusters.models import Cluster, Inquiry, Ledger, PairingCode, PatchingRun, Screen, Silence, Wall
+from clusters.models import Cluster, Inquiry, Ledger
 from clusters.operations import inquiries, retention
-from clusters.runs import patching as runs
-from clusters.walls import pairing
 from tests.web import sample_cluster
 from tests.web.test_pairing import approve, pair, request_code, shown_code
 from tests.web.test_password_confirmation import TURN_OFF

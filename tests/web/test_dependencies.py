@@ -6,7 +6,7 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from clusters.backends.pacemaker.acting.commands import against_unsupported
+from clustermgr.backends.pacemaker.acting.commands import against_unsupported
 from clusters.domain import codec
 from clusters.domain.commands import (
     AddShare,
@@ -16,10 +16,10 @@ from clusters.domain.commands import (
     commands_in,
     role_configuration,
 )
-from clusters.domain.file_shares import FileShare
 from clusters.domain.items import Disk, Limits, Resource, Role
 from clusters.domain.limits import ANY
 from clusters.domain.states import DiskUse, ResourceState, RoleType
+from clusters.domain.values.file_shares import FileShare
 from clusters.models import Cluster, Operation
 from clusters.operations import services
 from clusters.presenters.pages.dependency_drawing import draw

@@ -11,7 +11,7 @@ from django.test import Client
 from clusters.domain.items import ClusterInfo, Disk, Resource, Witness
 from clusters.domain.keys import Key
 from clusters.domain.states import WitnessKind
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.ledger import snapshots
 from clusters.models import Cluster, Operation
 from tests.web import sample_cluster

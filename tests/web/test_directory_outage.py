@@ -7,7 +7,8 @@ import pytest
 from django.contrib.auth.models import User
 from django.utils import timezone
 
-from clusters.models import CompanyAccount, Directory
+from clustermgr.accounts.models import Directory
+from clusters.models import CompanyAccount
 from tests.directories.people import check_everybody
 
 

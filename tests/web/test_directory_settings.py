@@ -8,11 +8,12 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.urls import reverse
 
+from clustermgr.accounts.domain import directories
+from clustermgr.accounts.domain.directory_refusals import AFTER_RIGHT_PASSWORD, Refusal, refusal_of
+from clustermgr.accounts.models import Directory
+from clustermgr.accounts.services.directory import configuration, connection_test, status
 from clusters.access import signin
-from clusters.domain import directories
-from clusters.domain.directory_refusals import AFTER_RIGHT_PASSWORD, Refusal, refusal_of
-from clusters.models import CompanyAccount, Directory
-from clusters.people.directory import configuration, connection_test, status
+from clusters.models import CompanyAccount
 from tests.directories.people import (
     LOCAL_PASSWORD,
     administrator,

@@ -11,15 +11,19 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.backends.base import Observation, Source
-from clusters.domain.drills.nights import is_due
+from clustermgr.alerts.models import AlertAddress, AlertMessage
+from clustermgr.rehearsals.domain.nights import is_due
+from clustermgr.rehearsals.models import DrillRun, NightlyDrill
+from clustermgr.rehearsals.services import nights
+from clustermgr.rehearsals.services import runs as drill_runs
+from clustermgr.rehearsals.services.copies import create_copy
+from clustermgr.rehearsals.worker import runs as drill_worker
+from clusters.contract.backend import Observation, Source
 from clusters.domain.items import Node, Role
 from clusters.ledger import lease, ledger
 from clusters.ledger.pace import Pace
-from clusters.models import AlertAddress, AlertMessage, AuditEntry, DrillRun, Grant, NightlyDrill
+from clusters.models import AuditEntry, Grant
 from clusters.models import Source as StoredSource
-from clusters.rehearsals import drill_nights, drill_runs, drill_worker
-from clusters.rehearsals.copies import create_copy
 from tests.rehearsals import test_drill_series as states
 from tests.web.responses import text
 from tests.web.test_hostile_names import HOSTILE, dangerous_markup
@@ -66,7 +70,7 @@ def night():
     """Let a night pass, which two processes notice, and return the alerts so far."""
     NightlyDrill.objects.update(last_night=date(2020, 1, 1))
     for process in ("one", "two"):
-        drill_nights.request_due(timezone.now())
+        nights.request_due(timezone.now())
         step(process)
     return list(AlertMessage.objects.order_by("pk").values_list("subject", flat=True))
 
@@ -197,10 +201,10 @@ def test_night_that_a_restart_has_interrupted_waits_until_the_cluster_responds(c
 def test_missed_night_is_shown_and_waits_for_an_open_run(alice, nightly):
     NightlyDrill.objects.update(last_night=date(2020, 1, 1))
     alice.post(f"{PAGE}start/")
-    drill_nights.request_due(timezone.now())
+    nights.request_due(timezone.now())
     assert "The rehearsals of last night have not run." in text(alice.get(PAGE))
     step()
-    drill_nights.request_due(timezone.now())
+    nights.request_due(timezone.now())
     assert DrillRun.objects.get(ended_at=None).is_nightly
 
 

@@ -12,7 +12,7 @@ from django.test import Client
 
 from clusters.domain.items import Node
 from clusters.domain.states import NodeState
-from clusters.domain.synonyms import SYNONYMS
+from clusters.domain.text.synonyms import SYNONYMS
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import state_of
 from clusters.presenters.search.offers import offers

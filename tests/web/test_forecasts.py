@@ -14,8 +14,8 @@ from clusters.domain.forecast import Forecast, NodeMemory, Outcome, RemainingClu
 from clusters.domain.items import Limits, Node
 from clusters.domain.limits import ANY
 from clusters.domain.messages import Message, say, to_parameter
-from clusters.domain.move_methods import Method
-from clusters.domain.next_loss import UNKNOWN
+from clusters.domain.observing.move_methods import Method
+from clusters.domain.requests.next_loss import UNKNOWN
 from clusters.domain.states import NodeState
 from clusters.ledger import snapshots
 from clusters.models import Cluster, Inquiry, Operation, Role

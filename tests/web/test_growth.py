@@ -9,10 +9,11 @@ from pytest_django.fixtures import Settings
 
 from benchmarks.bench_growth import PAGES
 from benchmarks.stored_records import add_events, add_incidents, add_users
+from clustermgr.walls.models import Wall
 from clusters.access import tokens
 from clusters.domain.items import ClusterInfo, Node
 from clusters.live import updates
-from clusters.models import Cluster, Wall
+from clusters.models import Cluster
 from tests.live.ledger_writer import LedgerWriter, role
 from tests.web.sample_cluster import NOON
 

@@ -7,12 +7,13 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
+from clustermgr.alerts.models import Silence
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
-from clusters.domain.recovery import preferred_node
+from clusters.domain.placement.recovery import preferred_node
 from clusters.domain.states import NodeState, RoleState
-from clusters.models import Cluster, Silence
+from clusters.models import Cluster
 from clusters.operations import services
 from clusters.presenters.current_state import state_of
 from tests.web import sample_cluster, sample_incident

@@ -13,10 +13,11 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django.fixtures import Settings
 
+from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clusters.domain import codec
 from clusters.domain.messages import say
 from clusters.ledger import lease, ledger
-from clusters.models import AlertAddress, AlertMessage, Cluster, Source
+from clusters.models import Cluster, Source
 from clusters.operations import services
 from tests.web import sample_cluster
 from tests.web.test_hostile_names import HOSTILE, dangerous_markup
@@ -119,7 +120,7 @@ def test_redis_is_checked(root: Client, settings: Settings, monkeypatch: pytest.
     async def fail(*arguments: object) -> None:
         raise ConnectionError("refused")
 
-    monkeypatch.setattr("clustermgr.health.parts.RESPONSE_SECONDS", 60)
+    monkeypatch.setattr("clustermgr.server.health.parts.RESPONSE_SECONDS", 60)
     settings.REDIS_URL = settings.REDIS_URL or "redis://127.0.0.1/0"  # without a server, the layer is in memory
     if not works:
         monkeypatch.setattr(get_channel_layer(), "group_send", fail, raising=False)

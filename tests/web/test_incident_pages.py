@@ -17,7 +17,7 @@ from clusters.domain.limits import limits_of, with_limits
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Incident
 from clusters.presenters.actions.cures import TO_START, possible_cures
 from clusters.presenters.incidents.texts import incident_title

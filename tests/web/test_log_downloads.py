@@ -13,12 +13,12 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.backends.base import Unreachable
-from clusters.backends.log_sources import LogPart
-from clusters.domain.log_downloads import Stage, file_name
+from clustermgr.maintenance.domain.log_downloads import Stage, file_name
+from clustermgr.maintenance.services.logs import collector, downloads, sending
+from clusters.contract.backend import Unreachable
+from clusters.contract.log_sources import LogPart
 from clusters.domain.messages import say
 from clusters.ledger import ledger
-from clusters.logs import collector, downloads, sending
 from clusters.models import Blob, Grant, LogEntry, Operation
 from clusters.presenters.current_state import snapshot_of
 

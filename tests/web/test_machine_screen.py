@@ -132,7 +132,7 @@ async def test_two_users_see_who_else_is_connected(alice, cluster, screen):
 
 
 async def test_a_refusal_is_explained_in_the_language_of_the_page(alice, screen, settings):
-    settings.BACKEND_FACTORY = "clustermgr.backends.connect"
+    settings.BACKEND_FACTORY = "clustermgr.server.backend_table.connect"
     async with connected(alice, await ticket_of(alice)) as browser:
         assert "gesimuleerde" in json.loads(await browser.receive_from(PATIENCE_SECONDS))["reason"].lower()
         assert await close_code(browser) == socket.ENDED

@@ -10,7 +10,7 @@ from django.test import Client
 from django.urls import reverse
 
 from clusters.domain import codec
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from tests.web import sample_cluster

@@ -11,7 +11,7 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.submenus import PROPERTIES
 from clusters.domain.keys import Key
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.live.list_window import PageList
 from clusters.live.updates import render_list
 from clusters.models import Cluster

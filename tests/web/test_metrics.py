@@ -15,10 +15,10 @@ from django.utils import timezone
 from prometheus_client.parser import text_string_to_metric_families
 from pytest_django.fixtures import Settings
 
-from clustermgr.metrics import rendering
+from clustermgr.server.metrics import rendering
 from clusters.domain.commands import StopRole
-from clusters.domain.legible import legible
 from clusters.domain.operations import Status
+from clusters.domain.values.legible import legible
 from clusters.ledger import ledger, snapshots, totals
 from clusters.models import Cluster, Incident, Operation, Source
 from clusters.operations import services

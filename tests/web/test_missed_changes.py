@@ -1,8 +1,8 @@
 """The history of changes: pages learn what they missed, or that they must load everything again."""
 
-from clusters.domain.changes import diff
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.observing.changes import diff
 from clusters.domain.state import State
 from clusters.presenters.lists.moves import MANY, MAX_OBSERVATIONS, ChangeHistory
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from django.test import Client
 
-from clusters.backends.pacemaker.acting.other_tools import REASONS
+from clustermgr.backends.pacemaker.acting.other_tools import REASONS
 from clusters.domain import codec
 from clusters.domain.commands import AddDisk, RepairDisk, TakeDiskOffline
 from clusters.domain.items import ClusterInfo, Disk, Limits

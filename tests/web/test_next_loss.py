@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from clusters.domain.forecast import Forecast, RemainingCluster
 from clusters.domain.messages import say
-from clusters.domain.next_loss import PENDING
+from clusters.domain.requests.next_loss import PENDING
 from clusters.ledger import snapshots
 from clusters.models import Inquiry
 from clusters.operations import inquiries

@@ -9,7 +9,7 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
-from clusters.backends.base import Reading
+from clusters.contract.backend import Reading
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.states import DrainState, NodeState

@@ -11,7 +11,8 @@ from django.db import transaction
 from django.test import Client
 from django.urls import reverse
 
-from clusters.backends.base import Observation, Source
+from clustermgr.walls.models import Wall
+from clusters.contract.backend import Observation, Source
 from clusters.domain.actions.definition import Answer
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import SetResource, SetRole
@@ -19,7 +20,7 @@ from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.ledger import lease, ledger
 from clusters.ledger.pace import Pace
-from clusters.models import Operation, Wall
+from clusters.models import Operation
 from clusters.operations import services
 from clusters.presenters.actions.current_values import value_text
 from clusters.presenters.words.sentences import sentence

@@ -10,7 +10,7 @@ from django.utils import timezone
 from clusters.domain import codec
 from clusters.domain.messages import say
 from clusters.domain.operations import Status
-from clusters.domain.original_texts import with_original
+from clusters.domain.text.original_texts import with_original
 from clusters.models import Claim, Cluster, Operation
 from clusters.operations import services
 from clusters.presenters.pages.start import present_start

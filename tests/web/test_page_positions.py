@@ -10,9 +10,10 @@ from django.db import connection
 from django.test import Client
 from django.urls import reverse
 
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.ledger import positions
 from clusters.ledger.positions import Position
-from clusters.models import Cluster, PatchingRun, ValidationRun
+from clusters.models import Cluster
 from tests.web import sample_incident
 from tests.web.test_permissions import CLUSTER_ADDRESSES, FIELDS, address
 

@@ -11,8 +11,9 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django.fixtures import Settings
 
-from clusters.models import Cluster, PairingCode, Screen, Wall
-from clusters.walls import pairing, screens
+from clustermgr.walls.models import PairingCode, Screen, Wall
+from clustermgr.walls.services import pairing, screens
+from clusters.models import Cluster
 from tests.web.test_permissions import CLUSTER_ADDRESSES, SUPERUSER_ADDRESSES, USER_ADDRESSES, address
 
 HOSTILE = "<img src=x onerror=alert(1)>"

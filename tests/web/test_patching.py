@@ -12,15 +12,16 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.maintenance.domain.patching.run import NodeWork, Stage
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching as runs
+from clustermgr.maintenance.services.patching import run_of
 from clusters.domain import codec
 from clusters.domain.items import Limits
 from clusters.domain.limits import ANY
 from clusters.domain.messages import say
-from clusters.domain.patching.run import NodeWork, Stage
 from clusters.ledger import ledger, snapshots
-from clusters.models import Cluster, Operation, PatchingRun, Transition
-from clusters.runs import patching as runs
-from clusters.runs.patching import run_of
+from clusters.models import Cluster, Operation, Transition
 from tests.web import sample_cluster
 from tests.web.responses import text
 

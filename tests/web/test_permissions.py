@@ -11,7 +11,7 @@ from django.test import Client
 from django.urls import reverse
 
 from clusters.domain.commands import StopRole
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.models import AuditEntry, Cluster, Grant, Operation
 from clusters.operations import services
 from clusters.presenters.current_state import state_of

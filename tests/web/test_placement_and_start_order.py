@@ -9,8 +9,8 @@ from django.test import Client
 
 from clusters.domain import codec
 from clusters.domain.affinity import AffinityRule
-from clusters.domain.affinity_changes import rule_of
 from clusters.domain.commands import SetSite
+from clusters.domain.editing.affinity_changes import rule_of
 from clusters.domain.items import GroupSet, Node, Role
 from clusters.ledger import snapshots
 from clusters.models import Cluster, Operation

@@ -8,14 +8,14 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from clusters.backends.base import Source as Seen
-from clusters.backends.pacemaker.state.nodes import TRAITS
+from clustermgr.backends.pacemaker.state.nodes import TRAITS
+from clustermgr.connections.presenters.connection import update_interval
+from clusters.contract.backend import Source as Seen
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.messages import say
 from clusters.ledger.sources import changed_sources, save
 from clusters.models import Cluster, Source
 from clusters.presenters import current_state
-from clusters.presenters.pages.connection import update_interval
 from tests.web import sample_cluster
 
 HOSTILE = "<script>alert(1)</script>"

@@ -10,10 +10,10 @@ from django.contrib.auth import SESSION_KEY
 from django.contrib.auth.models import Group, User
 from django.test import Client
 
-from clustermgr.environment import SettingError
-from clustermgr.proxy_settings import read_proxy_settings
+from clustermgr.accounts.domain.proxy_sign_in import Flaw, Person, ProxySettings, read_person
+from clustermgr.server.configuration.environment import SettingError
+from clustermgr.server.configuration.proxy_settings import read_proxy_settings
 from clusters.access.signin import PROVED_AT
-from clusters.domain.proxy_sign_in import Flaw, Person, ProxySettings, read_person
 from clusters.models import DirectoryGroup, Grant, GroupGrant
 from tests.api.api_client import ApiClient
 from tests.factors.steps import code, give_app, make_old

@@ -10,7 +10,7 @@ from clusters.domain.items import ClusterInfo, Node, Role, key_of
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from tests.web import sample_cluster

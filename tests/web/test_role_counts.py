@@ -5,9 +5,9 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.domain.changes import diff
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.observing.changes import diff
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.presenters.lists.role_counts import apply_changes, count

@@ -3,8 +3,8 @@ from unittest.mock import Mock
 import pytest
 from django.test import Client
 
-from clusters.domain import placement
 from clusters.domain.items import Node, Resource
+from clusters.domain.placement import choice as placement
 from clusters.domain.states import DrainState, NodeState
 from clusters.models import Cluster
 from tests.web import sample_cluster

@@ -5,9 +5,9 @@ from django.contrib.auth.models import User
 from django.contrib.sessions.models import Session
 from django.test import Client
 
+from clustermgr.accounts.presenters.sessions import line
 from clusters.access import sessions
 from clusters.access.sessions import SignedInSession
-from clusters.presenters.pages.sessions import line
 
 PASSWORD = "a password of hers"
 FIREFOX = "Mozilla/5.0 (Windows NT 10.0; Win64; x64; rv:140.0) Gecko/20100101 Firefox/140.0"

@@ -9,13 +9,14 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.maintenance.domain.patching.run import NodeWork, Reached, Run, Stage
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching as runs
+from clustermgr.maintenance.services.patching import run_of
 from clusters.domain import codec
-from clusters.domain.patching.run import NodeWork, Reached, Run, Stage
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.ledger import snapshots
-from clusters.models import Cluster, Ledger, Operation, PatchingRun, Source
-from clusters.runs import patching as runs
-from clusters.runs.patching import run_of
+from clusters.models import Cluster, Ledger, Operation, Source
 from tests.web import sample_cluster
 from tests.web.responses import text
 from tests.web.test_patching import PLAN, nodes, start

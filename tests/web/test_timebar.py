@@ -12,23 +12,23 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
-from clusters.alerts import mails
-from clusters.alerts.report import report
-from clusters.backends.base import Observation
-from clusters.domain.alerts.stages import Stage
+from clustermgr.alerts.domain.stages import Stage
+from clustermgr.alerts.services import mails
+from clustermgr.alerts.services.report import report
+from clustermgr.history.presenters.timebar import episodes
+from clusters.contract.backend import Observation
 from clusters.domain.commands import StopRole
 from clusters.domain.items import ClusterInfo, Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import Level, LogEntry
-from clusters.domain.moments import write_moment
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
+from clusters.domain.times.moments import write_moment
 from clusters.incidents.worker import IncidentWorker
 from clusters.ledger import ledger
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Grant, Incident, Operation, Outage
 from clusters.operations import services
-from clusters.presenters.timebar import episodes
 from tests.ledger.conftest import LedgerWriter
 
 START = (timezone.now() - timedelta(days=2)).replace(hour=12, minute=0, second=0, microsecond=0)

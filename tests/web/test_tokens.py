@@ -12,11 +12,12 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching
 from clusters.access import permissions, signin, tokens
 from clusters.domain.commands import StopRole
-from clusters.models import ApiToken, Cluster, Grant, Operation, PatchingRun, Transition
+from clusters.models import ApiToken, Cluster, Grant, Operation, Transition
 from clusters.operations import services
-from clusters.runs import patching
 from tests.web.test_csv_files import sheet
 from tests.web.test_patching import start
 

@@ -7,15 +7,16 @@ from html import unescape
 import pytest
 from django.contrib.auth.models import User
 
-from clusters.backends.base import Question
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching as runs
+from clusters.contract.backend import Question
 from clusters.domain.commands import PatchNode, StartUpdating
 from clusters.domain.items import key_of
 from clusters.domain.messages import say
-from clusters.domain.updating import HAS_ROLE, Updating, UpdatingReport
+from clusters.domain.values.updating import HAS_ROLE, Updating, UpdatingReport
 from clusters.ledger import notify
-from clusters.models import Operation, PatchingRun
+from clusters.models import Operation
 from clusters.operations import connections, services
-from clusters.runs import patching as runs
 from tests.web import sample_windows
 from tests.web.responses import text
 

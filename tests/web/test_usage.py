@@ -7,7 +7,7 @@ import pytest
 from django.test import Client
 from django.utils import timezone, translation
 
-from clusters.backends.base import Reading
+from clusters.contract.backend import Reading
 from clusters.domain.keys import Key
 from clusters.models import Cluster, Operation, Sample, Transition
 from clusters.presenters.details.lanes import scale

@@ -12,19 +12,20 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone, translation
 
+from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.failover import NAME as FAILOVER
+from clustermgr.maintenance.models import ValidationRun
+from clustermgr.maintenance.services import validation as runs
+from clustermgr.maintenance.services.validation import run_of
+from clustermgr.maintenance.worker.runs import validation_worker
 from clusters.domain import codec
 from clusters.domain.items import Node
 from clusters.domain.operations import Status
 from clusters.domain.states import NodeState
-from clusters.domain.validation.definition import Result
-from clusters.domain.validation.failover import NAME as FAILOVER
 from clusters.ledger import snapshots
-from clusters.models import Claim, Cluster, Operation, Source, ValidationRun
+from clusters.models import Claim, Cluster, Operation, Source
 from clusters.operations import retention
 from clusters.presenters.current_state import state_of
-from clusters.runs import validation as runs
-from clusters.runs.validation import run_of
-from clusters.runs.worker import validation_worker
 from tests.web import sample_cluster
 from tests.web.menus import whole_menu
 from tests.web.responses import text

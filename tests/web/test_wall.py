@@ -12,15 +12,17 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
+from clustermgr.alerts.models import Silence
+from clustermgr.walls.live import find_view, view_of_wall
+from clustermgr.walls.models import Wall
 from clusters.access.permissions import EVERYTHING, Audience
 from clusters.domain.items import Node, Witness
 from clusters.domain.states import NodeState, WitnessKind, WitnessState
 from clusters.ledger.masked_numbers import numbers_of
-from clusters.live.wall_view import find_view, view_of_wall
-from clusters.models import Cluster, Grant, MaskedNumber, Silence, Wall
+from clusters.models import Cluster, Grant, MaskedNumber
 from clusters.operations import services
+from clusters.presenters.board.names import letters
 from clusters.presenters.current_state import clear_caches
-from clusters.presenters.wall.names import letters
 from tests.live.simulated_browser import Element, read
 from tests.web import sample_cluster
 

@@ -7,11 +7,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clusters.presenters.wall.drawing import draw
-from clusters.presenters.wall.layout import LARGE, SIZES, Layout, arrange
-from clusters.presenters.wall.names import letters, number_of, short_labels, shortened
-from clusters.presenters.wall.settings import WallSettings, decode, scale
-from clusters.presenters.wall.tiles import LETTERS, Tiles
+from clustermgr.walls.presenters.settings import WallSettings, decode, scale
+from clusters.presenters.board.drawing import draw
+from clusters.presenters.board.layout import LARGE, SIZES, Layout, arrange
+from clusters.presenters.board.names import letters, number_of, short_labels, shortened
+from clusters.presenters.board.tiles import LETTERS, Tiles
 
 WIDTH, HEIGHT = 960, 500
 RUNNING, FAILED = LETTERS["running", "calm"], LETTERS["crit", "crit"]

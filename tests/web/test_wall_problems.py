@@ -8,6 +8,7 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
+from clustermgr.walls.models import Wall
 from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
 from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import ClusterInfo, Node
@@ -15,7 +16,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.incidents.records import columns
 from clusters.live import updates
-from clusters.models import Cluster, Ledger, Source, Wall
+from clusters.models import Cluster, Ledger, Source
 from clusters.models import Incident as Row
 from tests.live.ledger_writer import LedgerWriter
 from tests.live.simulated_browser import read

@@ -9,9 +9,10 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
-from clusters.models import Cluster, Screen, Wall
+from clustermgr.walls.models import Screen, Wall
+from clustermgr.walls.services.settings import free_slug
+from clusters.models import Cluster
 from clusters.operations import services
-from clusters.walls.settings import free_slug
 
 HOSTILE = "<img src=x onerror=alert(1)>"
 SETTINGS = {

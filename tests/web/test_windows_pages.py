@@ -7,10 +7,11 @@ from html import unescape
 import pytest
 from django.urls import reverse
 
+from clustermgr.walls.models import Wall
 from clusters.domain.items import Network, key_of
 from clusters.domain.keys import Key
 from clusters.ledger import snapshots
-from clusters.models import LogEntry, Wall
+from clusters.models import LogEntry
 from clusters.operations import services
 from clusters.presenters.words.events import event_text
 from clusters.presenters.words.names import names_of

@@ -13,7 +13,7 @@ from clusters.domain.items import Limits
 from clusters.domain.limits import ANY
 from clusters.domain.messages import say
 from clusters.domain.operations import Status
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.ledger import windows_reports
 from clusters.models import Blob, Operation
 from clusters.operations import services

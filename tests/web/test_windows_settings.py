@@ -5,11 +5,11 @@ from dataclasses import replace
 
 import pytest
 
+from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.roles import enough_possible_owners
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.items import Resource, key_of
 from clusters.domain.keys import Key
-from clusters.domain.validation.definition import Result
-from clusters.domain.validation.roles import enough_possible_owners
 from clusters.models import LogEntry
 from clusters.operations import services
 from clusters.presenters.lists import listing

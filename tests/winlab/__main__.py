@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
-from clusters.domain.profiles import find_profile
+from clusters.domain.versions.profiles import find_profile
 from tests.winlab.control import Control
 from tests.winlab.lab import READER, USER, Lab
 from tests.winlab.mixed import mix

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from itertools import count
 
-from clusters.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.engine.engine import Engine
 from clusters.domain.commands import Command, Failback, PatchNode, PauseNode, ResumeNode
 from clusters.domain.items import Node
-from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.operations import Phase
+from clusters.domain.values.node_states import IN_SERVICE
 
 RESTART_MS = 900_000  # the default of RebootTimeoutMinutes
 Work = Generator[None, None, bool]

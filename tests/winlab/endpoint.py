@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from clusters.backends.windows.endpoint.roles import operator_role, reader_role
+from clustermgr.backends.windows.endpoint.roles import operator_role, reader_role
 from tests.winlab import errors
 from tests.winlab.binding import CMDLETS
 from tests.winlab.server.output import Error, Step, binding_error, thrown

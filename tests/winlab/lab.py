@@ -9,9 +9,10 @@ from datetime import UTC, datetime
 from functools import cached_property
 from typing import Any, Self
 
-from clusters.backends.simulator.cluster import demo_events
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.scenario.language import Line
+from clustermgr.backends.simulator.cluster import demo_events
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import samples
+from clustermgr.backends.simulator.scenario.language import Line
 from tests.winlab import binding, commands
 from tests.winlab.calls import output_of
 from tests.winlab.cau import Cau
@@ -25,7 +26,6 @@ from tests.winlab.tables import notifications
 from tests.winlab.tables.database import Database
 from tests.winlab.tables.jobs import Jobs
 from tests.winlab.tables.view import View
-from vms.backends.simulated import samples
 
 USER, READER, PASSWORD = "CONTOSO\\console", "CONTOSO\\reader", "S3cret!"
 TICK_S = 0.1  # of a lab that follows real time

@@ -2,8 +2,8 @@
 
 from typing import TYPE_CHECKING
 
-from clusters.backends.simulator.cluster import building
-from clusters.backends.simulator.roles import status
+from clustermgr.backends.simulator.cluster import building
+from clustermgr.backends.simulator.roles import status
 from clusters.domain.items import Resource, Role
 from clusters.domain.states import ResourceState, RoleType
 from clusters.domain.storage_pools import StoragePool

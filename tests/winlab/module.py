@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-TEXT = (Path(__file__).parents[2] / "clusters/backends/windows/powershell/WsfcConsole.psm1").read_text("utf-8-sig")
+TEXT = (Path(__file__).parents[2] / "clustermgr/backends/windows/powershell/WsfcConsole.psm1").read_text("utf-8-sig")
 
 
 def version_of(text: str) -> int:

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
-from clusters.backends.simulator.engine.records import Service
+from clustermgr.backends.simulator.engine.records import Service
 from clusters.domain.items import Node
 from tests.winlab import module
 from tests.winlab.calls import respond

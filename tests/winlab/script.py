@@ -3,15 +3,15 @@
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.scenario import runner
-from clusters.backends.simulator.scenario.incidents import Incidents
-from clusters.backends.simulator.scenario.language import Block, Line, parse
-from clusters.backends.simulator.scenario.progress import Progress
-from clusters.backends.simulator.scenario.transcript import Transcript
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario import runner
+from clustermgr.backends.simulator.scenario.incidents import Incidents
+from clustermgr.backends.simulator.scenario.language import Block, Line, parse
+from clustermgr.backends.simulator.scenario.progress import Progress
+from clustermgr.backends.simulator.scenario.transcript import Transcript
 from clusters.domain.log import Transition
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.scenario import VOCABULARY
 from vms.domain.rules import add_rules
 
 add_rules()

@@ -5,13 +5,13 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.nodes import power
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.nodes import power
 from clusters.domain.faults import Fault, FaultType, fault_id
 from clusters.domain.items import ActiveFault, Node
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import say
-from clusters.domain.patching.refusals import is_emptied
+from clusters.domain.requests.out_of_service import is_emptied
 from clusters.domain.states import DrainState
 from tests.winlab.tables.columns import time_text
 from vms.domain.hosted_machines import hosted_machines

@@ -5,7 +5,7 @@ from collections import deque
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
-from clusters.backends.simulator.engine.records import Service
+from clustermgr.backends.simulator.engine.records import Service
 from tests.winlab import errors
 from tests.winlab.reads import obstacles
 from tests.winlab.server.output import Pause

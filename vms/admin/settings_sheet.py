@@ -21,7 +21,7 @@ from clusters.access.permissions import Denied
 from clusters.admin.result import RefusedObject, show_result, show_waiting
 from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.commands import Command
-from clusters.domain.form_tokens import form_token
+from clusters.domain.requests.form_tokens import form_token
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.operations import batches

@@ -7,7 +7,7 @@ from clusters.domain.items import Disk, Node, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain import settings, sizing, windows_machines
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.items import FileType, Power, StoredFile, VirtualMachine

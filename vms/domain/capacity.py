@@ -3,17 +3,18 @@
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 
-from clusters.domain import placement, quorum
+from clusters.domain import quorum
 from clusters.domain.bookings import memory_in_use
 from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.name_lists import listed
-from clusters.domain.node_losses import Loss, capacity_without, fail_over, fails_over, losses, without_memory
-from clusters.domain.placement import Capacity
+from clusters.domain.placement import choice as placement
+from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.node_losses import Loss, capacity_without, fail_over, fails_over, losses, without_memory
 from clusters.domain.quorum import QuorumResult
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
+from clusters.domain.text.name_lists import listed
 
 NEW = "\0"
 """Begins the ids of planned machines. No cluster can use it in a name."""

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Any
 
-from clusters.domain.comparison.fields import (
+from clusters.domain.times.comparison.fields import (
     ADDED,
     COMPARED,
     CORRECTIONS,

@@ -8,7 +8,7 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.items import MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
 from vms.domain.offline import refusal
 from vms.domain.sizing import shared_volumes

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterator
 
-from clusters.domain.announced_stops import Machine
+from clusters.domain.requests.announced_stops import Machine
 from clusters.domain.state import State
 from vms.domain.conditions import OWNER_ONLY
 from vms.domain.items import UnclusteredMachine, VirtualMachine

@@ -1,8 +1,8 @@
 """What tells a virtual machine from another one with the same name."""
 
-from clusters.domain import identities
+from clusters.domain.observing import identities
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.commands import CreateMachine, DeleteMachine
 from vms.domain.items import VirtualMachine
 

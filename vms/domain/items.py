@@ -11,8 +11,8 @@ from enum import IntEnum, StrEnum
 from typing import ClassVar
 
 from clusters.domain.codec import register
-from clusters.domain.legible import Named
 from clusters.domain.messages import NOTHING, Message
+from clusters.domain.values.legible import Named
 from vms.domain.hardware import (
     BootDevice,
     Checkpoint,

@@ -3,10 +3,10 @@
 Hyper-V can change more with each version: memory, network adapters and disks differ. libvirt has rules of its own.
 """
 
-from clusters.domain.profiles import Profile
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
-from clusters.domain.windows_versions import windows_version
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.profiles import Profile
+from clusters.domain.versions.windows_versions import windows_version
 from vms.domain.items import Power, VirtualMachine
 
 FIXED_WHILE_RUNNING = frozenset({"cpus", "firmware", "boot_order", "secure_boot"})

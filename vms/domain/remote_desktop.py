@@ -9,7 +9,7 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.items import VirtualMachine
 from vms.domain.screens import refusal
 

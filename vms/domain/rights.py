@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from clusters.domain.actions import field_effects
 from clusters.domain.commands import CLUSTER, Command
 from clusters.domain.messages import say
-from clusters.domain.rights import action_sets, reach
-from clusters.domain.rights.reach import Need
+from clusters.domain.requests.rights import action_sets, reach
+from clusters.domain.requests.rights.reach import Need
 from clusters.domain.state import State
 from vms.domain import commands
 from vms.domain.actions.side_effects import add_side_effects

@@ -2,10 +2,13 @@
 
 from functools import cache
 
-from clusters.domain import announced_stops, disk_changes, placement, versions
+from clustermgr.maintenance.domain.validation import machines as validation
+from clustermgr.maintenance.domain.validation import registry
+from clusters.domain.editing import disk_changes
 from clusters.domain.incidents import interruptions
-from clusters.domain.validation import registry
-from vms.domain import validation
+from clusters.domain.placement import choice as placement
+from clusters.domain.requests import announced_stops
+from clusters.domain.versions import features as versions
 from vms.domain.hosted_machines import hosted_machines
 from vms.domain.versions import RULES
 from vms.domain.volumes import needed_volumes, users_of, volume_of

@@ -4,14 +4,14 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from clusters.domain import placement
 from clusters.domain.items import Disk, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.node_losses import losses
-from clusters.domain.node_states import IN_SERVICE
-from clusters.domain.placement import Capacity
+from clusters.domain.placement import choice as placement
+from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.node_losses import losses
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, RoleState
+from clusters.domain.values.node_states import IN_SERVICE
 from vms.domain.items import UnclusteredMachine
 
 NUMBER_AT_END = re.compile(r"(.*?)(\d+)", re.DOTALL)

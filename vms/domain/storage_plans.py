@@ -7,7 +7,7 @@ from clusters.domain.commands import Command
 from clusters.domain.items import Disk
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from clusters.domain.versions import not_in_version
+from clusters.domain.versions.features import not_in_version
 from vms.domain import sizing
 from vms.domain.commands import MoveStorage
 from vms.domain.hardware import VirtualDisk

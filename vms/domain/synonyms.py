@@ -1,6 +1,6 @@
 """What other products call the actions and pages of virtual machines."""
 
-from clusters.domain.synonyms import EVERYWHERE, FAILOVER_CLUSTER_MANAGER, PROXMOX, VSPHERE, Synonyms
+from clusters.domain.text.synonyms import EVERYWHERE, FAILOVER_CLUSTER_MANAGER, PROXMOX, VSPHERE, Synonyms
 
 SYNONYMS: Synonyms = {
     "live-migrate": {VSPHERE: ("vMotion", "migrate"), PROXMOX: ("migrate", "online migration")},

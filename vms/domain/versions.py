@@ -1,13 +1,13 @@
-"""What a version of Windows Server cannot do with virtual machines, in addition to `clusters/domain/versions.py`."""
+"""What a version of Windows Server cannot do with virtual machines, in addition to `clusters/domain/versions/features.py`."""
 
 from collections.abc import Iterator, Mapping
 
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.profiles import Profile
 from clusters.domain.state import State
-from clusters.domain.versions import Rule, priority_refusal, role_priority_refusal
-from clusters.domain.windows_versions import windows_version
+from clusters.domain.versions.features import Rule, priority_refusal, role_priority_refusal
+from clusters.domain.versions.profiles import Profile
+from clusters.domain.versions.windows_versions import windows_version
 from vms.domain.commands import CreateMachine, MoveStorage, SetMachine
 from vms.domain.hardware import Firmware, SecureBoot
 from vms.domain.items import Power, VirtualMachine

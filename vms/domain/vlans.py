@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import VirtualMachine

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 
 from clusters.domain.items import Disk, Item, Role
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine

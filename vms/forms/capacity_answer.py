@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain.node_losses import Loss
+from clusters.domain.placement.node_losses import Loss
 from clusters.domain.states import NodeState
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.lists.rows import href

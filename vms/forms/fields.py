@@ -6,7 +6,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.amounts import amount
+from clusters.domain.text.amounts import amount
 
 GB = 1024
 

@@ -11,7 +11,7 @@ from clusters.presenters.words.names import names_of
 from vms.domain.hardware import BootDevice, NetworkAdapter, VirtualDisk
 from vms.forms.hyperv_options import MAC
 from vms.forms.settings import DETACH, DISK_SIZE, SWITCH, UNPLUG, VLAN, MachineSettingsForm
-from vms.presenters.hardware import BOOT_DEVICES
+from vms.words.hardware import BOOT_DEVICES
 
 
 @dataclass(frozen=True, slots=True)

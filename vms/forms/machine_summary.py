@@ -13,7 +13,7 @@ from django.utils.translation import ngettext
 from clusters.domain.items import Disk
 from clusters.domain.state import State
 from clusters.domain.states import Priority
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.presenters.as_command.texts import Call
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import values
@@ -28,9 +28,9 @@ from vms.domain.sizing import Fit
 from vms.domain.windows_machines import firmware_of, secure_boot_for
 from vms.forms.fields import gigabytes
 from vms.forms.new_machine import DEFAULT_DISK_MB, GENERATIONS, IMAGE_FIELDS, NewMachineForm, defaults
-from vms.presenters.hardware import SECURE_BOOT
 from vms.presenters.new_machine_call import new_machine_call
-from vms.presenters.words import OFFLINE_ACTIONS
+from vms.words.actions import OFFLINE_ACTIONS
+from vms.words.hardware import SECURE_BOOT
 
 LABELS: Mapping[str, Promise] = {
     "name": lazy("Name"), "memory": lazy("Memory"), "minimum": lazy("Minimum"), "maximum": lazy("Maximum"),

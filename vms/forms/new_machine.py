@@ -10,13 +10,13 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.backends.ssh import keys
-from clusters.connecting.addresses import parse_name
+from clusters.contract.ssh import keys
 from clusters.domain.items import Disk
 from clusters.domain.state import State
 from clusters.domain.states import Priority
-from clusters.domain.traits import Trait
-from clusters.domain.versions import known_priorities
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.features import known_priorities
+from clusters.forms.host_addresses import parse_name
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -27,8 +27,8 @@ from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import FileType, HostOffer, OfflineAction, StoredFile
 from vms.forms.fields import GB, GigabytesField
 from vms.forms.guest_passwords import HASH, MAX_BYTES, hashed
-from vms.presenters.hardware import FIRMWARE, SYSTEMS
-from vms.presenters.words import OFFLINE_ACTIONS
+from vms.words.actions import OFFLINE_ACTIONS
+from vms.words.hardware import FIRMWARE, SYSTEMS
 
 ACCOUNT = re.compile(r"[a-z_][a-z0-9_-]{0,31}")
 MAX_MEMORY_GB, MAX_DISK_GB, MAX_CPUS = 12 * 1024, 64 * 1024, 2048

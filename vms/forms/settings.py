@@ -13,13 +13,13 @@ from django import forms
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 
-from clusters.connecting.addresses import parse_name
 from clusters.domain.commands import setting_text
 from clusters.domain.items import Network, Role, key_of
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
 from clusters.domain.unread import has_unread_services
-from clusters.domain.versions import known_priorities, not_in_version
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.features import known_priorities, not_in_version
+from clusters.forms.host_addresses import parse_name
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -33,9 +33,9 @@ from vms.domain.windows_settings import is_real_windows
 from vms.forms.fields import GigabytesField, gigabytes
 from vms.forms.hyperv_options import HyperVOptions
 from vms.forms.new_machine import MAX_CPUS, MAX_DISK_GB, MAX_MEMORY_GB, choices_of
-from vms.presenters.hardware import SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
 from vms.presenters.machine_settings import SETTINGS, Setting
-from vms.presenters.words import OFFLINE_ACTIONS
+from vms.words.actions import OFFLINE_ACTIONS
+from vms.words.hardware import SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
 
 SEEN = "seen-"
 DISK_SIZE, DETACH, SWITCH, UNPLUG, VLAN = "size-", "detach-", "switch-", "unplug-", "vlan-"

@@ -9,7 +9,7 @@ from django.forms import BoundField
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions.command_risks import content_effects
-from clusters.domain.versions import not_in_version
+from clusters.domain.versions.features import not_in_version
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence

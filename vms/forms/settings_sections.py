@@ -7,8 +7,8 @@ from django.utils.translation import ngettext
 
 from clusters.presenters.words import values
 from vms.forms.settings import MachineSettingsForm
-from vms.presenters.hardware import FIRMWARE, STOP_ACTIONS
-from vms.presenters.words import OFFLINE_ACTIONS
+from vms.words.actions import OFFLINE_ACTIONS
+from vms.words.hardware import FIRMWARE, STOP_ACTIONS
 
 
 @dataclass(frozen=True, slots=True)

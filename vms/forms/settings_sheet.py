@@ -19,10 +19,10 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.amounts import is_between
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.text_files import DamagedText, NotText, text_of
+from clusters.domain.text.amounts import is_between
+from clusters.domain.text.text_files import DamagedText, NotText, text_of
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import state_of
@@ -37,7 +37,7 @@ from vms.forms.fields import GigabytesField
 from vms.forms.new_machine import MAX_CPUS, MAX_MEMORY_GB
 from vms.forms.settings import plain_lines, without_spaces
 from vms.presenters.machine_settings import SETTINGS
-from vms.presenters.words import OFFLINE_ACTIONS
+from vms.words.actions import OFFLINE_ACTIONS
 
 MAX_BYTES, MAX_LINES = 2 * 1024**2, 10_000
 NO_TABLE = lazy("This is not a CSV file. Save the table as CSV.")

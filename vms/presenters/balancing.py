@@ -13,14 +13,14 @@ from clusters.domain.actions import permits
 from clusters.domain.actions.definition import ActionContext, Tier
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.balancing import Mode, ProcessorUse, Recommendation, level, mode, recommend
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, say
+from clusters.domain.placement.balancing import Mode, ProcessorUse, Recommendation, level, mode, recommend
 from clusters.domain.state import State
-from clusters.ledger.readings import latest_at, mean_processor_use
-from clusters.ledger.spans import HOUR
+from clusters.ledger.readings.spans import HOUR
+from clusters.ledger.readings.stored import latest_at, mean_processor_use
 from clusters.models import Cluster
 from clusters.operations.services import connection_error
 from clusters.presenters.actions.links import address

@@ -25,8 +25,8 @@ from vms.domain.commands import DiskSource
 from vms.domain.items import VirtualMachine
 from vms.domain.settings import unknown_settings
 from vms.presenters.device_changes import device_changes
-from vms.presenters.hardware import FIRMWARE, SYSTEMS
 from vms.presenters.machine_settings import OTHER_SETTINGS, SETTINGS, flag_text, memory_text
+from vms.words.hardware import FIRMWARE, SYSTEMS
 
 BY_NAME = {setting.name: setting for setting in (*SETTINGS, *OTHER_SETTINGS)}
 SOURCES = {

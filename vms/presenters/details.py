@@ -28,9 +28,9 @@ from vms.domain.items import GuestService, Heartbeat, OfflineAction, Power, Virt
 from vms.domain.offline import DEFAULT, choices
 from vms.presenters.guest_facts import guest_facts
 from vms.presenters.machine_facts import hardware_facts, pending_notes
-from vms.presenters.repair_words import corrections
 from vms.presenters.summary import MachineSummary
-from vms.presenters.words import HEARTBEATS, MIGRATIONS, OFFLINE_ACTIONS
+from vms.words.actions import HEARTBEATS, MIGRATIONS, OFFLINE_ACTIONS
+from vms.words.repairs import corrections
 
 
 def machine(subject: Subject) -> VirtualMachine | None:

@@ -11,7 +11,7 @@ from clusters.presenters.words.names import Names
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import NetworkAdapter, VirtualDisk
 from vms.domain.items import VirtualMachine
-from vms.presenters.hardware import vlan_text
+from vms.words.hardware import vlan_text
 
 
 @dataclass(frozen=True, slots=True)

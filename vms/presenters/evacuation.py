@@ -7,7 +7,7 @@ from django.utils.translation import ngettext
 
 from clusters.domain.items import Disk
 from clusters.domain.state import State
-from clusters.domain.utilization import Utilization
+from clusters.domain.values.utilization import Utilization
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of

@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import ClusterInfo
-from clusters.domain.legible import legible
-from clusters.domain.traits import Trait
-from clusters.domain.windows_versions import is_windows
+from clusters.domain.values.legible import legible
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.windows_versions import is_windows
 from clusters.presenters.lists.facts import Fact
 from vms.domain.items import Heartbeat, Power, VirtualMachine
 

@@ -10,7 +10,7 @@ from clusters.presenters.words.durations import duration
 from clusters.presenters.words.fields import field_word, value_word
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import VirtualMachine
-from vms.presenters.hardware import VLAN_MODES, vlan_text
+from vms.words.hardware import VLAN_MODES, vlan_text
 
 
 def hardware_facts(vm: VirtualMachine) -> Iterator[Fact]:

@@ -13,8 +13,8 @@ from clusters.domain.log import field_text
 from clusters.presenters.words import values
 from vms.domain.hardware import BootDevice, Firmware, SecureBoot
 from vms.domain.items import StartAction, StopAction, VirtualMachine
-from vms.presenters.hardware import BOOT_DEVICES, FIRMWARE, SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
-from vms.presenters.words import OFFLINE_ACTIONS
+from vms.words.actions import OFFLINE_ACTIONS
+from vms.words.hardware import BOOT_DEVICES, FIRMWARE, SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,7 @@ from clusters.domain.actions.definition import Group
 from clusters.domain.actions.permits import Rights
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.links import address
 from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage
 from clusters.presenters.current_state import state_of

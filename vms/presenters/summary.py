@@ -12,7 +12,7 @@ from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import Facts, Meter, Table, TableRow, percent
 from clusters.presenters.words import values
 from vms.domain.items import VirtualMachine
-from vms.presenters.hardware import VLAN_MODES
+from vms.words.hardware import VLAN_MODES
 
 MAX_MOVES = 5
 

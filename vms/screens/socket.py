@@ -18,7 +18,7 @@ from django.conf import settings
 from django.utils import translation
 
 from clusters.access import permissions, selectors
-from clusters.backends.base import BackendError, Stream
+from clusters.contract.backend import BackendError, Stream
 from clusters.domain.actions import permits
 from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key

@@ -7,7 +7,7 @@ from hashlib import sha256
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.utils import timezone
 
-from clusters.domain import pauses
+from clusters.domain.times import pauses
 from clusters.models import Cluster
 from vms.models import ScreenTicket
 

@@ -9,13 +9,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.domain.actions.definition import Tier
-from clusters.domain.form_tokens import form_token
 from clusters.domain.items import Node
+from clusters.domain.requests.form_tokens import form_token
 from clusters.ledger import notify
 from clusters.live import page_views
 from clusters.operations import services
 from clusters.presenters.words.sentences import sentence
-from clusters.views.as_command import commands_context
+from clusters.views.acting.as_command import commands_context
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
 from vms.forms.machine_summary import NewMachine, present_new_machine

@@ -9,10 +9,10 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.access.permissions import Denied
-from clusters.domain.form_tokens import form_token
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
+from clusters.domain.requests.form_tokens import form_token
 from clusters.ledger import notify
 from clusters.live import page_views
 from clusters.operations import services
@@ -28,7 +28,7 @@ from vms.forms.known_settings import known_settings
 from vms.forms.settings import SEEN, MachineSettingsForm
 from vms.forms.settings_changes import command, fields_with_messages, present_changes
 from vms.forms.settings_sections import sections
-from vms.presenters.hardware import FIRMWARE, SECURE_BOOT
+from vms.words.hardware import FIRMWARE, SECURE_BOOT
 
 ACTION = "configure-machine"
 

@@ -14,7 +14,7 @@ from clusters.api.routes import route
 from clusters.domain.actions.definition import Action, Group
 from clusters.domain.actions.permits import LimitKind
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.rights.action_sets import possible_actions
+from clusters.domain.requests.rights.action_sets import possible_actions
 from clusters.presenters.words.actions import action_label
 
 RESPONSES = {200: ActionResult | ActionCheck, 202: ActionResult}

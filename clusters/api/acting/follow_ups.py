@@ -16,7 +16,7 @@ from clusters.domain import codec
 from clusters.domain.actions.command_risks import effects_of
 from clusters.domain.actions.origins import destroys
 from clusters.domain.messages import Message, say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.models import Operation
 from clusters.operations import approvals, repeating, services, undoing
 from clusters.presenters.current_state import state_of

@@ -15,7 +15,7 @@ from clusters.api.waiting import answer_when
 from clusters.domain.commands import Command
 from clusters.domain.forecast import MAX_OUTCOMES, Forecast, Outcome, RoleEffect
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
-from clusters.domain.move_methods import Method
+from clusters.domain.observing.move_methods import Method
 from clusters.models import Inquiry
 from clusters.operations import inquiries
 from clusters.operations.services import Refused

@@ -22,9 +22,9 @@ from clusters.domain.commands import CLUSTER, setting_text
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 from clusters.operations import services
 from clusters.presenters.actions.current_values import current

@@ -27,7 +27,7 @@ from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.limits import name_of
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.models import Operation
 
 EARLIEST, LATEST = datetime(1970, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)

@@ -16,7 +16,7 @@ from clusters.api.schemas import Input, Output, json_response
 from clusters.api.waiting import MAX_WAIT_SECONDS, answer_when
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.ledger import snapshots
 from clusters.models import Cluster, Operation
 

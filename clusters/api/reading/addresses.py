@@ -19,7 +19,7 @@ from clusters.api.reading.texts import texts_of
 from clusters.api.reading.unchanged import tag_of, unless_unchanged
 from clusters.api.routes import route
 from clusters.api.schemas import json_response
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 
 TAG = "Objects"
 

@@ -20,7 +20,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, json_text, message_json
 from clusters.domain import codec
 from clusters.domain.messages import Message
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.states import QuorumModel
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_state_once, load_states_once

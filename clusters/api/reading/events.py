@@ -21,14 +21,14 @@ from clusters.api.reading.texts import Texts, texts_of
 from clusters.api.reading.unchanged import tag_of, unless_unchanged
 from clusters.api.routes import route
 from clusters.api.schemas import Output, json_response
-from clusters.domain.event_logs import log_of
-from clusters.domain.event_origins import category_of, source_of
+from clusters.domain.events.logs import log_of
+from clusters.domain.events.origins import category_of, source_of
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import Level
 from clusters.domain.messages import say
-from clusters.domain.periods import Period
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
+from clusters.domain.times.periods import Period
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.conditions import Conditions, problem

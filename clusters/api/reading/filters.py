@@ -11,10 +11,10 @@ from clusters.api.reading.fields import Description
 from clusters.api.reading.finding import Finder
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.lists import Paging
-from clusters.domain.ip_addresses import found_address
-from clusters.domain.legible import legible
 from clusters.domain.messages import say
 from clusters.domain.state import State
+from clusters.domain.text.ip_addresses import found_address
+from clusters.domain.values.legible import legible
 from clusters.presenters.words.searching import state_words, words_of
 
 MAX_QUERY = 100  # characters, as on pages

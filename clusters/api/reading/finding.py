@@ -3,9 +3,9 @@
 from clusters.api.problems import Problem
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
-from clusters.domain.legible import legible
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
+from clusters.domain.values.legible import legible
 
 MAX_SHOWN = 200  # characters of a text that was not found
 MAX_IDS = 5  # in the message about a name that several objects have

@@ -10,8 +10,8 @@ from pydantic import BaseModel, Field
 from clusters.api.problems import Problem
 from clusters.api.reading.moments import Moment
 from clusters.api.schemas import Output, json_text
-from clusters.domain.legible import legible
 from clusters.domain.messages import say
+from clusters.domain.values.legible import legible
 
 T = TypeVar("T")
 

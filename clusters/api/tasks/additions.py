@@ -14,14 +14,14 @@ from clusters.api.routes import route
 from clusters.api.schemas import Input
 from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_form
 from clusters.domain.commands import CreateRole
+from clusters.domain.editing.new_nodes import findings
 from clusters.domain.messages import say
-from clusters.domain.new_nodes import findings
-from clusters.domain.priorities import PRIORITIES
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
+from clusters.domain.values.priorities import PRIORITIES
 from clusters.models import Cluster
-from clusters.presenters.pages.new_node import proposed_node
+from clusters.presenters.editing.new_node import proposed_node
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 

@@ -14,7 +14,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.tasks.incident_values import Incident, describe_incident
 from clusters.api.tasks.stored_rows import last_begun_first, row_of
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.incidents import acknowledging
 from clusters.models import Incident as Row
 from clusters.presenters.current_state import state_of

@@ -14,9 +14,9 @@ from clusters.api.schemas import Input
 from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_form
 from clusters.domain.items import Network
 from clusters.domain.keys import Key
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
-from clusters.presenters.pages.network_settings import commands, stored_settings, summarize
+from clusters.presenters.editing.network_settings import commands, stored_settings, summarize
 
 
 class ChangedNetwork(Input):

@@ -15,7 +15,7 @@ from clusters.api.schemas import Input, Output, json_response
 from clusters.domain import protections
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.operations import protecting

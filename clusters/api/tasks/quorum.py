@@ -15,13 +15,13 @@ from clusters.api.schemas import Input, Output, json_response
 from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_form
 from clusters.domain.commands import SetWitness
 from clusters.domain.commands.quorum import present_settings
+from clusters.domain.editing.quorum_settings import can_configure, change_refusal, expected_votes, recommended_settings
 from clusters.domain.messages import say
 from clusters.domain.quorum import ballot_of
-from clusters.domain.quorum_settings import can_configure, change_refusal, expected_votes, recommended_settings
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.presenters.current_state import state_of
-from clusters.presenters.pages.quorum_changes import changes_between
+from clusters.presenters.editing.quorum_changes import changes_between
 from clusters.presenters.words.names import names_of
 
 PATH, TAG = "clusters/{cluster}/quorum", "Settings"

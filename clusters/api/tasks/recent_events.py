@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from clusters.api.caller import ApiRequest
 from clusters.api.routes import route
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.operations import services
 
 

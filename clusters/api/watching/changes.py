@@ -16,7 +16,7 @@ from clusters.api.waiting import MAX_WAIT_SECONDS, answer_when
 from clusters.api.watching import objects, streams
 from clusters.api.watching.updates import Selection, Update, read_updates, without_changes
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.ledger import positions
 from clusters.ledger.positions import Mark
 from clusters.live import page_limit

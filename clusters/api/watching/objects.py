@@ -6,19 +6,20 @@ from typing import Any
 
 from django.db.models import Model
 
+from clustermgr.maintenance.api.patching_values import describe_run
+from clustermgr.maintenance.api.validation_values import describe_validation
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.api.acting.operation_values import operation_json
 from clusters.api.reading.clusters import describe_cluster
 from clusters.api.reading.events import describe_event
 from clusters.api.reading.kinds import KINDS
 from clusters.api.reading.texts import Texts, texts_of
 from clusters.api.tasks.incident_values import describe_incident
-from clusters.api.tasks.patching_values import describe_run
-from clusters.api.tasks.validation_values import describe_validation
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.ledger.changes_since import SOURCE, Changed
-from clusters.models import Cluster, Incident, LogEntry, Operation, PatchingRun, ValidationRun
+from clusters.models import Cluster, Incident, LogEntry, Operation
 from clusters.presenters.current_state import state_of
 
 Fields = Mapping[str, Any]

@@ -10,7 +10,7 @@ from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import CLUSTER, Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.versions import not_in_version
+from clusters.domain.versions.features import not_in_version
 
 
 def refusal(command: Command, context: ActionContext) -> Message:

@@ -1,13 +1,14 @@
 """Checks the answers that dialogs and pages do not offer, for requests that come without a dialog."""
 
-from clusters.domain import placement, quorum_settings
 from clusters.domain.actions.definition import Action, ActionContext
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command, SetWitness
+from clusters.domain.editing import quorum_settings
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.migration_slots import Slots, refuses_excess
+from clusters.domain.placement import choice as placement
+from clusters.domain.placement.migration_slots import Slots, refuses_excess
 
 
 def refusal(action: Action, context: ActionContext, key: Key, command: Command) -> Message:

@@ -2,20 +2,22 @@
 
 from collections.abc import Mapping
 
-from clusters.domain import commands, new_nodes, properties, quorum_settings
+from clusters.domain import commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import Action, ActionContext, Answer, Group, Question, Risk, Unanswered, kinds
 from clusters.domain.actions.submenus import ADD, MORE_SETTINGS, POWER, PROPERTIES
-from clusters.domain.balancing import Level, Mode
 from clusters.domain.commands import Command
 from clusters.domain.commands.quorum import is_share
+from clusters.domain.editing import new_nodes, quorum_settings
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.placement.balancing import Level, Mode
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState, WitnessKind
-from clusters.domain.windows_versions import windows_version
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.versions import properties
+from clusters.domain.versions.windows_versions import windows_version
 
 CLUSTER = kinds("cluster")
 BALANCER = {"balancer_mode": "AutoBalancerMode", "balancer_level": "AutoBalancerLevel"}

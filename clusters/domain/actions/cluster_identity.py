@@ -1,9 +1,9 @@
 """Actions for the cluster's own name and core resources."""
 
-from clusters.domain import cluster_changes
 from clusters.domain.actions.definition import Action, ActionContext, Answer, Group, Question, Risk, kinds
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.commands import Command, MoveCore, RenameCluster
+from clusters.domain.editing import cluster_changes
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State

@@ -10,14 +10,14 @@ from clusters.domain.commands import PauseNode
 from clusters.domain.faults import Fault, FaultType, fault_id
 from clusters.domain.items import ActiveFault, Disk, Node, Resource, Role
 from clusters.domain.keys import Key
-from clusters.domain.lifecycle import RUNNING_OUTSIDE, RUNNING_TWICE
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.node_states import IN_SERVICE
-from clusters.domain.placement import fits, rank
+from clusters.domain.observing.lifecycle import RUNNING_OUTSIDE, RUNNING_TWICE
+from clusters.domain.placement.choice import fits, rank
 from clusters.domain.state import State, T
 from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, ResourceState, RoleState
-from clusters.domain.traits import Trait
-from clusters.domain.versions import not_in_version
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.features import not_in_version
 
 GONE = say("no-such-object")
 # A paused node is a member: it keeps and runs what it owns (D08).

@@ -2,17 +2,18 @@
 
 from collections.abc import Callable
 
-from clusters.domain import commands, disk_changes
+from clusters.domain import commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import Action, ActionContext, Answer, Check, Group, Question, Risk, first, kinds
 from clusters.domain.actions.submenus import ADD, MAINTENANCE, MOVES
 from clusters.domain.commands import Command
+from clusters.domain.editing import disk_changes
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.name_lists import listed
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
+from clusters.domain.text.name_lists import listed
 from clusters.domain.unclustered_disks import UnclusteredDisk
 
 DISK = kinds("disk")

@@ -19,8 +19,8 @@ from clusters.domain.faults import Fault, FaultType, fault_id
 from clusters.domain.items import ActiveFault
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.profiles import simulated_version
 from clusters.domain.state import State
+from clusters.domain.versions.profiles import simulated_version
 
 
 @dataclass(frozen=True, slots=True)

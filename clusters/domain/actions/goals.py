@@ -6,21 +6,22 @@ An unknown value is never the goal. `vms` adds the goals of its commands.
 from collections.abc import Callable
 from typing import Any
 
-from clusters.domain import affinity_changes, commands, quorum_settings, start_sets
+from clusters.domain import commands
 from clusters.domain.actions import upkeep
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.commands import Command
 from clusters.domain.commands.quorum import present_settings
-from clusters.domain.disk_changes import WORKING
+from clusters.domain.editing import affinity_changes, quorum_settings, start_sets
+from clusters.domain.editing.disk_changes import WORKING
 from clusters.domain.faults import fault_id
 from clusters.domain.items import ActiveFault, Disk, GroupSet, Node, Resource, Role
-from clusters.domain.lifecycle import RUNNING_OUTSIDE, RUNNING_TWICE
-from clusters.domain.name_lists import split_names
-from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.observing.lifecycle import RUNNING_OUTSIDE, RUNNING_TWICE
 from clusters.domain.state import State, T
 from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, ResourceState, RoleState
-from clusters.domain.traits import Trait
+from clusters.domain.text.name_lists import split_names
 from clusters.domain.unread import has_unread_dependencies, has_unread_maintenance, has_unread_owners
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.traits import Trait
 
 Goal = Callable[[State, Any], bool]
 """Return whether the command would change nothing."""

@@ -1,7 +1,7 @@
 """Answers to questions as programs give them: numbers, booleans and lists instead of the texts of a form."""
 
 from clusters.domain.actions.definition import LISTS, Answer, Question
-from clusters.domain.name_lists import split_names
+from clusters.domain.text.name_lists import split_names
 
 Value = str | int | bool | list[str] | None
 

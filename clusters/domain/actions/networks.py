@@ -1,10 +1,10 @@
 """Actions that change networks, and which of them carry live migrations."""
 
-from clusters.domain import networks
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import Action, Answer, Group, Question, Risk, kinds
 from clusters.domain.actions.submenus import MORE_SETTINGS, PROPERTIES
 from clusters.domain.commands import SetMigrationNetworks, SetNetwork
+from clusters.domain.editing import networks
 from clusters.domain.messages import say
 from clusters.domain.states import NetworkUse
 

@@ -9,9 +9,9 @@ from clusters.domain.actions.definition import Action, Answer, Group, Question, 
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.leaving_nodes import drains_on_shutdown, stops_cluster, stops_cluster_together
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.placement import node_refusal
+from clusters.domain.placement.choice import node_refusal
+from clusters.domain.placement.leaving_nodes import drains_on_shutdown, stops_cluster, stops_cluster_together
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, RoleState
 

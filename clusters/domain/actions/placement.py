@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Mapping
 
-from clusters.domain import affinity_changes
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.cluster import CLUSTER
 from clusters.domain.actions.definition import Action, Answer, Group, Make, Question, Risk, kinds
@@ -11,10 +10,11 @@ from clusters.domain.actions.roles import given
 from clusters.domain.actions.submenus import ADD, PROPERTIES
 from clusters.domain.affinity import RuleType, Strength
 from clusters.domain.commands import AddAffinityRule, Command, RemoveAffinityRule, SetAffinityRule, SetSite, Values
+from clusters.domain.editing import affinity_changes
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 RULE = kinds("rule")
 SETTINGS = (

@@ -31,7 +31,7 @@ from clusters.domain.commands import Command, PatchNode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
-from clusters.domain.versions import missing_feature
+from clusters.domain.versions.features import missing_feature
 
 ACTIONS: dict[str, Action] = {}
 """All actions by name."""

@@ -5,7 +5,7 @@ from clusters.domain.actions.definition import Action, Group, Risk, kinds
 from clusters.domain.actions.submenus import REPORTS
 from clusters.domain.commands import CreateWindowsReport
 from clusters.domain.messages import say
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 WINDOWS_REPORT = Action(
     "create-windows-report", kinds("cluster"), Group.CHANGE, 25, Risk.REVERSIBLE, "file-text", CreateWindowsReport,

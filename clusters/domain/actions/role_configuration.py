@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from clusters.domain import commands, dependencies, new_roles, role_removal, share_changes
+from clusters.domain import commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
 from clusters.domain.actions.cluster import CLUSTER
@@ -10,14 +10,15 @@ from clusters.domain.actions.definition import Action, ActionContext, Answer, Gr
 from clusters.domain.actions.roles import RESOURCE, given
 from clusters.domain.actions.submenus import ADD, PROPERTIES, REMOVE
 from clusters.domain.commands import Command
+from clusters.domain.editing import dependencies, new_roles, role_removal, share_changes
 from clusters.domain.items import Disk, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskUse, RoleType
-from clusters.domain.traits import Trait
 from clusters.domain.unread import has_unread_dependencies
-from clusters.domain.windows_versions import is_windows
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.windows_versions import is_windows
 
 ROLE = kinds("role")
 ADDED_BY_NAME = tuple(kind for kind in commands.NewResource if kind is not commands.NewResource.DISK)

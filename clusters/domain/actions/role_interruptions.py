@@ -4,18 +4,19 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from ipaddress import ip_address, ip_network
 
-from clusters.domain import affinity, affinity_changes, commands, disk_changes
+from clusters.domain import affinity, commands
 from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.field_effects import Effect
 from clusters.domain.actions.upkeep import is_maintained
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
-from clusters.domain.dependencies import dependents
+from clusters.domain.editing import affinity_changes, disk_changes
+from clusters.domain.editing.dependencies import dependents
 from clusters.domain.items import Disk, Network, Node, Resource, Role, key_of
 from clusters.domain.messages import say
-from clusters.domain.name_lists import split_names
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskUse, NetworkUse, ResourceState, RoleState
-from clusters.domain.traits import Trait
+from clusters.domain.text.name_lists import split_names
+from clusters.domain.values.traits import Trait
 
 MOVES_LIVE: list[Callable[[State, Role], bool]] = []
 """Functions that return whether the cluster moves a running role without interrupting it. `vms` adds one."""

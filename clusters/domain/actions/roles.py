@@ -8,14 +8,14 @@ from clusters.domain.actions import risks
 from clusters.domain.actions.definition import Action, Answer, Group, Make, Question, Risk, always, first, kinds
 from clusters.domain.actions.submenus import MOVES, POWER, PROPERTIES
 from clusters.domain.commands import Values
-from clusters.domain.dependencies import dependents
+from clusters.domain.editing.dependencies import dependents
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
-from clusters.domain.priorities import PRIORITIES
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.priorities import PRIORITIES
+from clusters.domain.values.traits import Trait
 
 ROLE = kinds("role", "vm")
 RESOURCE = kinds("resource")

@@ -1,6 +1,5 @@
 """Actions for sets of start order."""
 
-from clusters.domain import start_sets
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.cluster import CLUSTER
 from clusters.domain.actions.definition import Action, Answer, Group, Question, Risk, kinds
@@ -8,6 +7,7 @@ from clusters.domain.actions.placement import create
 from clusters.domain.actions.roles import given
 from clusters.domain.actions.submenus import ADD
 from clusters.domain.commands import AddStartSet, ChangeStartSet, RemoveStartSet
+from clusters.domain.editing import start_sets
 from clusters.domain.messages import say
 
 SET = kinds("set")

@@ -10,8 +10,8 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
-from clusters.domain.traits import Trait
 from clusters.domain.unread import has_unread_maintenance
+from clusters.domain.values.traits import Trait
 
 DISK = kinds("disk")
 MOVABLE = first(when.has_quorum, when.disk_moves_alone, when.another_node_up)

@@ -6,7 +6,7 @@ from clusters.domain.commands import StartUpdating
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from clusters.domain.updating import HAS_ROLE
+from clusters.domain.values.updating import HAS_ROLE
 
 
 def has_role(state: State, key: Key) -> bool:

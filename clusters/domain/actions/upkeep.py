@@ -12,7 +12,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 
 def is_maintained(state: State, key: Key) -> bool:

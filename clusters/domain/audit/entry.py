@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from clusters.domain.legible import legible
+from clusters.domain.values.legible import legible
 
 Detail = str | int | bool | list[str] | None
 

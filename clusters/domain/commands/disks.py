@@ -9,7 +9,7 @@ from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 
 @as_command("move-disk", Replay.CONVERGE, scenario="move-disk <object>... [to=<node>]")

@@ -6,7 +6,7 @@ from clusters.domain.commands.definition import Command, OfCluster, Replay, as_c
 from clusters.domain.items import Witness
 from clusters.domain.state import State
 from clusters.domain.states import QuorumModel, WitnessKind
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 _ACCOUNT = re.compile(r"[a-z0-9]{3,24}")
 

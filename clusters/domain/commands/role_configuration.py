@@ -8,7 +8,7 @@ from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.states import Priority, RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 
 class NewResource(StrEnum):

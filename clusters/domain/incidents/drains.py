@@ -3,13 +3,13 @@
 from collections.abc import Iterator, Mapping
 from datetime import datetime, timedelta
 
-from clusters.domain import pauses
 from clusters.domain.incidents.incident import Problem
 from clusters.domain.incidents.rules import RULES, RuleCode
 from clusters.domain.items import Node, key_of
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
+from clusters.domain.times import pauses
 
 
 def draining_nodes(state: State) -> tuple[Node, ...]:

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
-from clusters.domain.changes import between
 from clusters.domain.incidents import outcomes
 from clusters.domain.incidents.incident import Identity, Problem
 from clusters.domain.incidents.maintenance import is_planned
@@ -11,6 +10,7 @@ from clusters.domain.incidents.rules import RULES, RuleCode, family
 from clusters.domain.items import Disk, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition
+from clusters.domain.observing.changes import between
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskState
 

@@ -9,9 +9,9 @@ from clusters.domain.incidents.incident import Problem
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.items import Interface, Network, Node, key_of
 from clusters.domain.messages import Message, say
-from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState, NetworkUse, NodeState
+from clusters.domain.values.node_states import IN_SERVICE
 
 FAILED = frozenset({NetworkState.DOWN, NetworkState.FAILED})
 NOT_CONNECTED = FAILED | {NetworkState.UNREACHABLE}

@@ -6,9 +6,9 @@ from datetime import datetime
 from clusters.domain.incidents.incident import AffectedRole, Outcome
 from clusters.domain.incidents.maintenance import is_held, is_planned
 from clusters.domain.items import Role
-from clusters.domain.lifecycle import CRITICAL, role_severity
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.observing.lifecycle import CRITICAL, role_severity
 from clusters.domain.states import Priority, RoleState
 
 ENDED = frozenset({RoleState.OFFLINE, RoleState.FAILED})

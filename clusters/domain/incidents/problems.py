@@ -11,11 +11,9 @@ from clusters.domain.incidents.networks import is_network_healthy, network_probl
 from clusters.domain.incidents.outcomes import MOVE_BLOCKED
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, VolumeAccess, Witness, key_of
-from clusters.domain.lifecycle import CRITICAL, RUNNING_OUTSIDE, RUNNING_TWICE, role_severity
 from clusters.domain.messages import Message, say
-from clusters.domain.node_states import LOST
-from clusters.domain.recovery import starts_by_itself
-from clusters.domain.replication import UNHEALTHY, ReplicationHealth
+from clusters.domain.observing.lifecycle import CRITICAL, RUNNING_OUTSIDE, RUNNING_TWICE, role_severity
+from clusters.domain.placement.recovery import starts_by_itself
 from clusters.domain.state import State
 from clusters.domain.states import (
     INTERNAL_ROLES,
@@ -27,6 +25,8 @@ from clusters.domain.states import (
     WitnessKind,
     WitnessState,
 )
+from clusters.domain.values.node_states import LOST
+from clusters.domain.values.replication import UNHEALTHY, ReplicationHealth
 
 Thresholds = Mapping[str, int]
 """By rule. Rules that are missing have their default."""

@@ -10,8 +10,8 @@ from clusters.domain.actions.cluster_properties import PREFIX, with_questions
 from clusters.domain.actions.definition import Action
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import ClusterInfo
-from clusters.domain.properties import can_be_set, has_effect
 from clusters.domain.state import State
+from clusters.domain.versions.properties import can_be_set, has_effect
 from clusters.presenters.words.cluster_properties import GROUPS, OTHERS, PropertyGroup
 
 

@@ -10,7 +10,7 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Tier
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.domain.lifecycle import WARNING
+from clusters.domain.observing.lifecycle import WARNING
 from clusters.domain.state import State
 from clusters.presenters.actions.links import action_title, address
 from clusters.presenters.words import values

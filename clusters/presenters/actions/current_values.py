@@ -9,18 +9,19 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from clusters.domain import balancing, disk_changes, new_roles, share_changes
 from clusters.domain.actions.cluster_properties import PREFIX
 from clusters.domain.actions.definition import Action, Answer, Question
 from clusters.domain.affinity import AffinityRule
+from clusters.domain.editing import disk_changes, new_roles, share_changes
 from clusters.domain.items import ClusterInfo, Disk, GroupSet, Resource, Role, Witness
 from clusters.domain.keys import Key
-from clusters.domain.properties import can_be_set, has_effect
-from clusters.domain.scores import INFINITY
+from clusters.domain.placement import balancing
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.unread import has_unread_dependencies, has_unread_owners
+from clusters.domain.values.scores import INFINITY
+from clusters.domain.versions.properties import can_be_set, has_effect
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import choice_label
 from clusters.presenters.words.references import field_with_names

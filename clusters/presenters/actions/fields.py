@@ -11,8 +11,8 @@ from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
-from clusters.domain.versions import known_priorities, not_in_version
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.features import known_priorities, not_in_version
 from clusters.presenters.actions.current_values import KNOWN, current, is_read
 from clusters.presenters.actions.targets import Option, node_options
 from clusters.presenters.words import values

@@ -18,7 +18,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.presenters.protections import dialog_address
 
 

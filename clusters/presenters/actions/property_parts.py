@@ -8,7 +8,7 @@ from django.http import QueryDict
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import LISTS, Action, Question
 from clusters.domain.actions.submenus import PROPERTIES
-from clusters.domain.dependencies import dependents
+from clusters.domain.editing.dependencies import dependents
 from clusters.domain.items import Resource
 from clusters.domain.keys import Key
 from clusters.domain.state import State

@@ -9,12 +9,12 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 
-from clusters.domain import placement
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Disk, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.migration_slots import Slots
+from clusters.domain.placement import choice as placement
+from clusters.domain.placement.migration_slots import Slots
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.presenters.lists.facts import Meter, percent

@@ -7,23 +7,23 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from clusters.domain.failover_load import failover_loads
 from clusters.domain.items import ClusterInfo, Node, Role
-from clusters.domain.move_methods import MOVE_STATUSES
+from clusters.domain.observing.move_methods import MOVE_STATUSES
+from clusters.domain.placement.failover_load import failover_loads
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.board.board_facts import BoardFacts, Look
 from clusters.presenters.board.cards import PATTERN, NodeCard, present_card, present_homeless
 from clusters.presenters.board.failures import recent_failures
+from clusters.presenters.board.layout import TileSize
 from clusters.presenters.board.looks import look_for
 from clusters.presenters.board.machines import words_of
+from clusters.presenters.board.names import short_labels
 from clusters.presenters.board.notes import reasons_to_stay
+from clusters.presenters.board.tiles import tiles_by_node
 from clusters.presenters.current_state import cache_id, cached_until_change, state_of
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.summary import Contact, contact_of
-from clusters.presenters.wall.layout import TileSize
-from clusters.presenters.wall.names import short_labels
-from clusters.presenters.wall.tiles import tiles_by_node
 from clusters.presenters.words import counts
 from clusters.presenters.words.names import names_of
 

@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 
-from clusters.domain.failover_load import FailoverLoad
 from clusters.domain.items import Role
+from clusters.domain.placement.failover_load import FailoverLoad
 from clusters.models import Cluster
 from clusters.presenters.board.failures import Failures
-from clusters.presenters.wall.tiles import TilesByNode
+from clusters.presenters.board.tiles import TilesByNode
 
 
 class Look(StrEnum):

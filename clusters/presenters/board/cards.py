@@ -9,19 +9,19 @@ from django.urls import reverse
 from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 
-from clusters.domain.failover_load import FailoverLoad
 from clusters.domain.items import Node, key_of
 from clusters.domain.keys import Key, dom_id
-from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.placement.failover_load import FailoverLoad
 from clusters.domain.states import NodeState
+from clusters.domain.values.node_states import IN_SERVICE
 from clusters.presenters.board.board_facts import BoardFacts, Look
+from clusters.presenters.board.drawing import Drawing, draw
 from clusters.presenters.board.gauges import Gauge, memory_gauge
+from clusters.presenters.board.layout import TileSize
 from clusters.presenters.board.machines import MachineTile, present_machines
 from clusters.presenters.board.notes import card_notes
+from clusters.presenters.board.tiles import Tiles
 from clusters.presenters.lists.facts import Note
-from clusters.presenters.wall.drawing import Drawing, draw
-from clusters.presenters.wall.layout import TileSize
-from clusters.presenters.wall.tiles import Tiles
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
 

@@ -4,10 +4,10 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.failover_load import FailoverLoad
 from clusters.domain.items import Node
-from clusters.domain.node_states import IN_SERVICE
-from clusters.domain.utilization import Utilization
+from clusters.domain.placement.failover_load import FailoverLoad
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.utilization import Utilization
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import values
 

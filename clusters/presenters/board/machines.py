@@ -10,8 +10,8 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.items import Role
 from clusters.domain.keys import Key, dom_id
-from clusters.domain.move_methods import MOVE_STATUSES
-from clusters.domain.replication import UNHEALTHY
+from clusters.domain.observing.move_methods import MOVE_STATUSES
+from clusters.domain.values.replication import UNHEALTHY
 from clusters.presenters.board.board_facts import BoardFacts
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_severity
 from clusters.presenters.words import states, values

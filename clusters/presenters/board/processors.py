@@ -6,11 +6,11 @@ from datetime import datetime
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.failover_load import FailoverLoad, failover_loads
 from clusters.domain.items import Node
-from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.placement.failover_load import FailoverLoad, failover_loads
+from clusters.domain.values.node_states import IN_SERVICE
 from clusters.ledger import snapshots
-from clusters.ledger.readings import latest_at, mean_processor_use
+from clusters.ledger.readings.stored import latest_at, mean_processor_use
 from clusters.models import Cluster
 from clusters.presenters.board.gauges import Gauge
 from clusters.presenters.current_state import state_of

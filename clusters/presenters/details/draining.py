@@ -8,13 +8,13 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain import placement
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.move_methods import MOVE_STATUSES
+from clusters.domain.observing.move_methods import MOVE_STATUSES
 from clusters.domain.operations import OPEN, Status
+from clusters.domain.placement import choice as placement
 from clusters.domain.states import DrainState, NodeState
 from clusters.models import Operation
 from clusters.presenters.actions.cures import TO_LEAVE, Cure, possible_cures

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.backends.base import Reading
+from clusters.contract.backend import Reading
 from clusters.domain.items import Node, Role
 from clusters.presenters.details import curves
 from clusters.presenters.details.curves import Values

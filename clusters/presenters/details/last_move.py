@@ -4,7 +4,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.move_methods import MOVE_STATUSES
+from clusters.domain.observing.move_methods import MOVE_STATUSES
 from clusters.models import Transition
 from clusters.presenters.details.details import Subject
 from clusters.presenters.details.why import PastMove, present_move

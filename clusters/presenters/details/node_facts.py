@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain.failover_load import failover_loads
 from clusters.domain.items import Interface, Node, VolumeAccess
+from clusters.domain.placement.failover_load import failover_loads
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, NetworkState, RoleState
 from clusters.presenters.lists.facts import Fact

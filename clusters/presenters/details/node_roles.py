@@ -6,10 +6,10 @@ from zlib import crc32
 
 from django.urls import reverse
 
-from clusters.backends.base import Reading
+from clusters.contract.backend import Reading
 from clusters.domain.items import Role, key_of
 from clusters.domain.state import State
-from clusters.ledger.readings import latest, latest_at
+from clusters.ledger.readings.stored import latest, latest_at
 from clusters.models import Cluster
 from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.details.readings import is_old, is_stopped

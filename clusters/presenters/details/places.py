@@ -7,10 +7,10 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain import placement
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Interface, Node, Resource, Role, VolumeAccess, key_of
 from clusters.domain.keys import Key
+from clusters.domain.placement import choice as placement
 from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState, NodeState
 from clusters.presenters.actions.links import properties_address
 from clusters.presenters.details.details import Subject, TabSpec, add_tabs

@@ -11,12 +11,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.backends.base import Reading
-from clusters.domain import pauses
+from clusters.contract.backend import Reading
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.states import RoleState
-from clusters.ledger.readings import recent
+from clusters.domain.times import pauses
+from clusters.ledger.readings.stored import recent
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details import curves

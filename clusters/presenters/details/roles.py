@@ -8,11 +8,11 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain import placement
+from clusters.domain.editing.share_changes import server_name
 from clusters.domain.items import Node, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
-from clusters.domain.share_changes import server_name
+from clusters.domain.placement import choice as placement
 from clusters.domain.states import RoleType
 from clusters.domain.unread import has_unread_owners
 from clusters.models import LogEntry

@@ -7,9 +7,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.items import Disk, Node, VolumeAccess
-from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.quorum import survives_without
 from clusters.domain.states import AccessState, DiskState, DiskUse
+from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Operation, Transition
 from clusters.presenters.details.details import Subject
 from clusters.presenters.lists.summary import shown_roles

@@ -10,11 +10,11 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.backends.base import Reading
+from clusters.contract.backend import Reading
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
-from clusters.ledger.readings import recent
-from clusters.ledger.spans import DAY, HOUR, WEEK, Span
+from clusters.ledger.readings.spans import DAY, HOUR, WEEK, Span
+from clusters.ledger.readings.stored import recent
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details import curves

@@ -15,7 +15,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.operations import Status
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.ledger.identities import since_beginning
 from clusters.models import Cluster, Operation, Transition
 from clusters.presenters.words import states, values

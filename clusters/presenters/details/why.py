@@ -8,7 +8,7 @@ from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
 from clusters.domain.keys import Key
-from clusters.domain.move_methods import MOVE_STATUSES, Method
+from clusters.domain.observing.move_methods import MOVE_STATUSES, Method
 from clusters.models import Cluster, Operation, Transition
 from clusters.presenters.until_moment import happened_to
 from clusters.presenters.words import values

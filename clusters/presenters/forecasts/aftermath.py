@@ -8,7 +8,7 @@ from django.utils.translation import ngettext
 
 from clusters.domain.forecast import Forecast, RemainingCluster, RoleEffect
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.next_loss import NEXT_LOSS_CODES, PENDING, UNKNOWN
+from clusters.domain.requests.next_loss import NEXT_LOSS_CODES, PENDING, UNKNOWN
 from clusters.presenters.lists.facts import percent
 from clusters.presenters.words import counts
 

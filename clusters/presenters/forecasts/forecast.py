@@ -13,7 +13,7 @@ from django.utils.translation import pgettext_lazy
 
 from clusters.domain.forecast import ASSUMPTION, Forecast, NodeMemory, Outcome, RoleEffect
 from clusters.domain.messages import Message
-from clusters.domain.next_loss import NEXT_LOSS_CODES, PENDING
+from clusters.domain.requests.next_loss import NEXT_LOSS_CODES, PENDING
 from clusters.models import Cluster, Inquiry
 from clusters.operations import inquiries
 from clusters.presenters.current_state import state_of

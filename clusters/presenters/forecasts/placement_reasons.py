@@ -8,11 +8,11 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 
-from clusters.domain import placement
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.forecast import Forecast, Outcome
 from clusters.domain.items import Role
-from clusters.domain.placement import Candidate, Capacity
+from clusters.domain.placement import choice as placement
+from clusters.domain.placement.choice import Candidate, Capacity
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of

@@ -3,18 +3,18 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from clusters.domain import placement
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.forecast import Forecast, compare
 from clusters.domain.items import ClusterInfo, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
-from clusters.domain.move_methods import Method
-from clusters.domain.placement import Capacity
-from clusters.domain.profiles import number
+from clusters.domain.observing.move_methods import Method
+from clusters.domain.placement import choice as placement
+from clusters.domain.placement.choice import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
+from clusters.domain.versions.profiles import number
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.summary import shown_roles

@@ -11,10 +11,10 @@ from typing import Any
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 
-from clusters.domain.event_ids import InvalidIds, parse_ids
-from clusters.domain.event_logs import LOGS, SYSTEM
-from clusters.domain.event_origins import CATEGORIES, CLUSTER_SERVICE, OTHER, SOURCES
-from clusters.domain.periods import LAST, InvalidMoment, Period, ReversedPeriod
+from clusters.domain.events.ids import InvalidIds, parse_ids
+from clusters.domain.events.logs import LOGS, SYSTEM
+from clusters.domain.events.origins import CATEGORIES, CLUSTER_SERVICE, OTHER, SOURCES
+from clusters.domain.times.periods import LAST, InvalidMoment, Period, ReversedPeriod
 
 MAX_LENGTH = 300  # of the event IDs
 MAX_NODES = 100

@@ -6,7 +6,7 @@ from django.db.models import Q
 
 from clusters.domain.items import Disk, Item, Network, Node, Resource, Role
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 
 KINDS: tuple[type[Item], ...] = (Node, Disk, Network, Role, Resource)
 MAX_OBJECTS = 500

@@ -9,11 +9,11 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
 from clusters.domain import items
-from clusters.domain.event_logs import log_of
-from clusters.domain.legible import legible
-from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.events.logs import log_of
 from clusters.domain.operations import OPEN
-from clusters.domain.replication import UNHEALTHY
+from clusters.domain.values.legible import legible
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.replication import UNHEALTHY
 from clusters.models import Operation
 from clusters.presenters.lists.definition import STATE, Cell, Chip, Column, ListKind
 from clusters.presenters.words import events, states, values

@@ -13,8 +13,8 @@ from typing import Any
 from django.db.models import BigIntegerField, Case, Count, F, Model, Q, QuerySet, Value, When
 from django.db.models.functions import Lower
 
-from clusters.domain.amounts import is_between
 from clusters.domain.keys import Key
+from clusters.domain.text.amounts import is_between
 from clusters.models import Cluster, LogEntry, Operation
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
 from clusters.presenters.lists.conditions import NO_CONDITIONS

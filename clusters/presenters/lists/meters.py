@@ -3,7 +3,7 @@
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node
-from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.values.node_states import IN_SERVICE
 from clusters.presenters.lists.facts import Meter
 from clusters.presenters.words.states import node_mark
 

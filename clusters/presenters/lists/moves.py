@@ -9,9 +9,9 @@ from collections.abc import Mapping
 from itertools import chain, islice
 from threading import Lock
 
-from clusters.domain.changes import Change, between
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
+from clusters.domain.observing.changes import Change, between
 from clusters.domain.state import State
 from clusters.ledger import snapshots
 

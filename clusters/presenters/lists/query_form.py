@@ -9,12 +9,12 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain import event_origins
-from clusters.domain.event_logs import LOGS, SYSTEM
+from clusters.domain.events import origins as event_origins
+from clusters.domain.events.logs import LOGS, SYSTEM
 from clusters.domain.keys import parse_key
-from clusters.domain.legible import legible
-from clusters.domain.periods import InvalidMoment, parse_moment
 from clusters.domain.state import State
+from clusters.domain.times.periods import InvalidMoment, parse_moment
+from clusters.domain.values.legible import legible
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.conditions import Conditions, problem

@@ -10,11 +10,11 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any
 
-from clusters.domain.changes import Change
 from clusters.domain.items import Role
-from clusters.domain.replication import UNHEALTHY
+from clusters.domain.observing.changes import Change
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleType
+from clusters.domain.values.replication import UNHEALTHY
 from clusters.ledger import snapshots
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of

@@ -12,11 +12,11 @@ from operator import attrgetter
 from threading import Lock
 from typing import Any
 
-from clusters.domain.changes import Change
-from clusters.domain.ip_addresses import found_address, is_address_text
 from clusters.domain.items import Node
+from clusters.domain.observing.changes import Change
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
+from clusters.domain.text.ip_addresses import found_address, is_address_text
 from clusters.presenters.lists.definition import STATE
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.moves import NEVER, changes_since

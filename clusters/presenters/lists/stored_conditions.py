@@ -8,14 +8,14 @@ from operator import or_
 from django.db.models import Q
 from django.utils import timezone
 
-from clusters.domain.event_ids import EventIds, IdRange, parse_ids
-from clusters.domain.event_logs import LOGS, SYSTEM
-from clusters.domain.event_origins import CATEGORIES, CLUSTER_SERVICE, OTHER, SOURCES
-from clusters.domain.event_subjects import event_subjects
+from clusters.domain.events.ids import EventIds, IdRange, parse_ids
+from clusters.domain.events.logs import LOGS, SYSTEM
+from clusters.domain.events.origins import CATEGORIES, CLUSTER_SERVICE, OTHER, SOURCES
+from clusters.domain.events.subjects import event_subjects
 from clusters.domain.items import Resource
 from clusters.domain.keys import Key, parse_key
-from clusters.domain.periods import Period
 from clusters.domain.state import State
+from clusters.domain.times.periods import Period
 from clusters.ledger.clocks import present_time
 from clusters.models import Cluster
 from clusters.presenters.current_state import moment_of, snapshot_of, state_of

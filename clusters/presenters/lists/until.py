@@ -6,8 +6,8 @@ from typing import Any
 
 from django.urls import reverse
 
-from clusters.domain.moments import with_moment
-from clusters.ledger.later_changes import STATE_FIELDS, ends_of_states
+from clusters.domain.times.moments import with_moment
+from clusters.ledger.past.later_changes import STATE_FIELDS, ends_of_states
 from clusters.models import Cluster
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.definition import Cell

@@ -9,7 +9,7 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import Rights, operator_refusal
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.rights import requests
+from clusters.domain.requests.rights import requests
 from clusters.models import Operation
 from clusters.operations import repeating, undoing
 from clusters.presenters.actions.menu import Menu, MenuGroup, MenuItem

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import codec
-from clusters.domain.legible import legible
+from clusters.domain.values.legible import legible
 from clusters.models import LogEntry, Operation, Transition
 from clusters.presenters.details.details import Subject, TabSpec, add_tabs
 from clusters.presenters.details.tables import FACTS, table_tab

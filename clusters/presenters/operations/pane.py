@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Role
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.undo import UNDO_PERIOD
+from clusters.domain.requests.undo import UNDO_PERIOD
 from clusters.incidents.acknowledging import unseen
 from clusters.models import Cluster, Operation
 from clusters.models.lookups import Prepared

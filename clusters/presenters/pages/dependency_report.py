@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from clusters.domain.actions.dependents import DEPENDENCY_CODES
 from clusters.domain.items import GroupSet, Resource, Role
-from clusters.domain.start_order import roles_before
+from clusters.domain.placement.start_order import roles_before
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.pages.dependency_drawing import MAX_COLUMNS, Drawing, draw

@@ -7,8 +7,8 @@ from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 
 from clusters.domain.keys import Key
-from clusters.ledger import past
-from clusters.ledger.past import Moment
+from clusters.ledger.past import states as past
+from clusters.ledger.past.states import Moment
 from clusters.models import Change, Cluster
 from clusters.presenters.current_state import at_moment, state_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION

@@ -9,17 +9,19 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from clustermgr.alerts.models import Silence
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.presenters.patching.page import present_run
 from clusters.domain.items import Node
-from clusters.domain.lifecycle import CRITICAL, role_severity
+from clusters.domain.observing.lifecycle import CRITICAL, role_severity
 from clusters.domain.operations import OPEN
-from clusters.domain.recovery import preferred_node
+from clusters.domain.placement.recovery import preferred_node
 from clusters.domain.states import DrainState, NodeState
-from clusters.models import Cluster, Incident, Operation, PatchingRun, Silence
+from clusters.models import Cluster, Incident, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.listing import present_incident_line
 from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
-from clusters.presenters.pages.patching import present_run
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence

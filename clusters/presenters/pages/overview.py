@@ -10,12 +10,15 @@ from django.urls import reverse
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from clusters.domain.cluster_changes import core_state
+from clustermgr.maintenance.models import ValidationRun
+from clustermgr.maintenance.presenters.validation.page import mark_of
+from clustermgr.maintenance.services.validation import run_of
 from clusters.domain.commands import CLUSTER
+from clusters.domain.editing.cluster_changes import core_state
 from clusters.domain.items import ClusterInfo, Network, Witness
-from clusters.domain.properties import has_effect
 from clusters.domain.states import QuorumModel, WitnessKind
-from clusters.models import Cluster, ValidationRun
+from clusters.domain.versions.properties import has_effect
+from clusters.models import Cluster
 from clusters.models.lookups import Prepared
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
@@ -28,14 +31,12 @@ from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.rows import href
 from clusters.presenters.pages.pools import pool_table
 from clusters.presenters.pages.start import ClusterLine, present_line
-from clusters.presenters.pages.validation import mark_of
 from clusters.presenters.protections import ProtectionLine, protected_objects_text, protection_line
 from clusters.presenters.words import states, values
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.references import field_with_names
 from clusters.presenters.words.resources import type_text
 from clusters.presenters.words.sentences import sentence
-from clusters.runs.validation import run_of
 
 PANELS: list[Callable[[str], str]] = []
 """Functions that return the address of a panel, for the slug of a cluster. The page loads these panels by itself, and

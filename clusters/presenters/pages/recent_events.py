@@ -10,7 +10,7 @@ from django.db.models import Count, QuerySet
 from django.urls import reverse
 from django.utils.translation import ngettext
 
-from clusters.domain.periods import Period
+from clusters.domain.times.periods import Period
 from clusters.models import Cluster, LogEntry
 from clusters.models.lookups import Prepared
 from clusters.presenters.current_state import moment_of

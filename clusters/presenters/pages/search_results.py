@@ -16,12 +16,12 @@ from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from clusters.domain.amounts import is_between
-from clusters.domain.ip_addresses import found_address, is_address_text
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role
 from clusters.domain.keys import Key
-from clusters.domain.search_text import Match, match
-from clusters.domain.traits import Trait
+from clusters.domain.text.amounts import is_between
+from clusters.domain.text.ip_addresses import found_address, is_address_text
+from clusters.domain.text.search_text import Match, match
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.details.places import selected

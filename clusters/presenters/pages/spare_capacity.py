@@ -8,9 +8,9 @@ from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 
 from clusters.domain.bookings import INACTIVE
-from clusters.domain.changes import Change
 from clusters.domain.items import Node, Resource, Role
-from clusters.domain.node_losses import Loss, losses
+from clusters.domain.observing.changes import Change
+from clusters.domain.placement.node_losses import Loss, losses
 from clusters.domain.state import State
 from clusters.ledger import snapshots
 from clusters.presenters.lists.moves import NEVER, changes_since

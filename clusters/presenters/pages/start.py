@@ -9,8 +9,9 @@ from django.urls import reverse
 from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 
+from clustermgr.maintenance.presenters.patching.open_run import open_patching
 from clusters.domain.items import Node, Role
-from clusters.domain.windows_versions import windows_version
+from clusters.domain.versions.windows_versions import windows_version
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_any_change, cached_until_change, state_of
@@ -20,7 +21,6 @@ from clusters.presenters.lists.summary import Contact, Summary, summarize
 from clusters.presenters.operations.pane import Op, in_progress
 from clusters.presenters.pages.issue_times import issue_times
 from clusters.presenters.pages.last_moves import last_moves
-from clusters.presenters.pages.open_patching import open_patching
 from clusters.presenters.pages.recent_events import RecentEvents, recent_events
 from clusters.presenters.words import counts, states, values
 from clusters.presenters.words.copies import marked_name

@@ -6,8 +6,9 @@ from datetime import datetime
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from clustermgr.maintenance.presenters.patching.open_run import open_patching
 from clusters.domain.items import Node
-from clusters.domain.node_losses import Loss
+from clusters.domain.placement.node_losses import Loss
 from clusters.domain.states import DrainState
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
@@ -16,7 +17,6 @@ from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import Summary, summarize
-from clusters.presenters.pages.open_patching import open_patching
 from clusters.presenters.pages.spare_capacity import memory_after_loss, unplaced
 from clusters.presenters.words import states, values
 from clusters.presenters.words.states import StateMark

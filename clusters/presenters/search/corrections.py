@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from clusters.domain.typing_mistakes import WORD, corrected
+from clusters.domain.text.typing_mistakes import WORD, corrected
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.pages.search_results import names_in

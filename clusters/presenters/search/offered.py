@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.commands import CLUSTER
 from clusters.domain.messages import say
-from clusters.domain.search_text import Match, without_punctuation
+from clusters.domain.text.search_text import Match, without_punctuation
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.pages.search_results import Candidate, Hit

@@ -8,8 +8,8 @@ from django.utils import translation
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
-from clusters.domain.search_text import BEFORE_NAME, Match, match, without_punctuation
-from clusters.domain.synonyms import SYNONYMS
+from clusters.domain.text.search_text import BEFORE_NAME, Match, match, without_punctuation
+from clusters.domain.text.synonyms import SYNONYMS
 
 MIN_PART = 3
 """A text with fewer letters finds only words that begin with it."""

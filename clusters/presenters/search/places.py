@@ -9,13 +9,13 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
+from clustermgr.alerts.models import QuietHours
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
-from clusters.models import QuietHours
+from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.pages import ObjectPage
 
 

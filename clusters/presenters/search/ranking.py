@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
-from clusters.domain.search_text import Match
+from clusters.domain.text.search_text import Match
 from clusters.models import Cluster
 from clusters.presenters.pages.search_results import Hit
 from clusters.presenters.search.open_pages import OpenPage

@@ -10,7 +10,7 @@ from clusters.domain.actions.definition import Action
 from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.search_text import Match, Request, match, normalize, requests, without_punctuation
+from clusters.domain.text.search_text import Match, Request, match, normalize, requests, without_punctuation
 from clusters.models import Cluster
 from clusters.presenters.actions.links import opens_node_menu
 from clusters.presenters.actions.node_menu import NodeMenu, Target, node_menu

@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import partial
 
 from clusters.domain.items import key_of
-from clusters.domain.search_text import Match, normalize, object_name
+from clusters.domain.text.search_text import Match, normalize, object_name
 from clusters.presenters.pages.search_results import Candidate, Hit, best_matches, candidate_hit, event_hits
 from clusters.presenters.search.offered import offered
 from clusters.presenters.search.offers import KINDS

@@ -8,8 +8,8 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import Node, key_of
-from clusters.domain.search_text import Match
 from clusters.domain.states import NodeState
+from clusters.domain.text.search_text import Match
 from clusters.presenters.actions.list_actions import LIST_ACTIONS
 from clusters.presenters.current_state import state_of
 from clusters.presenters.pages.search_results import Candidate, Hit

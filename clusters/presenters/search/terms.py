@@ -6,7 +6,7 @@ from django.conf import settings
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from clusters.domain.search_text import Match, match, normalize
+from clusters.domain.text.search_text import Match, match, normalize
 from clusters.presenters.documents.terms import all_terms
 from clusters.presenters.pages.search_results import Hit
 from clusters.presenters.search.ranking import Ranked, rank_of

@@ -6,8 +6,8 @@ from typing import cast
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.event_origins import category_of, source_of
-from clusters.domain.legible import legible
+from clusters.domain.events.origins import category_of, source_of
+from clusters.domain.values.legible import legible
 from clusters.models import LogEntry
 from clusters.presenters.words.catalogue.eventlog import EVENTS, WITH_PARAMETER
 from clusters.presenters.words.durations import parameter

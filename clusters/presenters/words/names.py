@@ -9,7 +9,7 @@ from clusters.domain import items
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.models import Operation
 from clusters.presenters.words.actions import action_label
 

@@ -5,7 +5,7 @@ Real clusters number their nodes, so "4" is a node only in a field that refers t
 
 from collections.abc import Mapping
 
-from clusters.domain.legible import legible
+from clusters.domain.values.legible import legible
 
 FIELDS_BY_KIND = {
     "node": "node nodes owner current_host source target side voters preferred_owners possible_owners "

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
 from clusters.domain.items import Role
-from clusters.domain.replication import ReplicationHealth, ReplicationMode
+from clusters.domain.values.replication import ReplicationHealth, ReplicationMode
 from clusters.presenters.words.states import StateMark
 from clusters.presenters.words.values import Words, word
 

@@ -11,10 +11,10 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Role
-from clusters.domain.legible import legible
 from clusters.domain.messages import Message, from_parameter
-from clusters.domain.original_texts import ORIGINAL, original_texts
 from clusters.domain.renamed_codes import current_code
+from clusters.domain.text.original_texts import ORIGINAL, original_texts
+from clusters.domain.values.legible import legible
 from clusters.presenters.words.durations import IN_SECONDS, parameter
 from clusters.presenters.words.references import parameter_with_name
 

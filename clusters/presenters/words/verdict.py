@@ -9,10 +9,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clusters.domain.claims import drained_node, switched_off_node
 from clusters.domain.commands import Command
 from clusters.domain.forecast import Forecast, RoleEffect
-from clusters.domain.move_methods import Method
+from clusters.domain.observing.move_methods import Method
+from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.presenters.words.durations import duration
 
 METHODS: dict[str, tuple[str, Promise]] = {

@@ -4,7 +4,7 @@ from django.utils import timezone
 
 from clusters.domain.forecast import Forecast
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.ledger import snapshots
 from clusters.models import Inquiry, Operation
 from clusters.operations import inquiries

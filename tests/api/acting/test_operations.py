@@ -6,7 +6,7 @@ from django.utils import timezone
 from clusters.domain import codec
 from clusters.domain.commands import CLUSTER, StopCluster
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.models import Claim, Operation
 from clusters.operations import services
 from tests.api.api_client import ApiClient

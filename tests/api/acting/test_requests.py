@@ -3,7 +3,7 @@
 import pytest
 
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.models import Operation
 from tests.api.api_client import ApiClient, schema
 

@@ -8,10 +8,10 @@ import pytest
 from clusters.api.reading.kinds import KINDS
 from clusters.domain.actions import registry
 from clusters.domain.affinity import AffinityRule
-from clusters.domain.file_shares import FileShare
 from clusters.domain.items import ActiveFault, Disk, GroupSet, Node, Role
 from clusters.domain.storage_pools import StoragePool
 from clusters.domain.unclustered_disks import UnclusteredDisk
+from clusters.domain.values.file_shares import FileShare
 from tests.api.api_client import schema
 from tests.web import sample_cluster
 from tests.web.sample_cluster import NOON, machine

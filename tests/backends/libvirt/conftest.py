@@ -2,7 +2,7 @@
 
 import pytest
 
-from vms.backends.libvirt import copying, moving_storage
+from clustermgr.backends.pacemaker.libvirt.acting import copying, moving_storage
 
 
 @pytest.fixture(autouse=True)

@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Sequence
 
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
+from clusters.contract.ssh.transport import Finished
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script, text
 
 VOLUME = "/srv/ClusterStorage/Volume1"

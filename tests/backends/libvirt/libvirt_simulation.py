@@ -9,31 +9,31 @@ from datetime import UTC, datetime
 from pathlib import Path
 from xml.etree.ElementTree import tostring
 
-from clusters.backends.pacemaker.parsing.cib import Definition
-from clusters.backends.pacemaker.parsing.document import parse_xml
-from clusters.backends.pacemaker.parsing.monitor import Instance, Unit
-from clusters.backends.pacemaker.parsing.node_views import View
-from clusters.backends.ssh.errors import TimedOut
-from clusters.backends.ssh.transport import Finished, Local
+from clustermgr.backends.pacemaker.libvirt.acting.definition_check import TEST_DRIVER
+from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
+from clustermgr.backends.pacemaker.libvirt.definitions import machines_of
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities, named_format
+from clustermgr.backends.pacemaker.libvirt.offered_items import with_hardware
+from clustermgr.backends.pacemaker.libvirt.offers import NodeOffer, Offers, VolumeContent
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
+from clustermgr.backends.pacemaker.libvirt.xml.new_definition import Platform, disk_element, new_definition
+from clustermgr.backends.pacemaker.parsing.cib import Definition
+from clustermgr.backends.pacemaker.parsing.document import parse_xml
+from clustermgr.backends.pacemaker.parsing.monitor import Instance, Unit
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clusters.contract.ssh.errors import TimedOut
+from clusters.contract.ssh.transport import Finished, Local
 from clusters.domain.commands import Command
 from clusters.domain.items import Disk, Item, VolumeAccess
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.migration_transport import MigrationTransport
 from clusters.domain.operations import Phase, Task
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskUse
+from clusters.domain.values.migration_transport import MigrationTransport
 from tests.backends.pacemaker.recordings import recorded_view
-from vms.backends.libvirt.definition_check import TEST_DRIVER
-from vms.backends.libvirt.definitions import machines_of
-from vms.backends.libvirt.domain_xml import Domain, read_domain
-from vms.backends.libvirt.job_table import WORK
-from vms.backends.libvirt.jobs import Jobs
-from vms.backends.libvirt.managed_cluster import ManagedCluster
-from vms.backends.libvirt.new_definition import Platform, disk_element, new_definition
-from vms.backends.libvirt.offer_parsing import Capabilities, named_format
-from vms.backends.libvirt.offered_items import with_hardware
-from vms.backends.libvirt.offers import NodeOffer, Offers, VolumeContent
 from vms.domain.commands import CreateMachine
 from vms.domain.items import VirtualMachine
 

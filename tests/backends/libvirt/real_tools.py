@@ -8,10 +8,10 @@ from uuid import NAMESPACE_DNS, uuid5
 
 import pytest
 
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
+from clustermgr.backends.pacemaker.libvirt.offers import NodeOffer
+from clusters.contract.ssh.transport import Finished
 from tests.backends.libvirt.libvirt_simulation import MAX_WAIT_S, LibvirtSimulation
-from vms.backends.libvirt.offer_parsing import Capabilities
-from vms.backends.libvirt.offers import NodeOffer
 from vms.domain.items import VirtualMachine
 
 needs_tools = pytest.mark.skipif(not all(map(shutil.which, ("virsh", "qemu-img"))), reason="needs virsh and qemu-img")

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.acting.adopting import shared_definition
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Finished
 from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read
-from vms.backends.libvirt.adopting import shared_definition
 
 
 @pytest.fixture

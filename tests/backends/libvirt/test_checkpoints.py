@@ -5,14 +5,14 @@ from xml.etree.ElementTree import tostring
 
 import pytest
 
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
+from clustermgr.backends.pacemaker.libvirt.xml.hardware import Hardware
+from clustermgr.backends.pacemaker.libvirt.xml.new_definition import disk_element
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import StartRole
 from clusters.domain.messages import NOTHING
 from clusters.domain.operations import Phase
 from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read
-from vms.backends.libvirt.hardware import Hardware
-from vms.backends.libvirt.jobs import Jobs
-from vms.backends.libvirt.new_definition import disk_element
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 from vms.domain.items import Power
 

@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.acting import configuring
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import SetRole
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read
-from vms.backends.libvirt import configuring
-from vms.backends.libvirt.domain_xml import Domain
-from vms.backends.libvirt.jobs import Jobs
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, Firmware, NetworkAdapter, NewDisk
 from vms.domain.items import Power

@@ -6,16 +6,16 @@ from pathlib import Path
 import pycdlib
 import pytest
 
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.acting import machine_folder
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
+from clustermgr.backends.pacemaker.libvirt.xml.mac_addresses import fixed_mac
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import SetRole, StartRole
 from clusters.domain.messages import from_parameter
 from clusters.domain.operations import Phase
 from clusters.domain.states import Priority
 from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read, remove, until
-from vms.backends.libvirt import machine_folder
-from vms.backends.libvirt.domain_xml import read_domain
-from vms.backends.libvirt.jobs import Jobs
-from vms.backends.libvirt.mac_addresses import fixed_mac
 from vms.domain.commands import CreateMachine, DiscardMachine, DiskSource
 from vms.domain.hardware import Firmware, NetworkAdapter
 from vms.domain.items import FileType, StoredFile, VirtualMachine

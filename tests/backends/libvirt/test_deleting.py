@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.acting import power
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import Command, StopRole
 from clusters.domain.operations import Phase
 from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read, remove, until
-from vms.backends.libvirt import power
-from vms.backends.libvirt.jobs import Jobs
 from vms.domain.commands import DeleteMachine, DeleteSavedState, PauseMachine, ResetMachine, ResumeMachine
 from vms.domain.items import Power
 

@@ -6,16 +6,16 @@ from random import Random
 
 import pytest
 
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.acting import configuring
+from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import read_definition
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
+from clustermgr.backends.pacemaker.libvirt.xml.hardware import numbered_boot_devices, size_kib
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from tests.backends.libvirt.definition_parts import random_definition
 from tests.backends.libvirt.libvirt_simulation import MAX_WAIT_S, read
 from tests.backends.libvirt.real_tools import CASES, RealTools, image, needs_tools
-from vms.backends.libvirt import configuring
-from vms.backends.libvirt.definition_edits import read_definition
-from vms.backends.libvirt.domain_xml import read_domain
-from vms.backends.libvirt.hardware import numbered_boot_devices, size_kib
 from vms.domain import commands
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import NetworkAdapter, NewDisk

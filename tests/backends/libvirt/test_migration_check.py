@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.access_checks import Verdict
-from clusters.backends.ssh.transport import Finished, Local
+from clustermgr.backends.pacemaker.libvirt.checks.migration_check import MAX_TARGETS, migrations_reach
+from clusters.contract.access_checks import Verdict
+from clusters.contract.ssh.transport import Finished, Local
 from clusters.presenters.words.sentences import sentence
-from vms.backends.libvirt.migration_check import MAX_TARGETS, migrations_reach
 
 NODES = ("node1", "node2", "node3")
 CERTIFICATE = "error: Cannot read CA certificate '/etc/pki/CA/cacert.pem': No such file or directory"

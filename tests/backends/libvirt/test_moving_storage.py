@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.operations import Phase
 from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read, remove, until
-from vms.backends.libvirt.jobs import Jobs
 from vms.domain.commands import CreateCheckpoint, EvacuateVolume, MoveStorage
 from vms.domain.items import Power
 

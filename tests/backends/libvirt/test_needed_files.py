@@ -8,18 +8,18 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.ssh.transport import Finished
-from clusters.domain import harm_gate
+from clustermgr.backends.pacemaker.libvirt.acting import power
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import FoundFile, Image
+from clustermgr.backends.pacemaker.libvirt.offered_items import StoredFiles
+from clustermgr.backends.pacemaker.libvirt.offers import VolumeContent
+from clustermgr.backends.pacemaker.libvirt.xml.named_files import FileFacts
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Phase
+from clusters.domain.requests import harm_gate
 from tests.backends.libvirt.libvirt_simulation import MAX_WAIT_S, read, until
 from tests.backends.libvirt.real_tools import CASES, RealTools, disk, domain, image, needs_tools, overlay
-from vms.backends.libvirt import power
-from vms.backends.libvirt.named_files import FileFacts
-from vms.backends.libvirt.offer_parsing import FoundFile, Image
-from vms.backends.libvirt.offered_items import StoredFiles
-from vms.backends.libvirt.offers import VolumeContent
 from vms.domain.commands import (
     ApplyCheckpoint,
     CreateCheckpoint,
@@ -322,7 +322,7 @@ async def test_the_nodes_are_asked_again_after_the_machine_is_turned_off(tools, 
         tools.add_definition("other", domain("other", by_file(data)))
         await cluster.submit(key, command)
 
-    monkeypatch.setattr("vms.backends.libvirt.actions.submit", submit)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.libvirt.acting.actions.submit", submit)
     tools.update("web", power=Power.RUNNING, owner="2")
     assert (await tools.do(ApplyCheckpoint("web", checkpoint))).message.code == "checkpoint-of-needed-disk"
     assert has_later_data(data)

@@ -6,17 +6,17 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
+from clustermgr.backends.pacemaker.libvirt.offers import NodeOffer
+from clustermgr.backends.pacemaker.libvirt.processors import V2
+from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import read_definition
+from clustermgr.backends.pacemaker.libvirt.xml.definition_gaps import find_gaps
+from clustermgr.backends.pacemaker.libvirt.xml.new_definition import Platform, adapter_element, new_definition
+from clustermgr.backends.pacemaker.libvirt.xml.pci_places import free_place, put_in_free_place, used_places
+from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import UefiFiles, common_files, read_uefi_files
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.operations import Phase
 from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read
-from vms.backends.libvirt.definition_edits import read_definition
-from vms.backends.libvirt.definition_gaps import find_gaps
-from vms.backends.libvirt.new_definition import Platform, adapter_element, new_definition
-from vms.backends.libvirt.offer_parsing import Capabilities
-from vms.backends.libvirt.offers import NodeOffer
-from vms.backends.libvirt.pci_places import free_place, put_in_free_place, used_places
-from vms.backends.libvirt.processors import V2
-from vms.backends.libvirt.uefi_files import UefiFiles, common_files, read_uefi_files
 from vms.domain.commands import CreateMachine, SetMachine
 from vms.domain.hardware import Firmware, GuestSystem
 

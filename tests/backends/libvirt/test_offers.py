@@ -6,15 +6,15 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_files
+from clustermgr.backends.pacemaker.libvirt.offers import Offers
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Disk
 from clusters.domain.state import State
 from tests.backends.libvirt.fake_host import VOLUME, Answer, fake_hosts, finished
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.domain_xml import read_domain
-from vms.backends.libvirt.offer_parsing import read_files
-from vms.backends.libvirt.offers import Offers
 from vms.domain.hardware import BootDevice, Firmware, NetworkAdapter
 from vms.domain.items import FileType, HostOffer, Power, StoredFile, UnclusteredMachine, VirtualMachine
 

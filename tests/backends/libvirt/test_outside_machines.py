@@ -4,17 +4,17 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.base import Refused
+from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import against_command
+from clustermgr.backends.pacemaker.libvirt.misplaced_machines import MisplacedMachine
+from clusters.contract.backend import Refused
 from clusters.domain.commands import PauseNode, StartRole, StopNode
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
-from clusters.domain.lifecycle import RUNNING_OUTSIDE
 from clusters.domain.messages import say
+from clusters.domain.observing.lifecycle import RUNNING_OUTSIDE
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 from tests.backends.pacemaker.test_libvirt import HEALTHY, cluster
-from vms.backends.libvirt.misplaced_machines import MisplacedMachine
-from vms.backends.libvirt.outside_machines import against_command
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 

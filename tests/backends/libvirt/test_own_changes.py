@@ -3,10 +3,10 @@
 import asyncio
 from dataclasses import replace
 
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job, Jobs
+from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
 from clusters.domain.messages import NOTHING, Message
 from tests.backends.libvirt.libvirt_simulation import until
-from vms.backends.libvirt.jobs import Job, Jobs
-from vms.backends.libvirt.own_changes import OwnChanges
 from vms.domain.items import VirtualMachine
 
 WEB = VirtualMachine("web", "web", "web")

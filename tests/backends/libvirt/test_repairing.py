@@ -6,18 +6,18 @@ from xml.etree.ElementTree import Element
 
 import pytest
 
-from clusters.backends.ssh.transport import Finished
-from clusters.domain.migration_transport import MigrationTransport
+from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situation
+from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIONS, needed
+from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import read_definition
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.operations import Phase
+from clusters.domain.values.migration_transport import MigrationTransport
 from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read
-from vms.backends.libvirt.definition_edits import read_definition
-from vms.backends.libvirt.domain_xml import read_domain
-from vms.backends.libvirt.repairs.correction import Situation
-from vms.backends.libvirt.repairs.table import CORRECTIONS, needed
 from vms.domain.commands import RepairMachine
 from vms.domain.items import Power
-from vms.presenters.repair_words import BEFORE
-from vms.presenters.repair_words import CORRECTIONS as TEXTS
+from vms.words.repairs import BEFORE
+from vms.words.repairs import CORRECTIONS as TEXTS
 
 EXAMPLES = Path(__file__).parent / "definitions"
 

@@ -2,11 +2,11 @@
 
 import pytest
 
-from clusters.backends.ssh.errors import ProgramMissing
-from clusters.backends.ssh.transport import Finished, Local
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.running_machines import PROCESSES, RUNNING, RunningMachines
+from clusters.contract.ssh.errors import ProgramMissing
+from clusters.contract.ssh.transport import Finished, Local
 from tests.backends.pacemaker.recordings import RecordedNode
-from vms.backends.libvirt.hosts import VIRSH_READ
-from vms.backends.libvirt.running_machines import PROCESSES, RUNNING, RunningMachines
 
 HYPERVISOR = RunningMachines(lambda: {"role-of-web": "web"})
 NO_LIBVIRT = Finished(1, "", "error: failed to connect to the hypervisor")

@@ -6,22 +6,22 @@ from functools import partial
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.simulator.copies.from_state import engine_from_state
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.storage import Storage
+from clustermgr.backends.simulator.copies.from_state import engine_from_state
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clusters.contract.ssh.transport import Finished
 from clusters.domain import protections
 from clusters.domain.actions.definition import ActionContext
-from clusters.domain.comparison.differences import differences
 from clusters.domain.items import Disk, key_of
 from clusters.domain.keys import Key
 from clusters.domain.protections import Protection, with_protections
+from clusters.domain.times.comparison.differences import differences
 from tests.backends.libvirt.fake_host import VOLUME, FakeHost, finished
 from tests.backends.libvirt.libvirt_simulation import LibvirtSimulation, read, until
 from tests.backends.libvirt.test_offers import definition, storage
 from tests.backends.pacemaker.recordings import NODES
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.storage import Storage
-from vms.backends.simulated import VIRTUAL_MACHINES
 from vms.domain.actions.effects import deletion_effects
 from vms.domain.actions.storage import evacuation_effects
 from vms.domain.commands import DeleteMachine, EvacuateVolume, SetMachine

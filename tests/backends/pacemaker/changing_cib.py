@@ -7,10 +7,10 @@ from pathlib import Path
 from xml.etree.ElementTree import Element, SubElement, fromstring, tostring
 
 from benchmarks.cib import LAST_CHANGE, cib
-from clusters.backends.pacemaker.observing.large_clusters import FENCINGS, LargeCluster
-from clusters.backends.pacemaker.observing.queries import STAMP, query_cib, query_monitor
-from clusters.backends.pacemaker.parsing.cib import RC_PENDING, read_stamp
-from clusters.backends.ssh.transport import Finished, Local
+from clustermgr.backends.pacemaker.observing.large_clusters import FENCINGS, LargeCluster
+from clustermgr.backends.pacemaker.observing.queries import STAMP, query_cib, query_monitor
+from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, read_stamp
+from clusters.contract.ssh.transport import Finished, Local
 from tests.backends.pacemaker.recordings import RecordedNode
 
 DEADLINE_S = 120.0

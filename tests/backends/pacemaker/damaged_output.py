@@ -6,7 +6,7 @@ from xml.etree import ElementTree
 
 from hypothesis import strategies as st
 
-from clusters.backends.pacemaker.parsing.document import Element, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import Element, parse_xml
 
 VALUES = st.sampled_from(
     [

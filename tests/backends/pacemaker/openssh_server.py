@@ -13,8 +13,8 @@ from pathlib import Path
 import asyncssh
 import pytest
 
-from clusters.backends.ssh.connection import Address
-from clusters.backends.ssh.transport import Ssh
+from clusters.contract.ssh.connection import Address
+from clusters.contract.ssh.transport import Ssh
 
 PROGRAM = "/usr/sbin/sshd"
 CONFIGURATION = """HostKey {folder}/host

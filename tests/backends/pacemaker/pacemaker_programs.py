@@ -12,13 +12,13 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.monitor import read_monitor
-from clusters.backends.pacemaker.parsing.node_views import ChosenView, View
-from clusters.backends.pacemaker.parsing.votes import Votes
-from clusters.backends.pacemaker.state.snapshot import build_state
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
+from clustermgr.backends.pacemaker.parsing.votes import Votes
+from clustermgr.backends.pacemaker.state.snapshot import build_state
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.state import State
 from tests.backends.pacemaker.recordings import RecordedNode
 

@@ -5,15 +5,15 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from clusters.backends.pacemaker.acting.executor import PIPE
-from clusters.backends.pacemaker.observing.queries import CIB, COROSYNC_CONF, LINKS, MONITOR, QUORUM, STAMP, STATUS
-from clusters.backends.pacemaker.parsing.cib import Cib, read_cib
-from clusters.backends.pacemaker.parsing.links import read_addresses, read_links
-from clusters.backends.pacemaker.parsing.monitor import Monitor, read_monitor
-from clusters.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view
-from clusters.backends.pacemaker.parsing.votes import read_votes
-from clusters.backends.pacemaker.state.snapshot import build_state
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting.executor import PIPE
+from clustermgr.backends.pacemaker.observing.queries import CIB, COROSYNC_CONF, LINKS, MONITOR, QUORUM, STAMP, STATUS
+from clustermgr.backends.pacemaker.parsing.cib import Cib, read_cib
+from clustermgr.backends.pacemaker.parsing.links import read_addresses, read_links
+from clustermgr.backends.pacemaker.parsing.monitor import Monitor, read_monitor
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view
+from clustermgr.backends.pacemaker.parsing.votes import read_votes
+from clustermgr.backends.pacemaker.state.snapshot import build_state
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.state import State
 
 FOLDER = Path(__file__).parents[2] / "contract/recordings/pacemaker"

@@ -10,10 +10,10 @@ from typing import Any
 
 import asyncssh
 
-from clusters.backends.pacemaker.observing.queries import CIB
-from clusters.backends.ssh.connection import Address
-from clusters.backends.ssh.sessions import ENVIRONMENT
-from clusters.backends.ssh.transport import Finished, Ssh
+from clustermgr.backends.pacemaker.observing.queries import CIB
+from clusters.contract.ssh.connection import Address
+from clusters.contract.ssh.sessions import ENVIRONMENT
+from clusters.contract.ssh.transport import Finished, Ssh
 from tests.backends.pacemaker.recordings import partial_answer
 
 NO_EXIT_CODE = -1  # the session ends without an exit code; other negative codes: a signal ended the program

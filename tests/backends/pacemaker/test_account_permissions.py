@@ -2,10 +2,10 @@
 
 import pytest
 
-from clusters.backends.base import Refused, Unreachable
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import CIB, LINKS, MONITOR, QUORUM
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import CIB, LINKS, MONITOR, QUORUM
+from clusters.contract.backend import Refused, Unreachable
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Network
 from clusters.domain.states import NetworkState

@@ -13,9 +13,9 @@ import pytest_asyncio
 from django.core.management import CommandError, call_command
 from pytest_django.fixtures import Settings
 
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR, QUORUM
-from clusters.backends.ssh import keys
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, QUORUM
+from clusters.contract.ssh import keys
+from clusters.contract.ssh.transport import Finished
 from clusters.models import Cluster, Credential, Ledger
 from clusters.operations import connections
 from tests.backends.pacemaker.recordings import text

@@ -8,24 +8,24 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.node_views import View
-from clusters.backends.pacemaker.state.overrides import KEEP_PREFIX, labels, unneeded_labels
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt import definitions
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.obstacles import STATE_OPTIONS as KEPT_BESIDE
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import TPM_FOLDER
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.overrides import KEEP_PREFIX, labels, unneeded_labels
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import Command
-from clusters.domain.migration_transport import MigrationTransport
 from clusters.domain.operations import Phase
+from clusters.domain.values.migration_transport import MigrationTransport
 from tests.backends.pacemaker.pacemaker_programs import build_cib, needs_pacemaker, run_program
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, recorded_view, script, text
 from tests.backends.pacemaker.test_libvirt import machine_statistics
-from vms.backends.libvirt import definitions
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.domain_xml import TPM_FOLDER
-from vms.backends.libvirt.hosts import VIRSH, VIRSH_READ
-from vms.backends.libvirt.obstacles import STATE_OPTIONS as KEPT_BESIDE
 from vms.domain.commands import AddMachine, RefreshConfiguration, RemoveMachine
 
 FILE = "/srv/ClusterStorage/Volume1/new/new.xml"

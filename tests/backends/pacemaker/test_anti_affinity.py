@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from clusters.backends.pacemaker.parsing.cib import Cib, Definition, read_cib
-from clusters.backends.pacemaker.state.anti_affinity import PREFERRED, STRICT, AntiAffinity
+from clustermgr.backends.pacemaker.parsing.cib import Cib, Definition, read_cib
+from clustermgr.backends.pacemaker.state.anti_affinity import PREFERRED, STRICT, AntiAffinity
 from clusters.domain.items import Role
 from tests.backends.pacemaker.recordings import state, text
 

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import MAIN_SOURCE, Observation, Question, Refused, Unreachable
-from clusters.backends.pacemaker import backend as module
-from clusters.backends.pacemaker.acting.operation_tracker import CANNOT_BE_CANCELLED
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing import fan_out, observer
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR
-from clusters.backends.ssh.errors import NotReached, ServiceStopped
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker import backend as module
+from clustermgr.backends.pacemaker.acting.operation_tracker import CANNOT_BE_CANCELLED
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing import fan_out, observer
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
+from clusters.contract.backend import MAIN_SOURCE, Observation, Question, Refused, Unreachable
+from clusters.contract.ssh.errors import NotReached, ServiceStopped
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import EvictNode, MoveRole, PauseNode, ResumeNode, StartRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key

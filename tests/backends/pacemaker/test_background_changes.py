@@ -5,14 +5,14 @@ from collections.abc import Sequence
 
 import pytest
 
-from clusters.backends.base import Observation
-from clusters.backends.pacemaker.acting import background as module
-from clusters.backends.pacemaker.acting.background import SingleTask
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import CIB
-from clusters.backends.pacemaker.state.moves import MoveKind
-from clusters.backends.ssh.errors import TimedOut
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting import background as module
+from clustermgr.backends.pacemaker.acting.background import SingleTask
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import CIB
+from clustermgr.backends.pacemaker.state.moves import MoveKind
+from clusters.contract.backend import Observation
+from clusters.contract.ssh.errors import TimedOut
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.recordings import KEY, NODES, RecordedNode, script, text
 
@@ -53,7 +53,7 @@ async def observe_quickly(backend: Pacemaker) -> Observation:
 @pytest.fixture(autouse=True)
 def short_timeouts(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module, "PATIENCE_S", 0.05)
-    monkeypatch.setattr("clusters.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
 
 
 def cluster_with_finished_moves() -> tuple[Pacemaker, HangingNode]:

@@ -1,11 +1,11 @@
 """Recommended moves for a Pacemaker cluster, from the state that the console observes."""
 
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.actions.definition import ActionContext
-from clusters.domain.balancing import Mode, ProcessorUse, mode, recommend
 from clusters.domain.messages import say
+from clusters.domain.placement.balancing import Mode, ProcessorUse, mode, recommend
 from tests.backends.pacemaker.test_libvirt import HEALTHY, cluster
-from vms.backends.libvirt.hosts import VIRSH_READ
 from vms.domain.balancing import movable
 
 SMALL = "CPU model:           x86_64\nCPU(s):              2\nMemory size:         110592 KiB\n"

@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.acting.move_results import find_unit
-from clusters.backends.pacemaker.acting.targets import against_target, forbidden_nodes
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.parsing.node_views import View
-from clusters.backends.pacemaker.state.moves import Move, MoveKind
+from clustermgr.backends.pacemaker.acting.move_results import find_unit
+from clustermgr.backends.pacemaker.acting.targets import against_target, forbidden_nodes
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.moves import Move, MoveKind
+from clusters.contract.backend import Refused
 from clusters.domain.items import Role
 from clusters.domain.messages import Message
 from clusters.domain.operations import Phase

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clusters.contract.backend import Refused
 from clusters.domain.commands import PauseNode, StopRole
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.recordings import KEY, RecordedNode, script

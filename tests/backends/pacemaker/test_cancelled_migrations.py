@@ -8,16 +8,18 @@ from datetime import timedelta
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.acting import background
-from clusters.backends.pacemaker.acting.move_cancellation import cancellable_task, next_step
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.event_history import LIVE_MIGRATION_CANCELLED
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.node_views import View
-from clusters.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, read_moves
-from clusters.backends.pacemaker.state.overrides import cancel, delete
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting import background
+from clustermgr.backends.pacemaker.acting.move_cancellation import cancellable_task, next_step
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.observing.event_history import LIVE_MIGRATION_CANCELLED
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, read_moves
+from clustermgr.backends.pacemaker.state.overrides import cancel, delete
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Resource, Role
 from clusters.domain.log import Level
 from clusters.domain.operations import Phase
@@ -27,8 +29,6 @@ from tests.backends.pacemaker.test_libvirt import HEALTHY, JOB
 from tests.backends.pacemaker.test_libvirt import cluster as hypervised
 from tests.backends.pacemaker.test_moves import cluster, replay
 from tests.backends.pacemaker.test_resume_with_failback import replay_recording
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.host_queries import DOMSTATS
 from vms.domain.commands import CancelMigration
 
 FAILED = "migration-failed-blocked"

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.constraints import constraints_of
-from clusters.backends.pacemaker.parsing.document import parse_number, parse_xml
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.constraints import constraints_of
+from clustermgr.backends.pacemaker.parsing.document import parse_number, parse_xml
 from clusters.domain.items import Role
 from clusters.domain.messages import Message
 from tests.backends.pacemaker.pacemaker_programs import (

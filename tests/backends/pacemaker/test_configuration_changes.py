@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.acting.executor import Executor
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.state.anti_affinity import PREFERRED
-from clusters.backends.ssh.sessions import ENVIRONMENT
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting.executor import Executor
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.state.anti_affinity import PREFERRED
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.sessions import ENVIRONMENT
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.messages import say
 from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker
 from tests.backends.pacemaker.recordings import RecordedNode, text

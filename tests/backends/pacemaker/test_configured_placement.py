@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.acting.affinity_rules import against_values, rule_task
-from clusters.backends.pacemaker.acting.commands import HANDLERS
-from clusters.backends.pacemaker.acting.maintenance import site_task
-from clusters.backends.pacemaker.acting.start_sets import against_values as against_set
-from clusters.backends.pacemaker.state.affinity_rules import read_rules
-from clusters.backends.pacemaker.state.start_sets import read_sets
+from clustermgr.backends.pacemaker.acting.affinity_rules import against_values, rule_task
+from clustermgr.backends.pacemaker.acting.commands import HANDLERS
+from clustermgr.backends.pacemaker.acting.maintenance import site_task
+from clustermgr.backends.pacemaker.acting.start_sets import against_values as against_set
+from clustermgr.backends.pacemaker.state.affinity_rules import read_rules
+from clustermgr.backends.pacemaker.state.start_sets import read_sets
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.commands import (
     AddAffinityRule,

@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.options import transports
-from clusters.backends.ssh.transport import Local, Ssh
+from clustermgr.backends.pacemaker.options import transports
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Local, Ssh
 
 FILES = {"user": "root", "key_file": "/keys/id", "known_hosts_file": "/keys/known_hosts"}
 

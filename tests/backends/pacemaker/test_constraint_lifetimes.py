@@ -2,8 +2,8 @@
 
 import pytest
 
-from clusters.backends.pacemaker.parsing.document import parse_xml
-from clusters.backends.pacemaker.parsing.lifetimes import rule_expiry
+from clustermgr.backends.pacemaker.parsing.document import parse_xml
+from clustermgr.backends.pacemaker.parsing.lifetimes import rule_expiry
 from tests.backends.pacemaker.recordings import chosen_view, state
 from tests.backends.pacemaker.test_placement_reasons import RULES, reasons
 

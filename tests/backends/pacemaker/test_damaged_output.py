@@ -9,9 +9,9 @@ from xml.etree import ElementTree
 
 import pytest
 
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.document import MAX_DEPTH, Unreadable, parse_bool, parse_xml
-from clusters.backends.pacemaker.parsing.monitor import read_monitor
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.document import MAX_DEPTH, Unreadable, parse_bool, parse_xml
+from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
 from clusters.domain.items import Node, Role
 from clusters.domain.state import State
 from clusters.domain.states import NodeState

@@ -4,10 +4,10 @@ resumes it: an administrator may have ended the pause with another program."""
 from datetime import UTC, datetime
 from pathlib import Path
 
-from clusters.backends.pacemaker.acting import drains
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.state import drained_roles
-from clusters.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, continuation_key, failback_key
+from clustermgr.backends.pacemaker.acting import drains
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.state import drained_roles
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, continuation_key, failback_key
 from clusters.domain.commands import Failback, PauseNode, ResumeNode
 from clusters.domain.items import Role
 from tests.backends.pacemaker import pacemaker_programs

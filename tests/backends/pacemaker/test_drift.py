@@ -4,13 +4,13 @@ import asyncio
 
 import pytest
 
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.domain_stats import Stats
+from clustermgr.backends.pacemaker.libvirt.drift import drift
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
+from clusters.contract.ssh.transport import Finished
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.test_libvirt import HEALTHY, cluster, machine
-from vms.backends.libvirt.domain_stats import Stats
-from vms.backends.libvirt.domain_xml import Domain, read_domain
-from vms.backends.libvirt.drift import drift
-from vms.backends.libvirt.hosts import VIRSH_READ
 from vms.domain.items import Power
 
 XML = text("vm2.dumpxml.xml")

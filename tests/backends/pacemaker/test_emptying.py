@@ -6,15 +6,15 @@ from xml.etree.ElementTree import tostring
 
 import pytest
 
-from clusters.backends.base import Question, Refused
-from clusters.backends.pacemaker.acting.emptying import next_step
-from clusters.backends.pacemaker.acting.patch_commands import PatchCommands
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.node_bans import NodeBan, Purpose
-from clusters.backends.pacemaker.state import emptying
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting.emptying import next_step
+from clustermgr.backends.pacemaker.acting.patch_commands import PatchCommands
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.node_bans import NodeBan, Purpose
+from clustermgr.backends.pacemaker.state import emptying
+from clusters.contract.backend import Question, Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import Failback, PauseNode, ResumeNode, StopNode
 from clusters.domain.forecast import RoleEffect, compare
 from clusters.domain.items import Node

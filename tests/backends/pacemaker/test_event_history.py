@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from clusters.backends.pacemaker.observing import event_history
-from clusters.backends.pacemaker.observing.event_reader import EventReader
-from clusters.backends.pacemaker.parsing.node_views import ChosenView
-from clusters.backends.pacemaker.state.snapshot import build_state
+from clustermgr.backends.pacemaker.observing import event_history
+from clustermgr.backends.pacemaker.observing.event_reader import EventReader
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView
+from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clusters.domain.log import Cause, Transition
 from clusters.domain.state import State
 from tests.backends.pacemaker.recordings import chosen_view

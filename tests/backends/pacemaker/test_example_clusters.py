@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.acting import maintenance
-from clusters.backends.pacemaker.acting.targets import forbidden_nodes
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.state.fencing import lacks_device
+from clustermgr.backends.pacemaker.acting import maintenance
+from clustermgr.backends.pacemaker.acting.targets import forbidden_nodes
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.state.fencing import lacks_device
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.states import RoleState
 from clusters.presenters.words.sentences import sentence

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.state.moves import Move, MoveKind
-from clusters.domain import placement
+from clustermgr.backends.pacemaker.state.moves import Move, MoveKind
 from clusters.domain.items import Resource, Role
+from clusters.domain.placement import choice as placement
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.presenters.words.names import names_of

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.backend import Pacemaker
 from clusters.domain.commands import Failback, PauseNode, ResumeNode
 from clusters.domain.messages import from_parameter
 from clusters.domain.operations import Phase

@@ -5,16 +5,16 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.failure_output import LOG, FailureOutput
-from clusters.backends.pacemaker.parsing.monitor import Failure, read_monitor
-from clusters.backends.pacemaker.parsing.node_views import View
-from clusters.backends.pacemaker.state import failure_causes
-from clusters.backends.ssh.errors import TimedOut
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.failure_output import LOG, FailureOutput
+from clustermgr.backends.pacemaker.parsing.monitor import Failure, read_monitor
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state import failure_causes
+from clustermgr.backends.pacemaker.words.causes import CAUSES
+from clusters.contract.ssh.errors import TimedOut
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Role
 from clusters.domain.messages import say
-from clusters.presenters.words.catalogue.causes import CAUSES
 from clusters.presenters.words.sentences import original_message, sentence
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, recorded_view, script, text
 

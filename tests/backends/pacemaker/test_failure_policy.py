@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.state.failure_policy import limits
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.state.failure_policy import limits
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import Message
 from tests.backends.pacemaker.pacemaker_programs import (

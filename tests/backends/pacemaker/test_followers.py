@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from clusters.backends.pacemaker.state.exclusions import exclusions
+from clustermgr.backends.pacemaker.state.exclusions import exclusions
 from tests.backends.pacemaker.pacemaker_programs import (
     NODES,
     build_cib,

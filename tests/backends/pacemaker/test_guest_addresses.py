@@ -6,15 +6,15 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.ssh.errors import TimedOut
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.readings.guest_addresses import QUERY, read_addresses
+from clusters.contract.ssh.errors import TimedOut
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Role
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.guest_addresses import QUERY, read_addresses
-from vms.backends.libvirt.host_queries import DOMSTATS
-from vms.backends.libvirt.hosts import VIRSH_READ
 from vms.domain.items import VirtualMachine
 
 MAC = "52:54:00:aa:bb:01"

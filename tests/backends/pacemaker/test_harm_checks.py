@@ -8,18 +8,18 @@ from xml.etree.ElementTree import tostring
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.acting import settings, stalls
-from clusters.backends.pacemaker.acting.emptying import next_step
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.parsing.node_bans import Purpose
-from clusters.backends.pacemaker.state import emptying
-from clusters.backends.pacemaker.state.moves import MoveKind
+from clustermgr.backends.pacemaker.acting import settings, stalls
+from clustermgr.backends.pacemaker.acting.emptying import next_step
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
+from clustermgr.backends.pacemaker.state import emptying
+from clustermgr.backends.pacemaker.state.moves import MoveKind
+from clusters.contract.backend import Refused
 from clusters.domain import commands
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.operations import Phase
-from clusters.domain.patching.refusals import refusal
+from clusters.domain.requests.out_of_service import refusal
 from clusters.domain.states import DrainState
 from tests.backends.pacemaker.pacemaker_programs import (
     NODES,

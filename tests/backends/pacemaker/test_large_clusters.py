@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.observing import fan_out, large_clusters
-from clusters.backends.pacemaker.observing.large_clusters import (
+from clustermgr.backends.pacemaker.observing import fan_out, large_clusters
+from clustermgr.backends.pacemaker.observing.large_clusters import (
     CLOCK,
     CONFIGURATION,
     DEEP,
@@ -19,12 +19,12 @@ from clusters.backends.pacemaker.observing.large_clusters import (
     SHORT_MONITOR,
     LargeCluster,
 )
-from clusters.backends.pacemaker.observing.observer import Observer
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP
-from clusters.backends.pacemaker.parsing.cib import RC_PENDING, read_stamp
-from clusters.backends.pacemaker.parsing.monitor import read_fencings, read_monitor
-from clusters.backends.ssh.errors import ProgramFailed
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.observing.observer import Observer
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP
+from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, read_stamp
+from clustermgr.backends.pacemaker.parsing.monitor import read_fencings, read_monitor
+from clusters.contract.ssh.errors import ProgramFailed
+from clusters.contract.ssh.transport import Finished
 from tests.backends.pacemaker import recordings
 from tests.backends.pacemaker.changing_cib import ChangingCib, FileNode, assert_same_view
 from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker

@@ -6,16 +6,16 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.backends.base import MAIN_SOURCE, Observation
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing import fan_out as module
-from clusters.backends.pacemaker.observing.fan_out import FanOut
-from clusters.backends.pacemaker.observing.queries import QUORUM
-from clusters.backends.ssh.errors import NotReached
-from clusters.backends.ssh.transport import Finished, Transport
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.observing import fan_out as module
+from clustermgr.backends.pacemaker.observing.fan_out import FanOut
+from clustermgr.backends.pacemaker.observing.queries import QUORUM
+from clusters.contract.backend import MAIN_SOURCE, Observation
+from clusters.contract.ssh.errors import NotReached
+from clusters.contract.ssh.transport import Finished, Transport
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.host_queries import DOMSTATS
 
 pytestmark = pytest.mark.usefixtures("idle_clock")
 NOON = datetime(2026, 11, 22, 12, tzinfo=UTC)

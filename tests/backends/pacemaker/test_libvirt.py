@@ -4,25 +4,25 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.base import Observation, Refused
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import CIB
-from clusters.backends.pacemaker.parsing.cib import Definition
-from clusters.backends.pacemaker.parsing.document import Unreadable
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats, read_job, read_nodeinfo
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.migration_addresses import address_of
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
+from clustermgr.backends.pacemaker.observing.queries import CIB
+from clustermgr.backends.pacemaker.parsing.cib import Definition
+from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clusters.contract.backend import Observation, Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import CLUSTER, SetMigrationNetworks, SetNetwork, StopRole
 from clusters.domain.items import Network, Node, Role
 from clusters.domain.keys import Key
-from clusters.domain.lifecycle import role_severity
 from clusters.domain.messages import say
+from clusters.domain.observing.lifecycle import role_severity
 from clusters.domain.states import RoleState
 from tests.backends.pacemaker.recordings import KEY, NODES, RecordedNode, script, text
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.domain_stats import read_domstats, read_job, read_nodeinfo
-from vms.backends.libvirt.domain_xml import Domain, read_domain
-from vms.backends.libvirt.host_queries import DOMSTATS
-from vms.backends.libvirt.hosts import VIRSH_READ
-from vms.backends.libvirt.migration_addresses import address_of
 from vms.domain.commands import (
     LiveMigrate,
     QuickMigrate,

@@ -5,12 +5,12 @@ from datetime import UTC, datetime
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import MAX_OBSERVATIONS, SavedMemoryChecks
+from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
+from clustermgr.backends.pacemaker.libvirt.machines import start_time as began
 from clusters.domain.commands import Command, MoveRole, StartRole, StopRole, TakeOffline
 from clusters.domain.operations import Phase, Task
 from tests.backends.pacemaker.recordings import recorded_view, text
-from vms.backends.libvirt.domain_stats import read_domstats
-from vms.backends.libvirt.machines import start_time as began
-from vms.backends.libvirt.saved_memory import MAX_OBSERVATIONS, SavedMemoryChecks
 from vms.domain.commands import QuickMigrate, SaveMachine, ShutDownMachine
 from vms.domain.items import Power, VirtualMachine
 

@@ -5,18 +5,18 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.backends.base import Observation
-from clusters.backends.ssh.errors import NotReached
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.domain_stats import read_blackout, read_domstats
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.libvirt.machines import with_blackouts
+from clustermgr.backends.pacemaker.libvirt.readings.blackouts import BLACKOUT, LAST_JOB, MAX_TRIES, Blackouts
+from clusters.contract.backend import Observation
+from clusters.contract.ssh.errors import NotReached
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.log import Level
 from clusters.domain.operations import Phase, Task
 from tests.backends.pacemaker.recordings import RecordedNode, text
 from tests.backends.pacemaker.test_libvirt import HEALTHY, cluster, machine, machine_statistics
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.blackouts import BLACKOUT, LAST_JOB, MAX_TRIES, Blackouts
-from vms.backends.libvirt.domain_stats import read_blackout, read_domstats
-from vms.backends.libvirt.host_queries import DOMSTATS
-from vms.backends.libvirt.machines import with_blackouts
 
 QUESTION = (*LAST_JOB, "vm1")
 MIGRATED = machine_statistics("vm1", reason=2)

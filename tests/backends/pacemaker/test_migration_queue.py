@@ -14,10 +14,11 @@ from collections.abc import Callable
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.state.moves import MoveKind
-from clusters.backends.ssh.errors import NotReached
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.state.moves import MoveKind
+from clusters.contract.ssh.errors import NotReached
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import (
     AddAffinityRule,
     CleanUp,
@@ -38,7 +39,6 @@ from clusters.domain.keys import Key
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.recordings import KEY, RecordedNode
 from tests.backends.pacemaker.test_moves import cluster, replay
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import CancelMigration, LiveMigrate, TurnOffMachine
 
 UNDER_WAY, ARRIVED = "move-under-way", "move-arrived"

@@ -4,10 +4,13 @@ from collections.abc import Sequence
 
 import pytest
 
-from clusters.backends.base import Observation, Refused
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import MONITOR
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.observing.queries import MONITOR
+from clusters.contract.backend import Observation, Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.actions import conditions
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import StartRole
@@ -18,9 +21,6 @@ from clusters.presenters.words.sentences import sentence
 from tests.backends.pacemaker import example_clusters
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, Script, script
 from tests.backends.pacemaker.test_libvirt import machine_statistics
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.host_queries import DOMSTATS
-from vms.backends.libvirt.hosts import VIRSH_READ
 
 WEB = ("cat", "--", "/srv/vms/web.xml")
 UUID, OTHER_UUID = "4071901b-0000-4000-8000-000000000001", "4071901b-0000-4000-8000-000000000002"

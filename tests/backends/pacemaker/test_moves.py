@@ -6,13 +6,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.acting.commands import against_moving, create_moves, withdraw_move
-from clusters.backends.pacemaker.acting.move_results import is_delayed, move_task
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.parsing.cib import ResourceOperation, read_cib
-from clusters.backends.pacemaker.parsing.node_views import View
-from clusters.backends.pacemaker.state.moves import (
+from clustermgr.backends.pacemaker.acting.commands import against_moving, create_moves, withdraw_move
+from clustermgr.backends.pacemaker.acting.move_results import is_delayed, move_task
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.parsing.cib import ResourceOperation, read_cib
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.moves import (
     EXPIRES_AFTER,
     Move,
     MoveKind,
@@ -20,7 +19,8 @@ from clusters.backends.pacemaker.state.moves import (
     is_console_move,
     read_moves,
 )
-from clusters.backends.pacemaker.state.overrides import delete
+from clustermgr.backends.pacemaker.state.overrides import delete
+from clusters.contract.backend import Refused
 from clusters.domain.commands import StartRole
 from clusters.domain.operations import Phase, Task
 from tests.backends.pacemaker.recordings import KEY, NODES, RecordedNode, recorded_view, script, text
@@ -234,7 +234,7 @@ async def test_the_constraint_of_a_move_is_removed_some_time_after_its_end(monke
     backend, nodes = cluster("move-arrived")
     assert (await backend.observe("")).tasks[KEY].phase is Phase.SUCCEEDED
     assert change_programs(nodes) == []
-    monkeypatch.setattr("clusters.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
     backend, nodes = cluster("move-arrived")
     await backend.observe("")
     assert (await backend.observe("")).tasks[KEY].phase is Phase.SUCCEEDED
@@ -245,7 +245,7 @@ async def test_the_constraint_of_a_move_is_removed_some_time_after_its_end(monke
 async def test_constraints_of_another_console_are_never_removed(
     monkeypatch: pytest.MonkeyPatch, own: str, removed: bool
 ) -> None:
-    monkeypatch.setattr("clusters.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
     _, nodes = cluster("move-arrived")
     backend = Pacemaker(nodes, own=own)
     for _ in range(2):
@@ -265,7 +265,7 @@ async def test_a_role_that_another_console_moves_cannot_be_moved() -> None:
 
 
 async def test_no_constraint_is_removed_during_a_migration(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("clusters.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
     backend, nodes = cluster("move-arrived")
     other = 'id="vm2" resource_agent="ocf:lab:VirtualMachine" role='
     for node in nodes:

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import LINKS, QUORUM, query_node
-from clusters.backends.pacemaker.parsing.links import read_addresses, read_links
-from clusters.backends.pacemaker.parsing.node_views import View, choose_view
-from clusters.backends.pacemaker.parsing.votes import read_votes
-from clusters.backends.pacemaker.state.snapshot import build_state
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import LINKS, QUORUM, query_node
+from clustermgr.backends.pacemaker.parsing.links import read_addresses, read_links
+from clustermgr.backends.pacemaker.parsing.node_views import View, choose_view
+from clustermgr.backends.pacemaker.parsing.votes import read_votes
+from clustermgr.backends.pacemaker.state.snapshot import build_state
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Interface, Network
 from clusters.domain.state import State
 from tests.backends.pacemaker.example_clusters import text as small

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import Question
-from clusters.backends.pacemaker.acting import maintenance
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.parsing.monitor import Fencing
-from clusters.backends.pacemaker.parsing.votes import QuorumDevice
+from clustermgr.backends.pacemaker.acting import maintenance
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.parsing.monitor import Fencing
+from clustermgr.backends.pacemaker.parsing.votes import QuorumDevice
+from clusters.contract.backend import Question
 from clusters.domain.commands import ConfirmNodeOff, FenceNode, StartNode
 from clusters.domain.items import Node, Role
 from clusters.domain.states import NodeState

@@ -8,10 +8,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.backends.base import BackendError
-from clusters.backends.pacemaker.node_logs import PacemakerLogs
-from clusters.backends.ssh.errors import NotReached, ProgramCutOff
-from clusters.backends.ssh.transport import Local
+from clustermgr.backends.pacemaker.node_logs import PacemakerLogs
+from clusters.contract.backend import BackendError
+from clusters.contract.ssh.errors import NotReached, ProgramCutOff
+from clusters.contract.ssh.transport import Local
 from tests.backends.pacemaker.openssh_server import needs_sshd, real_sshd
 
 DAY = 24 * 60
@@ -64,7 +64,7 @@ async def test_a_period_that_begins_in_the_year_before_has_its_lines(tmp_path, m
 def install(folder, monkeypatch, program, script):
     (folder / program).write_text(f"#!/bin/sh\n{script}\n")
     (folder / program).chmod(0o755)
-    monkeypatch.setattr("clusters.backends.ssh.transport.ENVIRONMENT", ("env", f"PATH={folder}:/usr/bin:/bin"))
+    monkeypatch.setattr("clusters.contract.ssh.transport.ENVIRONMENT", ("env", f"PATH={folder}:/usr/bin:/bin"))
 
 
 async def test_a_period_without_lines_is_an_empty_file_and_a_log_without_times_comes_whole(tmp_path):

@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from clusters.backends.pacemaker.acting.commands import HANDLERS
-from clusters.backends.pacemaker.observing.queries import MONITOR
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.monitor import read_monitor
-from clusters.backends.pacemaker.parsing.node_views import ChosenView, View
-from clusters.backends.pacemaker.state.snapshot import build_state
+from clustermgr.backends.pacemaker.acting.commands import HANDLERS
+from clustermgr.backends.pacemaker.observing.queries import MONITOR
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
+from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Node, Role
 from clusters.domain.operations import Phase

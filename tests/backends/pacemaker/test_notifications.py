@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing import notifications as module
-from clusters.backends.pacemaker.observing.notifications import Notifications, ObservationTrigger, reports_change
-from clusters.backends.ssh.errors import NotReached, ProgramMissing
-from clusters.backends.ssh.transport import Finished, Local
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt, is_relevant
+from clustermgr.backends.pacemaker.observing import notifications as module
+from clustermgr.backends.pacemaker.observing.notifications import Notifications, ObservationTrigger, reports_change
+from clusters.contract.ssh.errors import NotReached, ProgramMissing
+from clusters.contract.ssh.transport import Finished, Local
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script
 from tests.backends.pacemaker.ssh_node import Node, ssh_node
-from vms.backends.libvirt.backend import Libvirt, is_relevant
 
 CHANGED = "Nov 23 04:53:23 node1 pacemaker-based [63] (cib_perform_op) info: Diff: +++ 0.9.1 (null)"
 PINGED = "Nov 23 04:53:29 node1 pacemaker-based [63] (cib_process_ping) info: Reporting our current digest"

@@ -7,11 +7,11 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.pacemaker.observing import observer as module
-from clusters.backends.pacemaker.observing.observer import Observer
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP, STATUS
-from clusters.backends.ssh.errors import NotReached
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.observing import observer as module
+from clustermgr.backends.pacemaker.observing.observer import Observer
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP, STATUS
+from clusters.contract.ssh.errors import NotReached
+from clusters.contract.ssh.transport import Finished
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script
 
 

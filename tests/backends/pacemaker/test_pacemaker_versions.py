@@ -8,13 +8,13 @@ from typing import Any
 
 import pytest
 
-from clusters.backends.base import Answer, Question, Refused
-from clusters.backends.pacemaker.acting.executor import Executor
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import EXISTS
-from clusters.backends.pacemaker.parsing.cib import read_cib, read_stamp, with_status
-from clusters.backends.pacemaker.parsing.document import parse_xml
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting.executor import Executor
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import EXISTS
+from clustermgr.backends.pacemaker.parsing.cib import read_cib, read_stamp, with_status
+from clustermgr.backends.pacemaker.parsing.document import parse_xml
+from clusters.contract.backend import Answer, Question, Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.state import State
 from tests.backends.pacemaker import example_clusters
 from tests.backends.pacemaker.recordings import FOLDER, NAMES, NODES, RecordedNode, script, state, text

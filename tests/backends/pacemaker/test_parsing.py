@@ -8,13 +8,17 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from clusters.backends.pacemaker.parsing.cib import read_cib, read_stamp
-from clusters.backends.pacemaker.parsing.document import Unreadable
-from clusters.backends.pacemaker.parsing.links import read_links
-from clusters.backends.pacemaker.parsing.monitor import Failure, read_monitor
-from clusters.backends.pacemaker.parsing.node_views import ChosenView, View
-from clusters.backends.pacemaker.state import failure_causes
-from clusters.backends.pacemaker.state.snapshot import build_state
+from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
+from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
+from clustermgr.backends.pacemaker.libvirt.misplaced_machines import find_misplaced
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
+from clustermgr.backends.pacemaker.parsing.cib import read_cib, read_stamp
+from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.links import read_links
+from clustermgr.backends.pacemaker.parsing.monitor import Failure, read_monitor
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
+from clustermgr.backends.pacemaker.state import failure_causes
+from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clusters.domain.messages import Message
 from clusters.domain.state import State
 from clusters.presenters.words.sentences import sentence
@@ -23,10 +27,6 @@ from tests.backends.pacemaker.damaged_output import damaged_text, damaged_xml
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.test_failure_causes import FULL, LINE, entries
 from tests.backends.pacemaker.test_networks import EARLY_3, LATER, RINGS
-from vms.backends.libvirt.domain_stats import read_domstats
-from vms.backends.libvirt.domain_xml import read_domain
-from vms.backends.libvirt.machines import Host, Subject
-from vms.backends.libvirt.misplaced_machines import find_misplaced
 
 SLOW = [HealthCheck.too_slow, HealthCheck.data_too_large]
 quick = settings(max_examples=40, suppress_health_check=SLOW)

@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.acting import patch_commands as module
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import MONITOR
-from clusters.backends.pacemaker.options import patch_command
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting import patch_commands as module
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import MONITOR
+from clustermgr.backends.pacemaker.options import patch_command
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import PatchNode
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say

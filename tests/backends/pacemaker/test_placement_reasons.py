@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from clusters.backends.pacemaker.observing.queries import MONITOR
-from clusters.backends.pacemaker.parsing.document import parse_xml
-from clusters.backends.pacemaker.parsing.monitor import read_monitor
+from clustermgr.backends.pacemaker.observing.queries import MONITOR
+from clustermgr.backends.pacemaker.parsing.document import parse_xml
+from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.messages import Message
 from clusters.domain.state import State

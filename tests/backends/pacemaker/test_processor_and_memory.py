@@ -5,17 +5,17 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.backends.base import Observation, Reading
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.ssh.errors import TimedOut
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.domain_stats import Load, read_domstats, read_load
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.readings.usage import Count, Usage
+from clusters.contract.backend import Observation, Reading
+from clusters.contract.ssh.errors import TimedOut
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.keys import Key
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script, text
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.domain_stats import Load, read_domstats, read_load
-from vms.backends.libvirt.host_queries import DOMSTATS
-from vms.backends.libvirt.hosts import VIRSH_READ
-from vms.backends.libvirt.usage import Count, Usage
 
 NOON = datetime(2026, 11, 22, 12, tzinfo=UTC)
 VM = Key("role", "vm1")

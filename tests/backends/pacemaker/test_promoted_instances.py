@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.acting import settings
-from clusters.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.acting import settings
+from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.domain.commands import SetResource, SetRole
 from clusters.domain.items import Resource, Role
 from clusters.domain.operations import Phase

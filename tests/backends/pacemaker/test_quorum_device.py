@@ -5,13 +5,13 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.forecasting.drafts import Draft
-from clusters.backends.pacemaker.forecasting.scheduler import findings, read_plan
-from clusters.backends.pacemaker.observing.queries import COROSYNC_CONF, DEVICE, QUORUM
-from clusters.backends.pacemaker.parsing.document import Element
-from clusters.backends.pacemaker.parsing.node_views import ChosenView
-from clusters.backends.pacemaker.parsing.votes import (
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.forecasting.drafts import Draft
+from clustermgr.backends.pacemaker.forecasting.scheduler import findings, read_plan
+from clustermgr.backends.pacemaker.observing.queries import COROSYNC_CONF, DEVICE, QUORUM
+from clustermgr.backends.pacemaker.parsing.document import Element
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView
+from clustermgr.backends.pacemaker.parsing.votes import (
     DeviceVotes,
     QuorumDevice,
     Votes,
@@ -20,8 +20,8 @@ from clusters.backends.pacemaker.parsing.votes import (
     read_quorum_options,
     read_votes,
 )
-from clusters.backends.pacemaker.state.snapshot import build_state
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.state.snapshot import build_state
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import CLUSTER, SetNode, SetWitness
 from clusters.domain.items import Node, Witness
 from clusters.domain.keys import Key

@@ -5,14 +5,14 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.acting.commands import against_moving
-from clusters.backends.pacemaker.acting.start_stop import against_starting, against_stopping
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import QUORUM
-from clusters.backends.pacemaker.parsing.node_views import View, choose_view
-from clusters.backends.pacemaker.state.snapshot import build_state
-from clusters.backends.ssh.errors import NotReached
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting.commands import against_moving
+from clustermgr.backends.pacemaker.acting.start_stop import against_starting, against_stopping
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import QUORUM
+from clustermgr.backends.pacemaker.parsing.node_views import View, choose_view
+from clustermgr.backends.pacemaker.state.snapshot import build_state
+from clusters.contract.ssh.errors import NotReached
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import StartNode, StopNode, StopRole
 from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key

@@ -12,15 +12,17 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from clusters.backends.pacemaker.forecasting.drafts import draft_commands as drafted
-from clusters.backends.pacemaker.forecasting.scheduler import predicted_state, predicted_transitions, read_plan
-from clusters.backends.pacemaker.parsing.cib import read_cib, read_stamp
-from clusters.backends.pacemaker.parsing.document import Unreadable, parse_xml
-from clusters.backends.pacemaker.parsing.links import read_addresses, read_links
-from clusters.backends.pacemaker.parsing.monitor import read_monitor
-from clusters.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view
-from clusters.backends.pacemaker.parsing.votes import read_device, read_device_state, read_votes
-from clusters.backends.pacemaker.state.snapshot import build_state
+from clustermgr.backends.pacemaker.forecasting.drafts import draft_commands as drafted
+from clustermgr.backends.pacemaker.forecasting.scheduler import predicted_state, predicted_transitions, read_plan
+from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats, read_job, read_load, read_nodeinfo
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
+from clustermgr.backends.pacemaker.parsing.cib import read_cib, read_stamp
+from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.links import read_addresses, read_links
+from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view
+from clustermgr.backends.pacemaker.parsing.votes import read_device, read_device_state, read_votes
+from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Node, Role
 from clusters.domain.state import State
@@ -29,8 +31,6 @@ from tests.backends.pacemaker.damaged_output import damaged_text, damaged_xml
 from tests.backends.pacemaker.recordings import chosen_view, text
 from tests.backends.pacemaker.test_libvirt import machine_statistics
 from tests.backends.pacemaker.test_quorum_device import CONFIGURED, QUORATE
-from vms.backends.libvirt.domain_stats import read_domstats, read_job, read_load, read_nodeinfo
-from vms.backends.libvirt.domain_xml import read_domain
 from vms.domain.items import Power
 
 pytestmark = pytest.mark.simulation

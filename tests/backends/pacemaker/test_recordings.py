@@ -5,7 +5,7 @@ import re
 import pytest
 
 from clusters.domain.items import Disk, Node, Resource, Role, VolumeAccess
-from clusters.domain.placement import Capacity, best, rank
+from clusters.domain.placement.choice import Capacity, best, rank
 from clusters.domain.states import RoleState
 from clusters.presenters.words.sentences import sentence
 from tests.backends.pacemaker.recordings import NAMES, chosen_view, state, text

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import Question, Refused
-from clusters.backends.pacemaker.acting.commands import HANDLERS
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting.commands import HANDLERS
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clusters.contract.backend import Question, Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import PauseNode
 from clusters.domain.forecast import RoleEffect, compare
 from clusters.domain.messages import from_parameter

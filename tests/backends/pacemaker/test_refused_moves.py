@@ -7,12 +7,12 @@ from typing import Any
 
 import pytest
 
-from clusters.backends.pacemaker.acting import move_cancellation, move_results
-from clusters.backends.pacemaker.acting.stalls import Stalled
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.state.moves import Move, MoveKind
-from clusters.backends.ssh.errors import TimedOut
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting import move_cancellation, move_results
+from clustermgr.backends.pacemaker.acting.stalls import Stalled
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.state.moves import Move, MoveKind
+from clusters.contract.ssh.errors import TimedOut
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.messages import Message, from_parameter
 from clusters.domain.operations import Phase, Task
 from tests.backends.pacemaker.pacemaker_programs import (

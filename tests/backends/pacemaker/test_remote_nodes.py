@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.backends.pacemaker.acting.commands import against_moving
+from clustermgr.backends.pacemaker.acting.commands import against_moving
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import Message, say
 from clusters.domain.states import NodeState

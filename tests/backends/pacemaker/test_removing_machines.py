@@ -5,10 +5,12 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.base import Answer, Question
-from clusters.backends.pacemaker.acting.removals import against, constraints, ignores_option
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.acting.removals import against, constraints, ignores_option
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.definitions import remove_commands
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clusters.contract.backend import Answer, Question
 from clusters.domain.commands import Command, SetResource, SetRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
@@ -21,8 +23,6 @@ from tests.backends.pacemaker.pacemaker_programs import (
     run_program,
     scheduler_nodes,
 )
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.definitions import remove_commands
 from vms.domain.commands import RemoveMachine
 
 MACHINE = 'class="ocf" provider="heartbeat" type="VirtualDomain"'

@@ -12,8 +12,8 @@ from types import MappingProxyType
 
 import pytest
 
-from clusters.backends.pacemaker.parsing.cib import Definition
-from vms.backends.libvirt.offline import offline_action
+from clustermgr.backends.pacemaker.libvirt.offline import offline_action
+from clustermgr.backends.pacemaker.parsing.cib import Definition
 from vms.domain.items import OfflineAction
 
 EMPTY: Mapping[str, str] = MappingProxyType({})

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.state.resource_discovery import is_probed
+from clustermgr.backends.pacemaker.state.resource_discovery import is_probed
 from clusters.domain.items import Role
 from clusters.domain.states import RoleState
 from tests.backends.pacemaker.pacemaker_programs import (

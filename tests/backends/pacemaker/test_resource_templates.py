@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.document import parse_xml
-from clusters.backends.pacemaker.state import overrides
-from clusters.backends.pacemaker.state.overrides import Override
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.document import parse_xml
+from clustermgr.backends.pacemaker.state import overrides
+from clustermgr.backends.pacemaker.state.overrides import Override
 from clusters.domain.items import Role
 from clusters.domain.states import RoleType
 from tests.backends.pacemaker.pacemaker_programs import (

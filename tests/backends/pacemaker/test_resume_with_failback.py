@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import timedelta
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, continuation_key
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, continuation_key
 from clusters.domain.commands import Failback, ResumeNode
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.recordings import RecordedNode, recorded_view, script

@@ -6,12 +6,13 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.backends.base import Answer, Question, Refused, Unreachable
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.forecasting.drafts import PROGRAM, Draft, MoveLive, draft_commands
-from clusters.backends.pacemaker.forecasting.scheduler import read_plan
-from clusters.backends.pacemaker.parsing.document import Unreadable, parse_xml
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.forecasting.drafts import PROGRAM, Draft, MoveLive, draft_commands
+from clustermgr.backends.pacemaker.forecasting.scheduler import read_plan
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clusters.contract.backend import Answer, Question, Refused, Unreachable
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import (
     Command,
     EvictNode,
@@ -28,11 +29,10 @@ from clusters.domain.faults import Fault, FaultType
 from clusters.domain.forecast import Forecast, RoleEffect, compare
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.move_methods import Method, methods_of
+from clusters.domain.observing.move_methods import Method, methods_of
 from clusters.domain.states import NodeState
 from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, recorded_view, script, text
-from vms.backends.libvirt.backend import Libvirt
 from vms.domain.commands import LiveMigrate
 from vms.domain.items import Power, VirtualMachine
 

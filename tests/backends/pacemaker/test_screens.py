@@ -2,14 +2,14 @@
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.ssh.errors import ForwardingForbidden, NotReached
-from clusters.backends.ssh.transport import Finished, Local
+from clustermgr.backends.pacemaker.libvirt.screens import open_screen, vnc_port
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.errors import ForwardingForbidden, NotReached
+from clusters.contract.ssh.transport import Finished, Local
 from clusters.domain.items import Node
 from clusters.domain.state import State
 from tests.backends.pacemaker.openssh_server import needs_sshd, real_sshd
 from tests.vnc_server import vnc_server
-from vms.backends.libvirt.screens import open_screen, vnc_port
 from vms.domain.items import VirtualMachine
 
 STATE = State.of([Node("1", "node1"), VirtualMachine("vm1", "web", "vm1", uuid="0f-1", owner="1")])

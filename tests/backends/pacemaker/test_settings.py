@@ -7,16 +7,16 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.acting import commands, maintenance, settings
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import CIB
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.document import parse_xml
-from clusters.backends.pacemaker.parsing.node_views import View
-from clusters.backends.pacemaker.state import allowed_nodes, owners
-from clusters.backends.pacemaker.state.roles import priority
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting import commands, maintenance, settings
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import CIB
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.document import parse_xml
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state import allowed_nodes, owners
+from clustermgr.backends.pacemaker.state.roles import priority
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import (
     CleanUp,
     Command,

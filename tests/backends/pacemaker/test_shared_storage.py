@@ -6,16 +6,16 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.backends.base import Observation
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.ssh.errors import TimedOut
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt import storage as module
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.libvirt.storage import FOLDER_AGE, RETRY_AFTER, Storage
+from clusters.contract.backend import Observation
+from clusters.contract.ssh.errors import TimedOut
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import ClusterInfo
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script, text
-from vms.backends.libvirt import storage as module
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.host_queries import DOMSTATS
-from vms.backends.libvirt.storage import FOLDER_AGE, RETRY_AFTER, Storage
 from vms.domain.items import Power, VirtualMachine
 
 pytestmark = pytest.mark.usefixtures("idle_clock")

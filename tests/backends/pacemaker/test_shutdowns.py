@@ -5,16 +5,16 @@ from functools import partial
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.recordings import RecordedNode
 from tests.backends.pacemaker.test_libvirt import HEALTHY, cluster, machine_statistics
 from tests.backends.pacemaker.test_resume_with_failback import replay_recording
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.hosts import VIRSH, VIRSH_READ
 from vms.domain.commands import SaveMachine, ShutDownMachine, TurnOffMachine
 
 DESTROY = (*VIRSH, "destroy", "--domain", "vm1")

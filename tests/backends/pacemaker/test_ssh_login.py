@@ -11,11 +11,11 @@ import asyncssh
 import pytest
 import pytest_asyncio
 
-from clusters.backends.access_checks import Secrets
-from clusters.backends.base import Refused
-from clusters.backends.pacemaker.options import jump, transports
-from clusters.backends.ssh.connection import AGENT_VARIABLE, error_text
-from clusters.backends.ssh.errors import (
+from clustermgr.backends.pacemaker.options import jump, transports
+from clusters.contract.access_checks import Secrets
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.connection import AGENT_VARIABLE, error_text
+from clusters.contract.ssh.errors import (
     AgentError,
     CredentialError,
     HostKeyChanged,
@@ -24,7 +24,7 @@ from clusters.backends.ssh.errors import (
     NotReached,
     WrongHostKey,
 )
-from clusters.backends.ssh.transport import Finished, Ssh
+from clusters.contract.ssh.transport import Finished, Ssh
 from clusters.domain.messages import say
 from tests.backends.pacemaker.ssh_node import HOST, USER, Node, pin, ssh_node
 

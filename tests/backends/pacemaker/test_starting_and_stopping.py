@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.acting.commands import HANDLERS, refusal
-from clusters.backends.pacemaker.acting.operation_tracker import CANNOT_BE_CANCELLED
-from clusters.backends.pacemaker.acting.stalls import MIN_OBSERVATIONS, MIN_STALL_S, Stalled, Stalls
-from clusters.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.acting.commands import HANDLERS, refusal
+from clustermgr.backends.pacemaker.acting.operation_tracker import CANNOT_BE_CANCELLED
+from clustermgr.backends.pacemaker.acting.stalls import MIN_OBSERVATIONS, MIN_STALL_S, Stalled, Stalls
+from clustermgr.backends.pacemaker.backend import Pacemaker
 from clusters.domain.commands import BringOnline, Command, StartRole, StopRole
 from clusters.domain.keys import Key
 from clusters.domain.messages import from_parameter, say

@@ -5,19 +5,19 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.backends.base import Observation, Reading
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.ssh.errors import TimedOut
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.domain_stats import Job, Stats, Transferred, read_job, read_transferred
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
+from clustermgr.backends.pacemaker.libvirt.readings.host_loads import TRANSFERRED
+from clustermgr.backends.pacemaker.libvirt.readings.traffic import Traffic
+from clusters.contract.backend import Observation, Reading
+from clusters.contract.ssh.errors import TimedOut
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script, text
-from vms.backends.libvirt.backend import Libvirt
-from vms.backends.libvirt.domain_stats import Job, Stats, Transferred, read_job, read_transferred
-from vms.backends.libvirt.host_loads import TRANSFERRED
-from vms.backends.libvirt.host_queries import DOMSTATS
-from vms.backends.libvirt.machines import Host, Subject
-from vms.backends.libvirt.traffic import Traffic
 from vms.domain.items import Power
 
 NOON = datetime(2026, 11, 22, 12, tzinfo=UTC)

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.acting import start_stop
-from clusters.backends.pacemaker.forecasting import drafts, scheduler
-from clusters.backends.pacemaker.state.roles import is_wanted
+from clustermgr.backends.pacemaker.acting import start_stop
+from clustermgr.backends.pacemaker.forecasting import drafts, scheduler
+from clustermgr.backends.pacemaker.state.roles import is_wanted
 from clusters.domain.commands import StopRole
 from tests.backends.pacemaker.pacemaker_programs import (
     build_cib,

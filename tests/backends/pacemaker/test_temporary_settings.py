@@ -6,14 +6,14 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.backends.pacemaker.acting.move_results import find_unit
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.parsing.cib import Cib, read_cib
-from clusters.backends.pacemaker.parsing.document import Element, parse_xml
-from clusters.backends.pacemaker.state import overrides
-from clusters.backends.pacemaker.state.moves import Move, MoveKind, read_moves
-from clusters.backends.pacemaker.state.overrides import Override
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.acting.move_results import find_unit
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.parsing.cib import Cib, read_cib
+from clustermgr.backends.pacemaker.parsing.document import Element, parse_xml
+from clustermgr.backends.pacemaker.state import overrides
+from clustermgr.backends.pacemaker.state.moves import Move, MoveKind, read_moves
+from clustermgr.backends.pacemaker.state.overrides import Override
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import PauseNode, StopRole
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.recordings import KEY, NODES, RecordedNode, recorded_view, script, text

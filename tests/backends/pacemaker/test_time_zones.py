@@ -11,16 +11,16 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.acting.move_results import move_task
-from clusters.backends.pacemaker.observing.event_history import recorded_events
-from clusters.backends.pacemaker.observing.event_reader import EventReader
-from clusters.backends.pacemaker.observing.queries import MONITOR
-from clusters.backends.pacemaker.parsing.cib import read_cib
-from clusters.backends.pacemaker.parsing.document import format_time, parse_time
-from clusters.backends.pacemaker.parsing.monitor import read_monitor
-from clusters.backends.pacemaker.parsing.node_views import ChosenView, View
-from clusters.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, read_moves
-from clusters.backends.pacemaker.state.snapshot import build_state
+from clustermgr.backends.pacemaker.acting.move_results import move_task
+from clustermgr.backends.pacemaker.observing.event_history import recorded_events
+from clustermgr.backends.pacemaker.observing.event_reader import EventReader
+from clustermgr.backends.pacemaker.observing.queries import MONITOR
+from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.document import format_time, parse_time
+from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, read_moves
+from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clusters.domain.items import Role
 from clusters.domain.log import LogEntry
 from clusters.domain.operations import Phase, Task

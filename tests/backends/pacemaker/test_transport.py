@@ -9,11 +9,11 @@ import asyncssh
 import pytest
 import pytest_asyncio
 
-from clusters.backends.base import Unreachable
-from clusters.backends.pacemaker.acting.executor import Executor
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR, QUORUM, query_node
-from clusters.backends.ssh import transport as module
-from clusters.backends.ssh.errors import (
+from clustermgr.backends.pacemaker.acting.executor import Executor
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, QUORUM, query_node
+from clusters.contract.backend import Unreachable
+from clusters.contract.ssh import transport as module
+from clusters.contract.ssh.errors import (
     AnswerUnreadable,
     AuthenticationRefused,
     KeyFileError,
@@ -27,7 +27,7 @@ from clusters.backends.ssh.errors import (
     TooMuchOutput,
     WrongHostKey,
 )
-from clusters.backends.ssh.transport import Finished, Local
+from clusters.contract.ssh.transport import Finished, Local
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.ssh_node import NO_EXIT_CODE, Node, pin, ssh_node
 

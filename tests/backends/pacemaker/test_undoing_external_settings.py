@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.pacemaker.acting import commands
-from clusters.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.acting import commands
+from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.domain.commands import Command, Failback, MaintainNode, ManageRole, ResumeNode
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.pacemaker_programs import (

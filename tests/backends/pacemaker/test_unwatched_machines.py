@@ -5,18 +5,18 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.pacemaker.backend import Pacemaker
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR
-from clusters.backends.pacemaker.state.failure_causes import find_cause
-from clusters.backends.pacemaker.state.nodes import node_items
-from clusters.backends.ssh.transport import Finished
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
+from clustermgr.backends.pacemaker.state.failure_causes import find_cause
+from clustermgr.backends.pacemaker.state.nodes import node_items
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.incidents.evaluation import ObservedStep, continue_incidents
 from clusters.domain.incidents.incident import Incident, Outcome
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
-from clusters.domain.move_methods import Method
+from clusters.domain.observing.move_methods import Method
 from clusters.domain.states import NodeState, RoleState
 from clusters.presenters.details.why import method_at, with_ends
 from clusters.presenters.incidents.texts import incident_title

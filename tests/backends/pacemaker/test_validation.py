@@ -2,8 +2,8 @@
 
 from datetime import UTC, datetime
 
-from clusters.domain.validation.definition import Result
-from clusters.domain.validation.run import run_all
+from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.run import run_all
 from tests.backends.pacemaker import recordings
 
 NOW = datetime(2026, 12, 12, tzinfo=UTC)

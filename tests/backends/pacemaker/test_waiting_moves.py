@@ -5,10 +5,10 @@ from datetime import timedelta
 
 import pytest
 
-from clusters.backends.pacemaker.acting import commands
-from clusters.backends.pacemaker.acting.move_results import move_task
-from clusters.backends.pacemaker.parsing.node_views import View
-from clusters.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind
+from clustermgr.backends.pacemaker.acting import commands
+from clustermgr.backends.pacemaker.acting.move_results import move_task
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Role
 from clusters.domain.messages import say

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from clusters.backends.simulator.backend import Input, Saved
+from clustermgr.backends.simulator.backend import Input, Saved
 from clusters.domain.commands import Command
 from tests.backends.simulator.random_commands import ORIGIN
 

@@ -3,7 +3,8 @@
 from datetime import UTC, datetime
 from random import Random
 
-from clusters.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import samples
 from clusters.domain.commands import (
     ClearFault,
     Command,
@@ -16,7 +17,6 @@ from clusters.domain.commands import (
 )
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Role
-from vms.backends.simulated import samples
 from vms.domain.commands import LiveMigrate, QuickMigrate
 
 ORIGIN = datetime(2026, 1, 5, 8, 0, tzinfo=UTC)

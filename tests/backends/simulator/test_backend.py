@@ -7,10 +7,11 @@ from random import Random
 
 import pytest
 
-from clusters.backends.base import Question, Unreachable
-from clusters.backends.simulator.backend import CHECKPOINT_S, Simulator, recover
-from clusters.backends.simulator.engine import checkpoint
-from clusters.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.backend import CHECKPOINT_S, Simulator, recover
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clusters.contract.backend import Question, Unreachable
 from clusters.domain.commands import Command, InjectFault, SetClock, SetLife
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Node, Witness
@@ -18,7 +19,6 @@ from clusters.domain.operations import Phase
 from clusters.domain.states import NodeState
 from tests.backends.simulator.memory_store import MemoryStore, WallClock
 from tests.backends.simulator.random_commands import ORIGIN, cluster, plan
-from vms.backends.simulated import VIRTUAL_MACHINES
 from vms.domain.commands import LiveMigrate
 
 
@@ -235,7 +235,7 @@ async def test_a_slow_recovery_is_not_begun_again_by_the_next_observation(monkey
         assert may_end.wait(60)
         return recover(*args)  # type: ignore[arg-type]
 
-    monkeypatch.setattr("clusters.backends.simulator.backend.recover", recover_slowly)
+    monkeypatch.setattr("clustermgr.backends.simulator.backend.recover", recover_slowly)
     simulator = backend(MemoryStore(), WallClock())
     for _ in range(2):
         with pytest.raises(TimeoutError):
@@ -246,7 +246,7 @@ async def test_a_slow_recovery_is_not_begun_again_by_the_next_observation(monkey
 
 
 async def test_after_much_work_a_checkpoint_is_saved_earlier(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("clusters.backends.simulator.backend.MAX_REPEATED", 100)
+    monkeypatch.setattr("clustermgr.backends.simulator.backend.MAX_REPEATED", 100)
     store, wall = MemoryStore(), WallClock()
     simulator = backend(store, wall)
     await observe_after(simulator, wall)

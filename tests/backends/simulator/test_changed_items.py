@@ -4,9 +4,9 @@ from dataclasses import FrozenInstanceError, astuple, replace
 
 import pytest
 
-from clusters.domain.changed import changed, made
 from clusters.domain.items import Network, Node
 from clusters.domain.states import NodeState
+from clusters.domain.values.item_copies import changed, made
 
 
 def test_only_the_given_fields_change():

@@ -8,25 +8,25 @@ from random import Random
 
 import pytest
 
-from clusters.backends.base import Question
-from clusters.backends.simulator.copies.forecaster import Forecaster
-from clusters.backends.simulator.copies.from_state import engine_from_state
-from clusters.backends.simulator.engine import checkpoint, rest
-from clusters.backends.simulator.engine.engine import Tables
+from clustermgr.backends.simulator.copies.forecaster import Forecaster
+from clustermgr.backends.simulator.copies.from_state import engine_from_state
+from clustermgr.backends.simulator.engine import checkpoint, rest
+from clustermgr.backends.simulator.engine.engine import Tables
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.copies.from_state import assumptions
+from clusters.contract.backend import Question
 from clusters.domain import states
-from clusters.domain.changes import diff
 from clusters.domain.commands import MoveRole, PauseNode, StopNode, StopRole, TakeDiskOffline
 from clusters.domain.items import Interface, Network, Node, Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.lifecycle import ROLE_STATUSES
+from clusters.domain.observing.changes import diff
+from clusters.domain.observing.lifecycle import ROLE_STATUSES
 from clusters.domain.state import State
 from clusters.domain.states import ResourceState, RoleState
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from tests.backends.simulator.random_commands import ORIGIN, cluster
 from tests.backends.windows.forecasts.comparing import answer_of, forecast_of, power_failure
 from tests.winlab.script import Script
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.copies import assumptions
 from vms.domain.items import Power
 
 CLUSTER = """cluster nodes=3 memory=16g witness=disk

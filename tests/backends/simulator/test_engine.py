@@ -7,13 +7,13 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from clusters.backends.simulator.cluster import building
-from clusters.backends.simulator.engine import checkpoint
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.nodes import failback
+from clustermgr.backends.simulator.cluster import building
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, samples
+from clustermgr.backends.simulator.nodes import failback
 from clusters.domain.items import Node, Resource, Role, key_of
 from tests.backends.simulator.random_commands import DAY_MS, ORIGIN, cluster, plan
-from vms.backends.simulated import VIRTUAL_MACHINES, samples
 
 SEEDS = range(3)
 

@@ -1,15 +1,15 @@
 """A forecast lists the effects of its commands, not those of other operations and failures."""
 
-from clusters.backends.simulator.engine import checkpoint
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.forecast import forecast
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.forecast import forecast
+from clustermgr.backends.simulator.machines import samples
 from clusters.domain.commands import Command, InjectFault, PauseNode, StopRole
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.forecast import Forecast, RoleEffect, compare
 from clusters.domain.messages import say
-from clusters.domain.move_methods import methods_of
+from clusters.domain.observing.move_methods import methods_of
 from tests.backends.simulator.random_commands import ORIGIN
-from vms.backends.simulated import samples
 from vms.domain.commands import EvacuateVolume
 
 DRAINED = "AMS-HV01"

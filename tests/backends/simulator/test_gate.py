@@ -5,9 +5,10 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.simulator import gate
-from clusters.backends.simulator.backend import Simulator
-from clusters.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator import gate
+from clustermgr.backends.simulator.backend import Simulator
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, files
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import refusals_together
 from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
@@ -19,7 +20,6 @@ from clusters.domain.states import DrainState, NodeState
 from tests.backends.harmful_commands import CLUSTER, HARMFUL, LEAVING, NO_DRAIN, ONE_BY_ONE, OUTSIDE, PAIR, TOO_MANY
 from tests.backends.simulator.memory_store import MemoryStore, WallClock
 from tests.winlab.script import Script, lines_of
-from vms.backends.simulated import VIRTUAL_MACHINES, files
 from vms.domain.commands import DeleteMachine, MoveStorage
 from vms.domain.hosted_machines import hosted_machines
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine

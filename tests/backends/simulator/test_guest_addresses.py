@@ -3,13 +3,13 @@
 from dataclasses import replace
 from ipaddress import ip_address, ip_network
 
-from clusters.domain.changes import diff
+from clustermgr.backends.simulator.machines import samples
+from clustermgr.backends.simulator.machines.addresses import GuestAddresses
 from clusters.domain.commands import StartRole
 from clusters.domain.items import Role
+from clusters.domain.observing.changes import diff
 from clusters.domain.state import State
 from tests.backends.simulator.random_commands import ORIGIN
-from vms.backends.simulated import samples
-from vms.backends.simulated.addresses import GuestAddresses
 from vms.domain.commands import LiveMigrate, TurnOffMachine
 from vms.domain.items import VirtualMachine
 

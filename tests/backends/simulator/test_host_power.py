@@ -2,11 +2,11 @@
 
 import pytest
 
-from clusters.backends.simulator.scenario import runner
-from clusters.backends.simulator.scenario.language import parse
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario import runner
+from clustermgr.backends.simulator.scenario.language import parse
 from clusters.domain.commands import ShutDownNode, StartNode
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.scenario import VOCABULARY
 from vms.domain.commands import RemoveMachine, SetMachine
 from vms.domain.items import Power, UnclusteredMachine
 

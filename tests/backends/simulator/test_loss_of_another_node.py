@@ -4,9 +4,10 @@ import asyncio
 
 import pytest
 
-from clusters.backends.simulator.engine import checkpoint
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.forecast import forecast
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.forecast import forecast
+from clustermgr.backends.simulator.machines import samples
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command, InjectFault, PauseNode, StopRole
 from clusters.domain.faults import Fault, FaultType
@@ -14,7 +15,6 @@ from clusters.domain.items import Role
 from clusters.domain.messages import Message, say
 from clusters.domain.states import INTERNAL_ROLES
 from tests.backends.simulator.random_commands import ORIGIN
-from vms.backends.simulated import samples
 
 
 def loss_messages(engine: Engine, command: Command) -> list[Message]:

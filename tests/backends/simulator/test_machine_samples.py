@@ -2,11 +2,11 @@
 
 from datetime import UTC, datetime
 
-from clusters.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, samples
 from clusters.domain import codec
 from clusters.domain.items import Disk
 from clusters.domain.states import DiskUse
-from vms.backends.simulated import VIRTUAL_MACHINES, samples
 from vms.domain.items import FileType, GuestService, HostOffer, StoredFile, UnclusteredMachine, VirtualMachine
 
 ORIGIN = datetime(2026, 1, 5, 8, 0, tzinfo=UTC)

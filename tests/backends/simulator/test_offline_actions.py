@@ -2,12 +2,12 @@
 
 import pytest
 
-from clusters.backends.simulator.scenario import runner
-from clusters.backends.simulator.scenario.language import parse
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario import runner
+from clustermgr.backends.simulator.scenario.language import parse
 from clusters.domain.commands import MoveRole
 from clusters.domain.messages import say
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.scenario import VOCABULARY
 
 SETUP = "cluster nodes=2 witness=disk\ncsv vol1\nvm web on=N1 memory=4g offline={action}"
 

@@ -1,13 +1,13 @@
 """Simulated clusters that an earlier version stored open with what is new, and only once."""
 
-from clusters.backends.simulator.backend import Saved, recover
-from clusters.backends.simulator.cluster.older_clusters import COMPLETE
-from clusters.backends.simulator.engine import checkpoint
-from clusters.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.backend import Saved, recover
+from clustermgr.backends.simulator.cluster.older_clusters import COMPLETE
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clusters.domain.keys import Key
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from tests.backends.simulator.random_commands import cluster
-from vms.backends.simulated import VIRTUAL_MACHINES
 
 
 def opened(engine: Engine) -> Engine:

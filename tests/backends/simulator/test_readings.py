@@ -6,17 +6,17 @@ from itertools import pairwise
 
 import pytest
 
-from clusters.backends.base import Reading
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.engine.readings import Copying, Readings
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.engine.readings import Copying, Readings
+from clustermgr.backends.simulator.machines import samples
+from clustermgr.backends.simulator.machines.readings import uses
+from clusters.contract.backend import Reading
 from clusters.domain.commands import InjectFault, MoveRole, StopRole
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from tests.backends.simulator.random_commands import ORIGIN, cluster
-from vms.backends.simulated import samples
-from vms.backends.simulated.readings import uses
 from vms.domain.commands import LiveMigrate, MoveStorage
 from vms.domain.items import Power, VirtualMachine
 

@@ -2,13 +2,13 @@
 
 from datetime import UTC, datetime
 
+from clustermgr.backends.simulator.machines import samples
 from clusters.domain.actions import admission
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import Command, SetRole
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING
 from clusters.domain.operations import Phase
-from vms.backends.simulated import samples
 from vms.domain.commands import SetMachine
 from vms.domain.items import VirtualMachine
 

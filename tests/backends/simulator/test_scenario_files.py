@@ -11,7 +11,7 @@ from django.core.management import CommandError, call_command
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clustermgr.backends import ScenarioError, decoded, run_scenario
+from clustermgr.server.backend_table import ScenarioError, decoded, run_scenario
 from clusters.domain.items import Node, Resource, VolumeAccess
 from clusters.domain.states import AccessState, NodeState
 from tests.source_code import ROOT

@@ -1,15 +1,15 @@
 """A simulated drain that stops says which role stayed and why, until the role has left."""
 
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.scenario import runner
-from clusters.backends.simulator.scenario.language import parse
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario import runner
+from clustermgr.backends.simulator.scenario.language import parse
 from clusters.domain.commands import InjectFault, MoveRole, PauseNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, say, to_parameter
 from clusters.domain.states import DrainState
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.scenario import VOCABULARY
 
 SETUP = "cluster nodes=2 witness=disk\ncsv vol1\nvm web on=N1 memory=4g\nvm db on=N1 memory=4g"
 

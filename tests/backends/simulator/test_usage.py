@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from clusters.backends.simulator.engine.engine import Engine
-from clusters.backends.simulator.scenario import usage
-from clusters.backends.simulator.scenario.language import Line, ScenarioError, parse
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.scenario import usage
+from clustermgr.backends.simulator.scenario.language import Line, ScenarioError, parse
 from clusters.domain import commands
 from clusters.domain.commands import Command
 from tests.backends.simulator.random_commands import cluster

@@ -8,6 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from clustermgr.backends.simulator.machines import samples
 from clusters.domain.actions import admission, registry
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import (
@@ -24,14 +25,13 @@ from clusters.domain.commands import (
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
-from clusters.domain.priorities import BY_NAME, PRIORITIES
-from clusters.domain.profiles import PROFILES
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
-from clusters.domain.versions import known_priorities, missing_feature, not_in_version
+from clusters.domain.values.priorities import BY_NAME, PRIORITIES
+from clusters.domain.versions.features import known_priorities, missing_feature, not_in_version
+from clusters.domain.versions.profiles import PROFILES
 from clusters.presenters.actions.fields import dialog_field
 from tests.domain.random_values import any_of
-from vms.backends.simulated import samples
 from vms.domain.commands import CreateMachine, MoveStorage, SetMachine
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk
 from vms.domain.items import Power, VirtualMachine

@@ -3,10 +3,10 @@
 import asyncio
 from contextlib import suppress
 
-from clusters.backends.base import Refused
-from clusters.backends.windows.observing.timing import Timing
-from clusters.backends.windows.options import parse_options
-from clusters.backends.windows.remoting.account import Account
+from clustermgr.backends.windows.observing.timing import Timing
+from clustermgr.backends.windows.options import parse_options
+from clustermgr.backends.windows.remoting.account import Account
+from clusters.contract.backend import Refused
 from clusters.domain.messages import say
 
 PATIENCE_S = 120  # only failing tests wait that long

@@ -4,7 +4,9 @@ import json
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from clusters.backends.simulator.cluster import building, samples
+from clustermgr.backends.simulator.cluster import building, samples
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, files
+from clustermgr.backends.simulator.machines.building import add_machine
 from clusters.domain.items import Disk, GroupSet, Network, Node, Resource, Role
 from clusters.domain.states import DiskUse, NetworkUse, RoleType, WitnessKind
 from clusters.domain.unclustered_disks import UnclusteredDisk
@@ -13,12 +15,10 @@ from tests.winlab import binding
 from tests.winlab.lab import Lab
 from tests.winlab.parts import PARTS
 from tests.winlab.server.output import Pause
-from vms.backends.simulated import VIRTUAL_MACHINES, files
-from vms.backends.simulated.building import add_machine
 from vms.domain.hardware import Firmware, SecureBoot
 from vms.domain.items import FileType, HostOffer, Power, StoredFile, VirtualMachine
 
-PIPELINES = json.loads((ROOT / "clusters/backends/windows/pipelines.json").read_text(encoding="utf-8"))
+PIPELINES = json.loads((ROOT / "clustermgr/backends/windows/pipelines.json").read_text(encoding="utf-8"))
 EXAMPLES = {f"{line['command']}: {line['variant']}".removesuffix(": "): line for line in PIPELINES["commands"]}
 VOLUME = "C:\\ClusterStorage\\Volume1"
 

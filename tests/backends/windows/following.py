@@ -6,18 +6,18 @@ It decides with the parts of the backend (notifications, mirror, history), and r
 from collections import deque
 from itertools import count
 
-from clusters.backends.base import MAIN_SOURCE, Observation, Source
-from clusters.backends.windows.history.history import History
-from clusters.backends.windows.observing.notifications import Names
-from clusters.backends.windows.observing.observer import OF_THE_CLUSTER
-from clusters.backends.windows.observing.timing import Timing
-from clusters.backends.windows.reads import Part, Planned, Read, Reply
-from clusters.backends.windows.tables import parse_table, parse_tables
-from clusters.domain.node_states import IN_SERVICE
+from clustermgr.backends.windows.history.history import History
+from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.backends.windows.observing.notifications import Names
+from clustermgr.backends.windows.observing.observer import OF_THE_CLUSTER
+from clustermgr.backends.windows.observing.timing import Timing
+from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
+from clustermgr.backends.windows.tables import parse_table, parse_tables
+from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.state import State
+from clusters.domain.values.node_states import IN_SERVICE
 from tests.winlab.server.output import Error
 from tests.winlab.tables.columns import texts_of
-from vms.backends.hyperv.mirror import HyperVMirror
 
 QUIET_MS = 20_000  # so long after the last change, reads wait for the next one: scenarios last for days
 SETTLED_S = 10

@@ -5,7 +5,7 @@ from dataclasses import fields, is_dataclass
 from pathlib import Path
 from typing import NamedTuple
 
-from clusters.backends.simulator.scenario.language import ScenarioError
+from clustermgr.backends.simulator.scenario.language import ScenarioError
 from clusters.domain.items import Disk, GroupSet, Network, Node, Resource, Role
 from clusters.domain.messages import Message
 from clusters.domain.states import INTERNAL_ROLES

@@ -3,14 +3,14 @@
 from collections import deque
 from itertools import count
 
-from clusters.backends.windows.reads import Part, Read, Reply
-from clusters.backends.windows.tables import parse_tables
+from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.backends.windows.reads import Part, Read, Reply
+from clustermgr.backends.windows.tables import parse_tables
 from clusters.domain.items import Role
-from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.state import State
+from clusters.domain.values.node_states import IN_SERVICE
 from tests.winlab.server.output import Error
 from tests.winlab.tables.notifications import GROUP
-from vms.backends.hyperv.mirror import HyperVMirror
 
 MAX_READS = 1000
 """More reads without a delay mean that they cause each other without end."""

@@ -4,14 +4,14 @@ import asyncio
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 
-from clusters.backends.base import BackendError, Question
-from clusters.backends.windows.backend import Windows
-from clusters.backends.windows.reads import Part
+from clustermgr.backends.windows.backend import Windows
+from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.backends.windows.reads import Part
+from clusters.contract.backend import BackendError, Question
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING
 from clusters.domain.state import State
 from tests.backends.windows.connecting import PATIENT, StoredPassword, until
-from vms.backends.hyperv.mirror import HyperVMirror
 
 NEVER = dict.fromkeys(PATIENT.intervals_s, 3600.0)
 """Intervals with which only notifications cause a read."""

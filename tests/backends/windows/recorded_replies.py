@@ -5,10 +5,10 @@ from datetime import UTC, datetime, timedelta
 from itertools import count
 from pathlib import Path
 
-from clusters.backends.windows.reads import Part, Read, Reply
-from clusters.backends.windows.tables import Table
+from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.backends.windows.reads import Part, Read, Reply
+from clustermgr.backends.windows.tables import Table
 from clusters.domain.state import State
-from vms.backends.hyperv.mirror import HyperVMirror
 
 ROWS = Path(__file__).parent / "rows"
 NOW = datetime(2026, 12, 21, 12, tzinfo=UTC)

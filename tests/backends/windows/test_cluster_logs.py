@@ -4,10 +4,10 @@ import asyncio
 
 import pytest
 
-from clusters.backends.base import BackendError
-from clusters.backends.windows.cluster_logs import WindowsLogs
-from clusters.backends.windows.remoting import session
-from clusters.backends.windows.remoting.file_parts import PART_BYTES
+from clustermgr.backends.windows.cluster_logs import WindowsLogs
+from clustermgr.backends.windows.remoting import session
+from clustermgr.backends.windows.remoting.file_parts import PART_BYTES
+from clusters.contract.backend import BackendError
 from tests.backends.windows.connecting import StoredPassword, until
 from tests.backends.windows.example_calls import EXAMPLES
 from tests.winlab.report_files import log_of

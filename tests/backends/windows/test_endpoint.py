@@ -5,7 +5,7 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from clusters.backends.windows.endpoint.files import OPERATOR_FILE
+from clustermgr.backends.windows.endpoint.files import OPERATOR_FILE
 
 READERS = ("--readers", r"CONTOSO\Console readers")
 OPERATORS = ("--operators", r"CONTOSO\Console operators")

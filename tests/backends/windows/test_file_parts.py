@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.windows.remoting.errors import CallRefused, Unexpected
-from clusters.backends.windows.remoting.file_parts import PART_BYTES, receive_files
+from clustermgr.backends.windows.remoting.errors import CallRefused, Unexpected
+from clustermgr.backends.windows.remoting.file_parts import PART_BYTES, receive_files
 from tests.backends.windows.connecting import StoredPassword, until
 from tests.backends.windows.plain_client import PASSWORD, USER
 from tests.backends.windows.test_sessions import options, table

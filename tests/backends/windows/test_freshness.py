@@ -4,8 +4,8 @@ from itertools import count
 
 import pytest
 
-from clusters.backends.windows.observing import freshness
-from clusters.backends.windows.reads import Part
+from clustermgr.backends.windows.observing import freshness
+from clustermgr.backends.windows.reads import Part
 
 
 @pytest.fixture

@@ -4,9 +4,9 @@ import sys
 
 import pytest
 
-from clusters.backends.windows.options import parse_options
-from clusters.backends.windows.remoting.account import Account, kerberos_name
-from clusters.backends.windows.remoting.errors import Lost
+from clustermgr.backends.windows.options import parse_options
+from clustermgr.backends.windows.remoting.account import Account, kerberos_name
+from clustermgr.backends.windows.remoting.errors import Lost
 from clusters.presenters.words.sentences import sentence
 
 

@@ -7,7 +7,7 @@ from pypsrp.complex_objects import PSInvocationState
 from pypsrp.exceptions import AuthenticationError, WSManFaultError
 from pypsrp.powershell import PowerShell
 
-from clusters.backends.windows.remoting.runspace import LOADER
+from clustermgr.backends.windows.remoting.runspace import LOADER
 from tests.backends.windows.plain_client import pipeline_of, run, session
 from tests.winlab import module
 from tests.winlab.lab import READER

@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.backends.windows.endpoint.roles import PROGRAMS, PROGRAMS_MARK
+from clustermgr.backends.windows.endpoint.roles import PROGRAMS, PROGRAMS_MARK
 from tests.backends.windows.example_calls import PIPELINES
 from tests.winlab.endpoint import ALWAYS, role_of
 

@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from clusters.backends.windows.options import parse_options
+from clustermgr.backends.windows.options import parse_options
 from tests.source_code import ROOT
 from tests.winlab.control import Control
 from tests.winlab.lab import Lab

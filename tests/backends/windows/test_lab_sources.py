@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.windows.remoting.runspace import MODULE
+from clustermgr.backends.windows.remoting.runspace import MODULE
 from clusters.domain.states import RoleType
 from tests.backends.windows.lab_reads import every_part, parts_of, read
 from tests.source_code import ROOT

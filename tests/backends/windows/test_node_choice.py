@@ -2,8 +2,8 @@
 
 import pytest
 
-from clusters.domain.changes import diff
 from clusters.domain.items import Node, Role
+from clusters.domain.observing.changes import diff
 from clusters.domain.states import NodeState, RoleState
 from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.connecting import until

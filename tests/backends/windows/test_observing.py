@@ -4,12 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.base import Question, Refused
-from clusters.backends.windows.reads import Part
-from clusters.domain.changes import diff
+from clustermgr.backends.windows.reads import Part
+from clusters.contract.backend import Question, Refused
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Disk, Node, Role, key_of
 from clusters.domain.limits import Refusals
+from clusters.domain.observing.changes import diff
 from clusters.domain.states import DiskState, NodeState, RoleState
 from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.connecting import until

@@ -6,7 +6,9 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from clusters.backends.base import Refused
+from clustermgr.backends.windows.hyperv.screens import opening, screen
+from clustermgr.backends.windows.hyperv.screens.opening import HyperVScreens
+from clusters.contract.backend import Refused
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Role
 from clusters.domain.limits import refuse_all
@@ -16,8 +18,6 @@ from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.connecting import PATIENCE_S, StoredPassword, until
 from tests.vnc_viewer import Viewer, key, pointer, strokes
 from tests.winlab.lab import READER, USER, Lab
-from vms.backends.hyperv.screens import opening, screen
-from vms.backends.hyperv.screens.opening import HyperVScreens
 from vms.domain.items import Power, VirtualMachine
 
 pytestmark = pytest.mark.simulation

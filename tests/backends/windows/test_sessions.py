@@ -6,14 +6,14 @@ from contextlib import ExitStack
 
 import pytest
 
-from clusters.backends.base import Refused
-from clusters.backends.windows.options import parse_options
-from clusters.backends.windows.reads import Part, Read
-from clusters.backends.windows.remoting import errors
-from clusters.backends.windows.remoting.account import Account
-from clusters.backends.windows.remoting.parameters import sendable
-from clusters.backends.windows.remoting.pool import MAX_IDLE, SessionPool
-from clusters.backends.windows.remoting.session import SIGN_OF_LIFE, short_session
+from clustermgr.backends.windows.options import parse_options
+from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.remoting import errors
+from clustermgr.backends.windows.remoting.account import Account
+from clustermgr.backends.windows.remoting.parameters import sendable
+from clustermgr.backends.windows.remoting.pool import MAX_IDLE, SessionPool
+from clustermgr.backends.windows.remoting.session import SIGN_OF_LIFE, short_session
+from clusters.contract.backend import Refused
 from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.connecting import StoredPassword, until
 from tests.backends.windows.plain_client import PASSWORD, USER
@@ -163,7 +163,7 @@ async def test_without_a_fingerprint_the_certificate_must_be_valid(server, name,
 
 @TRANSPORTS
 async def test_a_wrong_password_is_sent_once_until_one_is_saved(servers, transport, monkeypatch):
-    monkeypatch.setattr("clusters.backends.windows.remoting.logons.OVERDUE_S", 600)
+    monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_S", 600)
     stored = StoredPassword("wrong")
     account = stored.account(options(*servers, transport=transport))
     pool = SessionPool(account, 60)
@@ -178,7 +178,7 @@ async def test_a_wrong_password_is_sent_once_until_one_is_saved(servers, transpo
 
 
 async def test_clusters_with_the_same_account_send_a_wrong_password_once(servers, monkeypatch):
-    monkeypatch.setattr("clusters.backends.windows.remoting.logons.OVERDUE_S", 600)
+    monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_S", 600)
     shared, stored = {}, StoredPassword("wrong")
 
     async def connect(server):
@@ -213,7 +213,7 @@ async def test_a_refused_password_is_withheld_while_the_refusal_cannot_be_stored
 
 async def test_open_sessions_send_a_changed_password_once_after_their_connections_broke(server, monkeypatch):
     for limit in ("OVERDUE_S", "TRUSTED_OVERDUE_S"):
-        monkeypatch.setattr(f"clusters.backends.windows.remoting.logons.{limit}", 600)
+        monkeypatch.setattr(f"clustermgr.backends.windows.remoting.logons.{limit}", 600)
     account = StoredPassword(PASSWORD).account(options(server))
     node = account.settings.nodes[0]
     async with short_session(node, account) as first, short_session(node, account) as second:

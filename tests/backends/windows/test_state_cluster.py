@@ -2,15 +2,15 @@
 
 import pytest
 
-from clusters.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.commands import SetCluster
 from clusters.domain.items import Disk, GroupSet, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.messages import say
-from clusters.domain.properties import can_be_set, refusal
 from clusters.domain.states import AccessState, DiskState, DiskUse, DrainState, NetworkState, NodeState, RoleType
-from clusters.domain.traits import Trait
 from clusters.domain.unclustered_disks import UnclusteredDisk
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.properties import can_be_set, refusal
 from tests.backends.windows.recorded_replies import FILES, NOW, VOLUME, WEB_1, WEB_2, Observed, Recording, guid, small
 
 

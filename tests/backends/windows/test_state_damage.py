@@ -6,11 +6,11 @@ from random import Random
 import pytest
 from django.db import models
 
-from clusters.backends.base import Observation
-from clusters.backends.windows.reads import Part
-from clusters.backends.windows.tables import Malformed
-from clusters.domain.changes import diff
+from clustermgr.backends.windows.reads import Part
+from clustermgr.backends.windows.tables import Malformed
+from clusters.contract.backend import Observation
 from clusters.domain.items import Disk, Interface, Node, Resource, Role, VolumeAccess
+from clusters.domain.observing.changes import diff
 from clusters.ledger import mapping
 from clusters.operations import services
 from tests.backends.windows.recorded_replies import NOW, WEB_1_UUID, Observed, Recording, guid

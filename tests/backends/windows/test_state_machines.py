@@ -4,8 +4,8 @@ from datetime import timedelta
 
 import pytest
 
-from clusters.backends.base import Reading
-from clusters.backends.windows.reads import Part
+from clustermgr.backends.windows.reads import Part
+from clusters.contract.backend import Reading
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say

@@ -2,8 +2,8 @@
 
 import pytest
 
-from clusters.backends.windows.reads import Part
-from clusters.backends.windows.state.roles import TYPES
+from clustermgr.backends.windows.reads import Part
+from clustermgr.backends.windows.state.roles import TYPES
 from clusters.domain import codec
 from clusters.domain.items import Role
 from clusters.domain.messages import say

@@ -4,11 +4,11 @@ from itertools import permutations
 
 import pytest
 
-from clusters.backends.windows.reads import Part, Read
-from clusters.backends.windows.tables import Malformed
-from clusters.domain.changes import diff
+from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.tables import Malformed
 from clusters.domain.items import Disk, GroupSet, Limits, Node, Resource, Role
 from clusters.domain.keys import Key
+from clusters.domain.observing.changes import diff
 from clusters.domain.states import DiskUse
 from tests.backends.windows.recorded_replies import (
     FILES,

@@ -2,10 +2,10 @@
 
 import pytest
 
-from clusters.backends.windows.reads import Part
-from clusters.domain.file_shares import FileShare
+from clustermgr.backends.windows.reads import Part
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import say
+from clusters.domain.values.file_shares import FileShare
 from tests.backends.windows.recorded_replies import (
     FILES,
     OLD,

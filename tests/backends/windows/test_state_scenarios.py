@@ -4,8 +4,8 @@ from functools import cache
 
 import pytest
 
-from clusters.backends.windows.reads import Part, Read
-from clusters.domain.changes import diff
+from clustermgr.backends.windows.reads import Part, Read
+from clusters.domain.observing.changes import diff
 from tests.backends.windows.lab_comparison import FOLDER, SCENARIOS, VERSIONS, lab_of, steps
 from tests.backends.windows.lab_reader import LabReader
 from tests.backends.windows.unreported import ALLOWED, unexplained

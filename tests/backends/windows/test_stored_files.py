@@ -4,10 +4,10 @@ from functools import partial
 
 import pytest
 
-from clusters.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.backends.windows.reads import Part, Read
 from tests.backends.windows import following
 from tests.backends.windows.acting.lab_with_files import DISK, FOLDER, MARK, MEDIUM, TEMPLATE, VOLUME, lab_with
-from vms.backends.hyperv.mirror import HyperVMirror
 from vms.domain.items import FileType, StoredFile
 
 USUAL = {TEMPLATE: FileType.TEMPLATE, MEDIUM: FileType.ISO}

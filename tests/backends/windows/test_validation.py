@@ -2,10 +2,10 @@
 
 import pytest
 
-from clusters.backends.windows.reads import Part, Read
-from clusters.domain.validation.definition import Result
-from clusters.domain.validation.registry import TESTS, run_test
-from clusters.domain.validation.run import run_all
+from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.registry import TESTS, run_test
+from clustermgr.maintenance.domain.validation.run import run_all
 from tests.backends.windows.lab_reader import LabReader
 from tests.winlab.lab import Lab
 from tests.winlab.tables import host

@@ -6,11 +6,11 @@ Each has a reason, and most a condition. It gets the difference and the simulato
 from collections.abc import Callable
 from typing import NamedTuple
 
+from clustermgr.backends.windows.hyperv.summaries import TOLERANCE
 from clusters.domain.items import Disk, Node, Resource, Role, Witness
-from clusters.domain.node_states import IN_SERVICE
 from clusters.domain.states import AccessState, DiskState, DiskUse, DrainState
+from clusters.domain.values.node_states import IN_SERVICE
 from tests.backends.windows.lab_comparison import ABSENT, differences
-from vms.backends.hyperv.summaries import TOLERANCE
 from vms.domain.items import Heartbeat, Power, UnclusteredMachine
 
 

@@ -12,7 +12,7 @@ from ccon.times import moment
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clusters.domain import amounts as of_pages
+from clusters.domain.text import amounts as of_pages
 from tests.clients.command_line.scripted_api import CLUSTER, SCHEMA
 from tests.source_code import imports, modules
 

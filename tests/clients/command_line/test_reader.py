@@ -8,7 +8,7 @@ from ccon.errors import WrongUse
 from hypothesis import given
 from hypothesis import strategies as st
 
-from clusters.domain.text_files import NotText, text_of
+from clusters.domain.text.text_files import NotText, text_of
 from tests.saved_forms import SAVED
 from tests.test_text_files import TEXT, UNREADABLE
 

@@ -4,9 +4,9 @@ import socket
 
 import pytest
 
-from clusters.connecting import registration
-from clusters.connecting.credentials import PASSWORD, Password
-from clusters.connecting.registration import Registration
+from clustermgr.connections.services import registration
+from clustermgr.connections.services.registration import Registration
+from clusters.credentials.of_clusters import PASSWORD, Password
 from tests.backends.windows.lab_fixture import winlab
 from tests.connecting.windows.resolver import resolver
 from tests.connecting.windows.wizard import WindowsWizard

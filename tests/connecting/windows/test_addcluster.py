@@ -8,7 +8,7 @@ from io import BytesIO, StringIO, TextIOWrapper
 import pytest
 from django.core.management import CommandError, call_command
 
-from clusters.connecting import credentials
+from clusters.credentials import of_clusters as credentials
 from clusters.models import Cluster
 from tests.connecting.windows.wizard import thumbprint
 from tests.winlab.lab import USER

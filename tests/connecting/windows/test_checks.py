@@ -4,9 +4,9 @@ import asyncio
 
 import pytest
 
-from clusters.backends.access_checks import Verdict
-from clusters.backends.windows.checks import report
-from clusters.backends.windows.checks.access import WindowsAccess
+from clustermgr.backends.windows.checks import report
+from clustermgr.backends.windows.checks.access import WindowsAccess
+from clusters.contract.access_checks import Verdict
 from tests.winlab import ids
 from tests.winlab.lab import READER, Lab
 

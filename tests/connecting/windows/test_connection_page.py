@@ -4,8 +4,9 @@ import json
 
 import pytest
 
-from clusters.connecting import credentials, drafts
-from clusters.connecting.windows.passwords import password_error
+from clustermgr.connections.services import drafts
+from clustermgr.connections.services.windows.passwords import password_error
+from clusters.credentials import of_clusters as credentials
 from clusters.domain.items import Node
 from clusters.models import Cluster
 from tests.connecting.windows.wizard import next_step, text

@@ -4,13 +4,13 @@ import pytest
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, pkcs7
 from django.core.exceptions import ValidationError
 
-from clusters.backends.member_checks import Member, Membership
-from clusters.connecting.drafts import Draft
-from clusters.connecting.windows import members
-from clusters.connecting.windows.authorities import authority_names, read_authority
-from clusters.connecting.windows.entries import Place, parse_account, parse_place, parse_thumbprint
+from clustermgr.connections.presenters.windows_findings import problem
+from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.windows import members
+from clustermgr.connections.services.windows.authorities import authority_names, read_authority
+from clustermgr.connections.services.windows.entries import Place, parse_account, parse_place, parse_thumbprint
+from clusters.contract.member_checks import Member, Membership
 from clusters.domain.messages import say
-from clusters.presenters.pages.windows_findings import problem
 from tests.winlab.server import certificates
 
 DIGITS = "4f1c09a27b6ed83015c4e99b62d73a0f88b1c56d"

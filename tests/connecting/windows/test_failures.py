@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.backends.windows.checks import access
+from clustermgr.backends.windows.checks import access
 from tests.connecting.windows.wizard import fields, next_step, text
 from tests.winlab.lab import USER
 

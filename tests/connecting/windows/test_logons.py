@@ -6,10 +6,10 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from clusters.backends.base import Refused
-from clusters.backends.member_checks import PasswordRefused
-from clusters.connecting.credentials import Password
-from clusters.connecting.windows import logons
+from clustermgr.connections.services.windows import logons
+from clusters.contract.backend import Refused
+from clusters.contract.member_checks import PasswordRefused
+from clusters.credentials.of_clusters import Password
 from clusters.domain.messages import NOTHING
 from clusters.models import WrongTries
 

@@ -5,9 +5,9 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.views.debug import ExceptionReporter
 
-from clusters.backends.windows.checks import access
-from clusters.backends.windows.options import parse_options
-from clusters.connecting import credentials
+from clustermgr.backends.windows.checks import access
+from clustermgr.backends.windows.options import parse_options
+from clusters.credentials import of_clusters as credentials
 from clusters.models import Cluster
 from tests.connecting.windows.wizard import fields, next_step, text, thumbprint
 from tests.winlab.lab import USER

@@ -16,15 +16,16 @@ from collections.abc import Callable, Iterator, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 
-from clusters.backends.pacemaker.acting import commands, targets
-from clusters.backends.pacemaker.acting.executor import with_input
-from clusters.backends.pacemaker.acting.move_results import find_unit
-from clusters.backends.pacemaker.forecasting.drafts import PROGRAM, MoveLive, draft_commands
-from clusters.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP, STATUS
-from clusters.backends.pacemaker.parsing.node_views import View
-from clusters.backends.pacemaker.state.anti_affinity import PREFERRED
-from clusters.backends.pacemaker.state.moves import MoveKind
-from clusters.backends.pacemaker.state.overrides import Argv
+from clustermgr.backends.pacemaker.acting import commands, targets
+from clustermgr.backends.pacemaker.acting.executor import with_input
+from clustermgr.backends.pacemaker.acting.move_results import find_unit
+from clustermgr.backends.pacemaker.forecasting.drafts import PROGRAM, MoveLive, draft_commands
+from clustermgr.backends.pacemaker.libvirt import definitions
+from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP, STATUS
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.anti_affinity import PREFERRED
+from clustermgr.backends.pacemaker.state.moves import MoveKind
+from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.domain.commands import (
     Command,
     ConfirmNodeOff,
@@ -41,7 +42,6 @@ from clusters.domain.commands import (
 )
 from clusters.domain.faults import Fault, FaultType
 from tests.backends.pacemaker import example_clusters, recordings
-from vms.backends.libvirt import definitions
 
 FOLDER = Path(__file__).parent / "pacemaker"
 OLDEST = {"validate-with": "pacemaker-3.7", "crm_feature_set": "3.11.0"}

@@ -21,7 +21,7 @@ $folder = [System.IO.Directory]::CreateTempSubdirectory().FullName
 New-StubModule $folder
 $env:PSModulePath = "$folder$([System.IO.Path]::PathSeparator)$env:PSModulePath"
 $env:COMPUTERNAME = 'N1'
-$product = "$PSScriptRoot/../../../clusters/backends/windows"
+$product = "$PSScriptRoot/../../../clustermgr/backends/windows"
 
 $env:PYTHONPATH = "$PSScriptRoot/../../.."
 & $Python -m tests.powershell.inputs $folder

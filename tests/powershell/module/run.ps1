@@ -7,7 +7,7 @@ param([switch]$Update, [string]$Rows = "$PSScriptRoot/../../backends/windows/row
 Set-StrictMode -Version 2
 $ErrorActionPreference = 'Stop'  # without it, the script continues after most errors, and the last line may say that all is well
 $env:COMPUTERNAME = 'N1'
-$source = "$PSScriptRoot/../../../clusters/backends/windows/powershell/WsfcConsole.psm1"
+$source = "$PSScriptRoot/../../../clustermgr/backends/windows/powershell/WsfcConsole.psm1"
 . "$PSScriptRoot/stubs.ps1"
 
 # What the function returns is the module. With it, "&" runs a script block inside the module, where private functions are.

@@ -2,8 +2,9 @@
 
 import pytest
 
-from clusters.models import Operation, PatchingRun
-from clusters.runs import patching
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching
+from clusters.models import Operation
 
 
 def test_an_operation_of_a_form_is_no_step_of_a_patching_run(alice):

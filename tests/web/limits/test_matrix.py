@@ -17,7 +17,7 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Answer
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.ledger import snapshots
 from clusters.models import Grant, Operation
 from clusters.operations import services

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from clusters.backends.simulator.roles.role_commands import by_user
+from clustermgr.backends.simulator.roles.role_commands import by_user
 from clusters.domain.commands import Command
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import Message, say

@@ -6,7 +6,8 @@ from collections.abc import Collection
 from dataclasses import replace
 from pathlib import PureWindowsPath
 
-from clusters.backends.simulator.storage.volumes import access, usable
+from clustermgr.backends.simulator.machines.files import forget_file, take_space
+from clustermgr.backends.simulator.storage.volumes import access, usable
 from clusters.domain.items import Disk
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse
@@ -17,7 +18,6 @@ from tests.winlab.commands.settings import MB, is_clustered
 from tests.winlab.server.output import Error
 from tests.winlab.tables import hardware
 from tests.winlab.tables.view import View
-from vms.backends.simulated.files import forget_file, take_space
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import FileType, StoredFile, UnclusteredMachine, VirtualMachine
 

@@ -1,5 +1,6 @@
 """Cmdlets for the migrations, power, checkpoints and roles of virtual machines."""
 
+from clustermgr.backends.simulator.machines.files import forget_file, one_adapter, take_space
 from clusters.domain.commands import Command, MoveRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
@@ -12,7 +13,6 @@ from tests.winlab.commands.roles import free_id
 from tests.winlab.commands.settings import MB, is_clustered, set_machine
 from tests.winlab.tables.hardware import drives
 from tests.winlab.tables.machines import machines_on
-from vms.backends.simulated.files import forget_file, one_adapter, take_space
 from vms.domain import commands, settings
 from vms.domain.hardware import Firmware, SecureBoot, VirtualDisk
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine

@@ -1,6 +1,6 @@
 """Cmdlets for nodes, sites, the cluster as a whole, and its quorum."""
 
-from clusters.backends.simulator.engine.records import Service
+from clustermgr.backends.simulator.engine.records import Service
 from clusters.domain import commands
 from clusters.domain.commands import Command, Failback
 from clusters.domain.items import Disk

@@ -6,8 +6,10 @@ from typing import Any
 
 from psrpcore.types import ErrorCategory
 
-from clusters.domain import client_access, commands
+from clustermgr.backends.simulator.machines.lookup import MACHINE, machine_of
+from clusters.domain import commands
 from clusters.domain.commands import Command
+from clusters.domain.editing import client_access
 from clusters.domain.items import Network
 from clusters.domain.messages import say
 from tests.winlab import errors, ids, module
@@ -20,7 +22,6 @@ from tests.winlab.tables.cluster import NETWORK_ROLES
 from tests.winlab.tables.columns import NONE
 from tests.winlab.tables.groups import IS_ALIVE_MS, LOOKS_ALIVE_MS
 from tests.winlab.win32 import text_of
-from vms.backends.simulated.lookup import MACHINE, machine_of
 from vms.domain.commands import SetOfflineAction
 from vms.domain.items import OfflineAction
 

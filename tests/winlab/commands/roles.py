@@ -4,13 +4,13 @@ import re
 from dataclasses import replace
 from itertools import count
 
-from clusters.backends.simulator.roles import status
+from clustermgr.backends.simulator.roles import status
 from clusters.domain import commands
 from clusters.domain.commands import Command
-from clusters.domain.dependencies import depends_on
+from clusters.domain.editing.dependencies import depends_on
+from clusters.domain.editing.share_changes import disks_of
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import say
-from clusters.domain.share_changes import disks_of
 from clusters.domain.states import RoleType
 from tests.winlab import ids
 from tests.winlab.binding import CMDLETS

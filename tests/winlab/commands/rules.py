@@ -4,9 +4,10 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
-from clusters.domain import affinity_changes, commands, start_sets
+from clusters.domain import commands
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.commands import Command
+from clusters.domain.editing import affinity_changes, start_sets
 from clusters.domain.items import GroupSet
 from clusters.domain.messages import say
 from tests.winlab.binding import CMDLETS

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from clusters.domain import commands
 from clusters.domain.commands import Command
-from clusters.domain.dependencies import depends_on
-from clusters.domain.disk_changes import WORKING
+from clusters.domain.editing.dependencies import depends_on
+from clusters.domain.editing.disk_changes import WORKING
 from clusters.domain.items import Disk
 from clusters.domain.states import DiskState, DiskUse
 from tests.winlab import ids

@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from clusters.backends.simulator.engine.records import Service
-from clusters.backends.simulator.quorum.services import members
+from clustermgr.backends.simulator.engine.records import Service
+from clustermgr.backends.simulator.quorum.services import members
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Level, LogEntry, Transition
 from clusters.domain.state import State

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable, Iterator
 
-from clusters.domain.changes import diff
 from clusters.domain.items import Resource, Role
+from clusters.domain.observing.changes import diff
 from clusters.domain.state import State
 from tests.winlab.tables import cluster
 from tests.winlab.tables import notifications as events

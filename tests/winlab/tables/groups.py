@@ -2,12 +2,12 @@
 
 from dataclasses import dataclass
 
+from clustermgr.backends.simulator.machines import storage_migration
 from clusters.domain.items import Disk, Resource, Role
 from clusters.domain.states import ResourceState, RoleState, RoleType
 from tests.winlab import ids
 from tests.winlab.tables.columns import NONE, ROW, Row
 from tests.winlab.tables.view import View, type_name
-from vms.backends.simulated import storage_migration
 from vms.domain.items import Heartbeat, Power, VirtualMachine
 
 GROUP_TYPES = {

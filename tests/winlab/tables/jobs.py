@@ -2,11 +2,11 @@
 
 from dataclasses import dataclass
 
+from clustermgr.backends.simulator.machines import storage_migration
 from clusters.domain.operations import Phase
 from tests.winlab import ids
 from tests.winlab.tables.columns import ROW, Row, Rows
 from tests.winlab.tables.view import View
-from vms.backends.simulated import storage_migration
 from vms.domain.items import MigrationState, VirtualMachine
 
 MOVES_MACHINE, MOVES_DISKS = 305, 307

@@ -3,14 +3,14 @@
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
-from clusters.backends.base import Reading
+from clustermgr.backends.simulator.machines.readings import uses
+from clusters.contract.backend import Reading
 from clusters.domain.items import ActiveFault, Node
 from clusters.domain.state import State
 from tests.winlab import ids
 from tests.winlab.tables.columns import ROW, Row, Rows, time_text
 from tests.winlab.tables.groups import ACTIVITIES, MACHINE, Group, activity_of
 from tests.winlab.tables.view import View
-from vms.backends.simulated.readings import uses
 from vms.domain.items import Heartbeat, MigrationState, Power, UnclusteredMachine, VirtualMachine
 
 ENABLED_STATES = {

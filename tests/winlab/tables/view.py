@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from itertools import count
 
-from clusters.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.engine.engine import Engine
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.state import State
 from tests.winlab import german, ids

@@ -17,7 +17,7 @@ from clusters.api.reading.moments import moment_of
 from clusters.api.reading.unchanged import tag_of, unless_unchanged
 from clusters.api.routes import route
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from vms.domain.hardware import Checkpoint
 from vms.domain.items import VirtualMachine
 

@@ -21,7 +21,7 @@ from clusters.api.reading.unchanged import digest, tag_of, unless_unchanged
 from clusters.api.routes import route
 from clusters.api.schemas import Output, json_text
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
 from vms.api.reading.hosts import (

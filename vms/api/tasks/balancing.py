@@ -7,7 +7,7 @@ from pydantic import Field
 from clusters.api.caller import ApiRequest
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.names import names_of
 from vms.presenters.balancing import MAX_MOVES, recommendations

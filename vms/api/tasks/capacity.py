@@ -16,11 +16,11 @@ from clusters.api.tasks.shared_fields import message_or_null
 from clusters.domain.bookings import memory_in_use
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.node_losses import Loss
-from clusters.domain.node_states import IN_SERVICE
-from clusters.domain.scopes import Scope
+from clusters.domain.placement.node_losses import Loss
+from clusters.domain.placement.survival import Survival, survival
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
-from clusters.domain.survival import Survival, survival
+from clusters.domain.values.node_states import IN_SERVICE
 from clusters.presenters.words.names import names_of
 from vms.domain import capacity
 from vms.forms.capacity import DEFAULT_MEMORY_MB, MAX_MACHINES

@@ -10,7 +10,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response
 from clusters.api.tasks.shared_fields import message_or_null
 from clusters.domain.items import Disk
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.names import names_of
 from vms.domain.storage_plans import evacuation_plan

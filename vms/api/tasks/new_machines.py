@@ -15,7 +15,7 @@ from clusters.api.schemas import Input
 from clusters.api.tasks.form_problems import require_valid
 from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_form
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from vms.api.tasks.choices import OFFLINE_ACTIONS, OfflineActionName, amount_text, file_id, spelled_as
 from vms.domain import sizing

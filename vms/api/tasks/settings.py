@@ -15,7 +15,7 @@ from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_f
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
-from clusters.domain.scopes import Scope
+from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.ledger import notify
 from clusters.models import Cluster

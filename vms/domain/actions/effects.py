@@ -7,7 +7,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.items import OfflineAction, VirtualMachine
 from vms.domain.offline import EFFECTS, Occasion, effects
 from vms.domain.windows_paths import without_checkpoint

@@ -3,9 +3,9 @@
 from clusters.domain.actions.goals import Goal, goal_of, is_on_target, is_running
 from clusters.domain.commands import Command, StartRole, setting_text
 from clusters.domain.items import Role
-from clusters.domain.name_lists import split_names
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
+from clusters.domain.text.name_lists import split_names
 from vms.domain import commands
 from vms.domain.items import Power, VirtualMachine
 from vms.domain.volumes import volumes_of

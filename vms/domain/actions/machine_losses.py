@@ -10,9 +10,9 @@ from clusters.domain.actions.role_interruptions import may_run
 from clusters.domain.items import Role, key_of
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import say
-from clusters.domain.recovery import MoveMethod, drain_method
+from clusters.domain.placement.recovery import MoveMethod, drain_method
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain.commands import ApplyCheckpoint, DeleteCheckpoint, LiveMigrate, SetMachine, SetOfflineAction
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import OfflineAction, Power, StopAction, VirtualMachine

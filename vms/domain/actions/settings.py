@@ -8,7 +8,7 @@ from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from vms.domain import commands, settings
 from vms.domain import conditions as vm
 from vms.domain.actions.effects import VM, is_machine

@@ -6,9 +6,9 @@ from clusters.domain.actions.storage import is_shared
 from clusters.domain.actions.submenus import MOVES
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
-from clusters.domain.name_lists import listed
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.text.name_lists import listed
+from clusters.domain.values.traits import Trait
 from vms.domain import conditions as vm
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import EvacuateVolume, MoveStorage

@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
-from clusters.domain.legible import legible
+from clusters.domain.values.legible import legible
 from clusters.presenters.words.sentences import add
 
 PROTECTIONS = {

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.legible import legible
+from clusters.domain.values.legible import legible
 from clusters.presenters.words.sentences import add
 
 UPDATING = {

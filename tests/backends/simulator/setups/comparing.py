@@ -3,7 +3,7 @@
 from dataclasses import fields
 from datetime import UTC, datetime
 
-from clustermgr.setups import differences, engine_from_setup, write_setup
+from clustermgr.server.backend_table.setups import differences, engine_from_setup, write_setup
 from clusters.domain.items import Role
 from clusters.domain.states import NodeState, RoleState
 

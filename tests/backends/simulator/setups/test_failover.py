@@ -4,10 +4,10 @@ from random import Random
 
 import pytest
 
-from clustermgr.setups import engine_from_setup
-from clusters.backends.simulator.engine import rest
+from clustermgr.backends.simulator.engine import rest
+from clustermgr.server.backend_table.setups import engine_from_setup
 from clusters.domain.items import Disk, Node, Role
-from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.values.node_states import IN_SERVICE
 from tests.backends.simulator.setups.comparing import text_of
 from tests.simulation.random_scenario import create_scenario
 from tests.simulation.storm import commands, create_cluster

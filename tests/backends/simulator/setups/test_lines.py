@@ -5,9 +5,9 @@ from random import Random
 
 import pytest
 
-from clustermgr.backends import ScenarioError
-from clustermgr.setups import engine_from_setup
-from clusters.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.server.backend_table import ScenarioError
+from clustermgr.server.backend_table.setups import engine_from_setup
 from tests.backends.simulator.setups.comparing import different, text_of
 from tests.backends.simulator.setups.test_same_state import ORIGINALS
 

@@ -9,8 +9,8 @@ from random import Random
 
 import pytest
 
-from clustermgr.setups import engine_from_setup, replaced_ids, replaced_setup, write_setup
-from clusters.backends.simulator.scenario.language import _split
+from clustermgr.backends.simulator.scenario.language import _split
+from clustermgr.server.backend_table.setups import engine_from_setup, replaced_ids, replaced_setup, write_setup
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.messages import Message
 from clusters.domain.state import State

@@ -5,9 +5,11 @@ from functools import cache
 
 import pytest
 
-from clustermgr.backends import run_scenario
-from clustermgr.setups import differences, engine_from_setup
-from clusters.backends.simulator.scenario.cluster_verbs import CLUSTER
+from clustermgr.backends.simulator.machines import samples
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario.cluster_verbs import CLUSTER
+from clustermgr.server.backend_table import run_scenario
+from clustermgr.server.backend_table.setups import differences, engine_from_setup
 from clusters.domain import codec
 from clusters.domain.items import Role, Witness, key_of
 from clusters.domain.states import WitnessKind
@@ -16,8 +18,6 @@ from tests.backends.pacemaker import recordings
 from tests.backends.simulator.setups.comparing import AT, copy_of, different, is_calm, text_of, unlisted
 from tests.backends.windows.lab_reader import LabReader
 from tests.winlab.lab import Lab
-from vms.backends.simulated import samples
-from vms.backends.simulated.scenario import VOCABULARY
 
 
 @cache

@@ -10,10 +10,11 @@ from dataclasses import replace
 from functools import partial
 from itertools import count
 
-from clustermgr.backends.real import COMMANDS, WINDOWS_HANDLERS
-from clusters.backends.base import BackendError, Question, Refused
-from clusters.backends.windows.acting.executor import Acting
-from clusters.backends.windows.backend import Windows
+from clustermgr.backends.windows.acting.executor import Acting
+from clustermgr.backends.windows.backend import Windows
+from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.server.backend_table.real import COMMANDS, WINDOWS_HANDLERS
+from clusters.contract.backend import BackendError, Question, Refused
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.messages import NOTHING
 from clusters.domain.operations import ENDINGS, Phase, Task
@@ -23,7 +24,6 @@ from tests.backends.windows.acting.stored_journals import StoredJournals
 from tests.backends.windows.connecting import PATIENCE_S, PATIENT, StoredPassword
 from tests.backends.windows.observed_lab import NEVER
 from tests.winlab.lab import USER
-from vms.backends.hyperv.mirror import HyperVMirror
 
 QUICK = replace(
     PATIENT, intervals_s=NEVER, share_of_time=1, retry_s=0.02, poll_s=0.1, begin_s=0.05, unanswered_s=0.3, check_s=0.02,

@@ -18,9 +18,9 @@ from psrpcore import types
 from pypsrp.complex_objects import ErrorRecord, ObjectMeta
 from pypsrp.serializer import Serializer
 
-from clusters.backends.windows.remoting import session
-from clusters.backends.windows.remoting.causes import refusal
-from clusters.backends.windows.remoting.errors import Lost, Unexpected
+from clustermgr.backends.windows.remoting import session
+from clustermgr.backends.windows.remoting.causes import refusal
+from clustermgr.backends.windows.remoting.errors import Lost, Unexpected
 from clusters.domain.messages import say
 from tests.winlab.server.job import UNCHECKED
 from tests.winlab.server.output import Error, Pause, binding_error

@@ -2,12 +2,12 @@
 
 from datetime import UTC, datetime
 
-from clusters.backends.base import Question
+from clustermgr.maintenance.domain.patching.other_updating import needs_check
+from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
+from clustermgr.maintenance.domain.patching.steps import Result, continue_run, requests
+from clusters.contract.backend import Question
 from clusters.domain.items import Node
 from clusters.domain.operations import ENDINGS, Phase
-from clusters.domain.patching.other_updating import needs_check
-from clusters.domain.patching.run import DECISIONS, NodeWork, Run
-from clusters.domain.patching.steps import Result, continue_run, requests
 
 STEP_S = 20
 

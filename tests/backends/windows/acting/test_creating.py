@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from clustermgr.backends.windows.hyperv.procedures import creation_plan
 from clusters.domain.items import Role
 from clusters.domain.operations import Phase
 from tests.backends.windows.acting.controlled_lab import controlled
@@ -22,7 +23,6 @@ from tests.backends.windows.acting.lab_with_files import (
 )
 from tests.winlab.commands import files as lab_files
 from tests.winlab.commands.call import TRANSLATIONS
-from vms.backends.hyperv.procedures import creation_plan
 from vms.domain.commands import DiscardMachine, DiskSource
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import FileType, HostOffer, Power, UnclusteredMachine, VirtualMachine

@@ -4,9 +4,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.backends.simulator.engine.records import Service
-from clusters.backends.windows.acting.journal import Journal
-from clusters.backends.windows.acting.sender import MAX_SHORT_CALLS
+from clustermgr.backends.simulator.engine.records import Service
+from clustermgr.backends.windows.acting.journal import Journal
+from clustermgr.backends.windows.acting.sender import MAX_SHORT_CALLS
 from clusters.domain.commands import MoveRole, PauseNode, SetRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.messages import say

@@ -5,10 +5,10 @@ from dataclasses import replace
 import pytest
 
 from clusters.domain.commands import StopRole
-from clusters.domain.file_shares import FileShare
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, say, to_parameter
 from clusters.domain.operations import Phase
+from clusters.domain.values.file_shares import FileShare
 from tests.backends.windows.acting.cases.checkpoints import checkpoint
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.lab_with_files import DB_DISK, TEMPLATE, VOLUME, all_files, lab_with, move, sent

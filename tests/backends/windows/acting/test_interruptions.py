@@ -6,7 +6,7 @@ import threading
 
 import pytest
 
-from clusters.backends.windows.acting.sender import Sender
+from clustermgr.backends.windows.acting.sender import Sender
 from clusters.domain.operations import Phase
 from tests.backends.windows.acting.case import all_cases
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from clustermgr.backends.real import COMMANDS, WINDOWS_HANDLERS
-from clusters.backends.windows import backend, rights
-from clusters.backends.windows.acting.limits import WITHOUT_PROCEDURE
+from clustermgr.backends.windows import backend, rights
+from clustermgr.backends.windows.acting.limits import WITHOUT_PROCEDURE
+from clustermgr.server.backend_table.real import COMMANDS, WINDOWS_HANDLERS
 from clusters.domain import commands
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Tier

@@ -6,12 +6,12 @@ from types import SimpleNamespace
 
 import pytest
 
-from clusters.backends.windows.acting.checks import View
-from clusters.backends.windows.procedures.role_moves import Plan
+from clustermgr.backends.windows.acting.checks import View
+from clustermgr.backends.windows.hyperv.procedures.migrating.live_migration import ARRIVED_THERE, Migration
+from clustermgr.backends.windows.procedures.role_moves import Plan
 from clusters.domain.items import Node, Role
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
-from vms.backends.hyperv.procedures.live_migration import ARRIVED_THERE, Migration
 
 BEFORE = Role("web", "web", RoleType.VIRTUAL_MACHINE, owner="1", state=RoleState.ONLINE)
 NODES = [Node("1", "N1", state=NodeState.UP), Node("2", "N2", state=NodeState.UP)]

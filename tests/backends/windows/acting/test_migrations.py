@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.backends.windows.acting.refusals import cause_in
+from clustermgr.backends.windows.acting.refusals import cause_in
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase

@@ -6,13 +6,13 @@ from dataclasses import replace
 import pytest
 from django.utils import timezone
 
+from clustermgr.maintenance.domain.patching.run import Stage
+from clustermgr.maintenance.domain.patching.updates import Step
+from clustermgr.maintenance.models import PatchingRun
 from clusters.domain import codec
 from clusters.domain.items import Node
-from clusters.domain.patching.run import Stage
-from clusters.domain.patching.updates import Step
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
 from clusters.ledger import ledger
-from clusters.models import PatchingRun
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.patched_lab import PatchedLab
 from tests.backends.windows.pages.consoles import Console

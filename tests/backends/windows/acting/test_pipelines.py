@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends.real import COMMANDS, WINDOWS_HANDLERS
-from clusters.backends import windows
-from clusters.backends.windows.acting.sender import Sender
+from clustermgr.backends import windows
+from clustermgr.backends.windows.acting.sender import Sender
+from clustermgr.server.backend_table.real import COMMANDS, WINDOWS_HANDLERS
 from clusters.domain.operations import Phase
 from tests.backends.windows.acting.case import all_cases
 from tests.backends.windows.acting.differences import NOT_SENT, OTHER_COMMANDS, OTHER_NODES, REPEATED

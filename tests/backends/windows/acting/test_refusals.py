@@ -3,16 +3,16 @@
 import pytest
 from pypsrp.complex_objects import ErrorRecord, ObjectMeta
 
-from clusters.backends.windows.acting.refusals import cause_in, explain
-from clusters.backends.windows.remoting.causes import refusal, with_code_texts
-from clusters.backends.windows.remoting.errors import CallRefused
+from clustermgr.backends.windows.acting.refusals import cause_in, explain
+from clustermgr.backends.windows.remoting.causes import refusal, with_code_texts
+from clustermgr.backends.windows.remoting.errors import CallRefused
 from clusters.domain.commands import MoveRole, PauseNode, SetRole, StopRole
 from clusters.domain.items import ClusterInfo, Node, Role, key_of
 from clusters.domain.messages import NOTHING, say, to_parameter
 from clusters.domain.operations import Phase
-from clusters.domain.original_texts import MAX_LINES, with_original
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.text.original_texts import MAX_LINES, with_original
+from clusters.domain.values.traits import Trait
 from clusters.presenters.words.sentences import original_message, sentence
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.direct import _received

@@ -7,7 +7,7 @@ import pytest
 from clusters.domain.commands import MoveCore, MoveRole, SetRole, StartRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.messages import say
-from clusters.domain.move_methods import Method, methods_of
+from clusters.domain.observing.move_methods import Method, methods_of
 from clusters.domain.operations import Phase
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.two_machines import VM, accepted, codes, command, in_lab, is_on, lab_with, sent

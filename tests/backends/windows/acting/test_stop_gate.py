@@ -7,12 +7,12 @@ from datetime import timedelta
 
 import pytest
 
-from clusters.backends.windows.acting import run
+from clustermgr.backends.windows.acting import run
+from clustermgr.maintenance.domain.patching.updates import separated
 from clusters.domain.commands import EvictNode, PatchNode, PauseNode, ShutDownNode, StartNode, StopNode
 from clusters.domain.items import Disk, Node
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
-from clusters.domain.patching.updates import separated
 from clusters.domain.states import NodeState
 from tests.backends.harmful_commands import (
     CLUSTER,

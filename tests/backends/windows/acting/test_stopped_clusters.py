@@ -7,8 +7,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from clusters.backends.windows.acting.checks import View
-from clusters.backends.windows.procedures.node_shutdowns import _wait_until_gone
+from clustermgr.backends.windows.acting.checks import View
+from clustermgr.backends.windows.procedures.nodes.shutdowns import _wait_until_gone
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.registry import menu
 from clusters.domain.commands import CLUSTER, EvictNode, ShutDownNode, StartCluster, StartNode, StopCluster, StopNode

@@ -5,12 +5,12 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.backends.windows.procedures.update_task import Report, TaskState
+from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
+from clustermgr.maintenance.domain.patching.updates import Outcome, Step, separated
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Node
 from clusters.domain.log import Cause
 from clusters.domain.operations import Phase
-from clusters.domain.patching.updates import Outcome, Step, separated
 from clusters.domain.states import NodeState
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.winlab.control import Control

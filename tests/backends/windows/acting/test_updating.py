@@ -4,12 +4,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.backends.base import Question
-from clusters.backends.windows.state.updating import report_in, run_in
+from clustermgr.backends.windows.state.updating import report_in, run_in
+from clusters.contract.backend import Question
 from clusters.domain.commands import StartUpdating
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
-from clusters.domain.updating import AT_WORK, HAS_ROLE, UpdatingReport
+from clusters.domain.values.updating import AT_WORK, HAS_ROLE, UpdatingReport
 from tests.backends.windows.acting.cases.updating import lab_with_role
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.winlab.control import Control

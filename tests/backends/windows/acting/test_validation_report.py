@@ -4,8 +4,8 @@ import gzip
 
 import pytest
 
-from clusters.backends.windows import backend, rights
-from clusters.backends.windows.procedures import validation_report
+from clustermgr.backends.windows import backend, rights
+from clustermgr.backends.windows.procedures import validation_report
 from clusters.domain.commands import CLUSTER, CreateWindowsReport
 from clusters.domain.limits import Refusals
 from clusters.domain.operations import Phase

@@ -2,19 +2,19 @@
 
 from dataclasses import replace
 
-from clusters.backends.simulator.copies.forecaster import Forecaster
-from clusters.backends.simulator.engine import checkpoint, rest
-from clusters.backends.simulator.forecast import MAX_FORECAST_MS, MAX_TIMERS
-from clusters.domain.claims import drained_node
+from clustermgr.backends.simulator.copies.forecaster import Forecaster
+from clustermgr.backends.simulator.engine import checkpoint, rest
+from clustermgr.backends.simulator.forecast import MAX_FORECAST_MS, MAX_TIMERS
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.copies.from_state import assumptions
 from clusters.domain.commands import InjectFault, MoveRole, PauseNode, StopNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.forecast import compare
 from clusters.domain.items import Node, Role
-from clusters.domain.move_methods import methods_of
-from clusters.domain.node_states import IN_SERVICE
+from clusters.domain.observing.move_methods import methods_of
+from clusters.domain.requests.claims import drained_node
 from clusters.domain.states import INTERNAL_ROLES
-from vms.backends.simulated import VIRTUAL_MACHINES
-from vms.backends.simulated.copies import assumptions
+from clusters.domain.values.node_states import IN_SERVICE
 
 
 def power_failure(node):

@@ -4,9 +4,9 @@ import pytest
 from asgiref.sync import async_to_sync
 from django.utils import timezone
 
-from clustermgr import backends
-from clusters.backends.base import MAIN_SOURCE, Observation, Source
-from clusters.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.server import backend_table
+from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.messages import say
 from clusters.ledger import lease, ledger
 from clusters.ledger.pace import Pace
@@ -38,7 +38,7 @@ def stored(state):
 
 def answered(client, cluster, address):
     client.post(address)
-    async_to_sync(Planner(cluster.pk, backends.connect(cluster)).step)()
+    async_to_sync(Planner(cluster.pk, backend_table.connect(cluster)).step)()
     return client.get(f"/clusters/lab/inquiries/{Inquiry.objects.get().key}").content.decode()
 
 

@@ -4,7 +4,7 @@ from functools import partial
 
 import pytest
 
-from clusters.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain import commands
 from clusters.domain.actions.cluster import stop_cluster_effects
 from clusters.domain.actions.nodes import drain_effects, stop_effects

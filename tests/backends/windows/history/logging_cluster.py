@@ -5,10 +5,10 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import count
 
-from clusters.backends.windows.history.history import History
-from clusters.backends.windows.history.records import MAX_RECORDS, SYSTEM
-from clusters.backends.windows.reads import Part, Read, Reply
-from clusters.backends.windows.tables import Table
+from clustermgr.backends.windows.history.history import History
+from clustermgr.backends.windows.history.records import MAX_RECORDS, SYSTEM
+from clustermgr.backends.windows.reads import Part, Read, Reply
+from clustermgr.backends.windows.tables import Table
 from clusters.domain.items import ClusterInfo, Disk, Node, Resource, Role, VolumeAccess, key_of
 from clusters.domain.state import State
 from clusters.domain.states import ResourceState, RoleState, RoleType

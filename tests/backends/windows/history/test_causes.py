@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from clusters.backends.windows.history.records import MACHINE_MANAGEMENT, OPERATIONAL, SYSTEM
+from clustermgr.backends.windows.history.records import MACHINE_MANAGEMENT, OPERATIONAL, SYSTEM
 from clusters.domain.states import AccessState, DrainState, NodeState, ResourceState, RoleState
 from tests.backends.windows.history.logging_cluster import (
     ACCESS,

@@ -5,10 +5,10 @@ from datetime import timedelta
 
 import pytest
 
-from clusters.backends.windows.history.history import History
-from clusters.backends.windows.history.layouts import LAYOUTS
-from clusters.backends.windows.history.records import HIGH_AVAILABILITY, LOGS, MACHINE_MANAGEMENT, OPERATIONAL, SYSTEM
-from clusters.backends.windows.tables import Malformed, Table
+from clustermgr.backends.windows.history.history import History
+from clustermgr.backends.windows.history.layouts import LAYOUTS
+from clustermgr.backends.windows.history.records import HIGH_AVAILABILITY, LOGS, MACHINE_MANAGEMENT, OPERATIONAL, SYSTEM
+from clustermgr.backends.windows.tables import Malformed, Table
 from clusters.domain.items import Node, key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import Level

@@ -7,9 +7,10 @@ from urllib.parse import quote
 from django.contrib.auth.models import User
 from django.test import Client
 
-from clusters.backends.base import MAIN_SOURCE, Observation, Source
-from clusters.backends.simulator.scenario.language import ScenarioError
-from clusters.backends.windows.backend import READ_ONLY
+from clustermgr.backends.simulator.scenario.language import ScenarioError
+from clustermgr.backends.windows.backend import READ_ONLY
+from clustermgr.walls.models import Wall
+from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.items import Disk, Network, Node, Role
 from clusters.domain.limits import refuse_all
 from clusters.domain.states import INTERNAL_ROLES
@@ -17,7 +18,7 @@ from clusters.incidents.records import affected_roles
 from clusters.incidents.worker import IncidentWorker
 from clusters.ledger import lease, ledger, snapshots
 from clusters.ledger.pace import Pace
-from clusters.models import Grant, Incident, Transition, Wall
+from clusters.models import Grant, Incident, Transition
 from clusters.operations import services
 from clusters.presenters.details.details import details
 from clusters.presenters.words.names import names_of

@@ -7,7 +7,7 @@ import pytest
 from clusters.domain.actions.definition import Tier
 from clusters.domain.commands import CLUSTER
 from clusters.domain.state import State
-from clusters.domain.traits import Trait
+from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.words.sentences import sentence
 from tests.winlab.lab import Lab

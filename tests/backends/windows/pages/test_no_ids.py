@@ -6,8 +6,8 @@ from urllib.parse import parse_qsl, urljoin, urlsplit
 import pytest
 from django.urls import resolve
 
-from clusters.alerts.report import report
-from clusters.domain.alerts.stages import Stage
+from clustermgr.alerts.domain.stages import Stage
+from clustermgr.alerts.services.report import report
 from clusters.models import Grant, Incident
 from tests.live.simulated_browser import read
 from tests.web.responses import text

@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from clusters.backends.windows.selftest.anonymising import pseudonyms
+from clustermgr.backends.windows.selftest.anonymising import pseudonyms
 
 
 @pytest.fixture(autouse=True, scope="module")

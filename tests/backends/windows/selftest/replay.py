@@ -4,10 +4,10 @@ import json
 from datetime import datetime
 from pathlib import Path
 
-from clusters.backends.windows.reads import Part, Read, Reply
-from clusters.backends.windows.tables import parse_tables
+from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.backends.windows.reads import Part, Read, Reply
+from clustermgr.backends.windows.tables import parse_tables
 from clusters.domain.state import State
-from vms.backends.hyperv.mirror import HyperVMirror
 
 FOLDER = Path(__file__).parent.parent / "recordings"
 

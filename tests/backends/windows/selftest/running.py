@@ -1,7 +1,7 @@
 """Runs a self-test against the lab."""
 
-from clusters.backends.windows.selftest.findings import sections
-from clusters.backends.windows.selftest.procedure import AFTER_CLUSTER, Procedure
+from clustermgr.backends.windows.selftest.findings import sections
+from clustermgr.backends.windows.selftest.procedure import AFTER_CLUSTER, Procedure
 from tests.backends.windows.connecting import StoredPassword
 
 SLOW = {"self-test-read-slow": "self-test-read"}

@@ -8,9 +8,9 @@ from random import Random
 
 import pytest
 
-from clusters.backends.windows.selftest.anonymising.anonymiser import Anonymiser
-from clusters.backends.windows.selftest.anonymising.ip_addresses import IpAddresses
-from clusters.backends.windows.tables import Table, parse_table
+from clustermgr.backends.windows.selftest.anonymising.anonymiser import Anonymiser
+from clustermgr.backends.windows.selftest.anonymising.ip_addresses import IpAddresses
+from clustermgr.backends.windows.tables import Table, parse_table
 
 ROWS = sorted((Path(__file__).parent.parent / "rows").glob("*.json"))
 GUID = "{5C0FFEE1-1234-4ABC-8DEF-0123456789AB}"

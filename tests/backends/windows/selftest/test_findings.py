@@ -7,15 +7,19 @@ from pathlib import Path
 
 import pytest
 
-from clusters.backends.access_checks import Verdict
-from clusters.backends.windows.options import parse_options
-from clusters.backends.windows.reads import Part, Read
-from clusters.backends.windows.remoting.errors import CallRefused
-from clusters.backends.windows.selftest.machine_findings import counter_finding, machine_list_finding, migration_finding
-from clusters.backends.windows.selftest.measurements import Call, Measurements, Visit
-from clusters.backends.windows.selftest.node_reader import _with_short_log
-from clusters.backends.windows.selftest.read_findings import read_finding
-from clusters.backends.windows.tables import Table, parse_tables
+from clustermgr.backends.windows.options import parse_options
+from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.remoting.errors import CallRefused
+from clustermgr.backends.windows.selftest.machine_findings import (
+    counter_finding,
+    machine_list_finding,
+    migration_finding,
+)
+from clustermgr.backends.windows.selftest.measurements import Call, Measurements, Visit
+from clustermgr.backends.windows.selftest.node_reader import _with_short_log
+from clustermgr.backends.windows.selftest.read_findings import read_finding
+from clustermgr.backends.windows.tables import Table, parse_tables
+from clusters.contract.access_checks import Verdict
 from clusters.domain.messages import say
 from clusters.presenters.words.sentences import sentence
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from clusters.backends.windows.reads import Part
-from clusters.backends.windows.selftest.run import report
-from clusters.presenters.pages.self_test import TITLES
+from clustermgr.backends.windows.reads import Part
+from clustermgr.backends.windows.selftest.run import report
+from clustermgr.connections.presenters.self_test import TITLES
 from tests.backends.windows.connecting import StoredPassword
 from tests.backends.windows.selftest.running import codes, measure
 

@@ -6,11 +6,11 @@ import re
 
 import pytest
 
-from clusters.backends.windows.reads import Reply
-from clusters.backends.windows.selftest.anonymising.anonymiser import Anonymiser
-from clusters.backends.windows.selftest.anonymising.pseudonyms import PUBLIC_GUIDS
-from clusters.backends.windows.selftest.findings import sections
-from clusters.backends.windows.selftest.recording import recording
+from clustermgr.backends.windows.reads import Reply
+from clustermgr.backends.windows.selftest.anonymising.anonymiser import Anonymiser
+from clustermgr.backends.windows.selftest.anonymising.pseudonyms import PUBLIC_GUIDS
+from clustermgr.backends.windows.selftest.findings import sections
+from clustermgr.backends.windows.selftest.recording import recording
 from clusters.domain import codec
 from clusters.domain.items import Role
 from tests.backends.windows.selftest.replay import replies_in, state_after

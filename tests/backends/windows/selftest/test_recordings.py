@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from clusters.backends.windows.history.records import parse_records
-from clusters.backends.windows.reads import Part
-from clusters.backends.windows.selftest.recording import FORMAT
-from clusters.backends.windows.tables import rows_of
+from clustermgr.backends.windows.history.records import parse_records
+from clustermgr.backends.windows.reads import Part
+from clustermgr.backends.windows.selftest.recording import FORMAT
+from clustermgr.backends.windows.tables import rows_of
 from clusters.domain import codec
 from clusters.domain.items import Disk, Network, Node, Role
 from clusters.domain.states import RoleState

@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import count
 from random import Random
 
-from clusters.backends.simulator.scenario.language import ScenarioError
+from clustermgr.backends.simulator.scenario.language import ScenarioError
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Node
 from clusters.domain.operations import Phase

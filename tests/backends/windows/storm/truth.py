@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from clusters.backends.simulator.storage.volumes import access, usable
+from clustermgr.backends.simulator.storage.volumes import access, usable
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Risk
 from clusters.domain.items import Disk, Node, Resource, Role

@@ -1,0 +1,1 @@
+"""Users, groups, tokens and company sign-ins in the administration."""

@@ -1,0 +1,1 @@
+"""Rules for company sign-ins and second factors."""

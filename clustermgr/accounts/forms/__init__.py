@@ -1,0 +1,1 @@
+"""The forms for rights, tokens, programs, directories and OpenID providers."""

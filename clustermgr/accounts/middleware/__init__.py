@@ -1,0 +1,1 @@
+"""Checks each request against the rules for sessions, the proxy and "View as"."""

@@ -1,0 +1,1 @@
+"""Signs people in, and changes their accounts and rights."""

@@ -1,0 +1,170 @@
+"""Encrypted connections to the servers of a directory. The optional packages are imported when one is opened."""
+
+import socket
+import ssl
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from importlib import import_module
+from tempfile import NamedTemporaryFile
+from typing import Any, Self
+
+from django.views.decorators.debug import sensitive_variables
+
+from clustermgr.accounts.domain.directories import Server, parse_server
+from clustermgr.accounts.models import Directory
+from clustermgr.accounts.services.directory.problems import DirectoryError, Problem
+
+LIMIT_SECONDS = 3  # for connecting, and for each request
+Entry = tuple[str, dict[str, list[bytes]]]
+"""A distinguished name, and the attributes by their names in lower case."""
+
+
+def library(name: str = "ldap") -> Any:
+    """Return a module of the optional packages. Raises DirectoryError."""
+    try:
+        return import_module(name)
+    except ImportError as error:
+        raise DirectoryError(Problem.NOT_INSTALLED, str(error)) from error
+
+
+@contextmanager
+def directory_errors(base: str = "") -> Iterator[None]:
+    """Turn the errors of python-ldap into DirectoryError."""
+    ldap = library()
+    try:
+        yield
+    except ldap.TIMEOUT as error:
+        raise DirectoryError(Problem.NO_RESPONSE) from error
+    except (ldap.SERVER_DOWN, ldap.CONNECT_ERROR) as error:
+        raise DirectoryError(Problem.NO_CONNECTION, _detail(error)) from error
+    except (ldap.NO_SUCH_OBJECT, ldap.REFERRAL) as error:
+        raise DirectoryError(Problem.NO_BASE, base) from error
+    except ldap.LDAPError as error:
+        raise DirectoryError(Problem.FAILED, _detail(error)) from error
+
+
+class Connection:
+    """A connection to one server whose certificate is verified. All methods raise DirectoryError."""
+
+    def __init__(self, server: Server, ca_certificate: str) -> None:
+        self._ldap = library()
+        with directory_errors():
+            # With OPT_CONNECT_ASYNC, the library would send STARTTLS before its own connection is established.
+            descriptor = _open(server).detach() if server.uses_starttls else None
+            self.raw = self._ldap.initialize(str(server), fileno=descriptor)
+            self._set_options(ca_certificate)
+            if server.uses_starttls:
+                self.raw.start_tls_s()
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """End the connection."""
+        with suppress(self._ldap.LDAPError):
+            self.raw.unbind_s()
+
+    @sensitive_variables()
+    def refusal(self, name: str, password: str) -> str:
+        """Sign in. Return why the server refuses the password, or "" if it is right."""
+        if not name or not password:
+            return "empty password"  # servers accept it as an anonymous sign-in
+        ldap = self._ldap
+        refused = (ldap.INVALID_CREDENTIALS, ldap.INAPPROPRIATE_AUTH, ldap.INVALID_DN_SYNTAX)
+        locked = (ldap.UNWILLING_TO_PERFORM, ldap.CONSTRAINT_VIOLATION)
+        with directory_errors():
+            try:
+                self.raw.simple_bind_s(name, password)
+            except (*refused, *locked) as error:
+                return _detail(error) or "refused"
+        return ""
+
+    @sensitive_variables()
+    def use_search_account(self, name: str, password: str) -> None:
+        """Sign in for searches."""
+        if refusal := self.refusal(name, password):
+            raise DirectoryError(Problem.SEARCH_ACCOUNT_REFUSED, refusal)
+
+    def search(self, base: str, query: str, attributes: Sequence[str]) -> list[Entry]:
+        """Return the matching entries below the base."""
+        return self._search(base, self._ldap.SCOPE_SUBTREE, query, attributes)
+
+    def has_entry(self, base: str, query: str) -> bool:
+        """Whether an entry below the base matches, also if more do than the server would return."""
+        with directory_errors(base):
+            try:
+                results = self.raw.search_ext_s(
+                    base, self._ldap.SCOPE_SUBTREE, query, ["objectClass"], sizelimit=1, timeout=LIMIT_SECONDS
+                )
+            except self._ldap.SIZELIMIT_EXCEEDED:
+                return True
+        return any(name is not None for name, _entry in results)
+
+    def read(self, name: str, attributes: Sequence[str] = ("objectClass",)) -> dict[str, list[bytes]]:
+        """Return attributes of one entry."""
+        entries = self._search(name, self._ldap.SCOPE_BASE, "(objectClass=*)", attributes)
+        if not entries:
+            raise DirectoryError(Problem.NO_BASE, name)
+        return entries[0][1]
+
+    def _search(self, base: str, scope: int, query: str, attributes: Sequence[str]) -> list[Entry]:
+        with directory_errors(base):
+            results = self.raw.search_s(base, scope, query, list(attributes))
+        # Results without a name are referrals, which Active Directory adds to each search of a whole domain.
+        return [(name, {key.lower(): entry[key] for key in entry}) for name, entry in results if name is not None]
+
+    def _set_options(self, ca_certificate: str) -> None:
+        ldap, raw = self._ldap, self.raw
+        raw.set_option(ldap.OPT_REFERRALS, 0)
+        raw.set_option(ldap.OPT_NETWORK_TIMEOUT, LIMIT_SECONDS)
+        raw.set_option(ldap.OPT_TIMEOUT, LIMIT_SECONDS)
+        raw.timeout = LIMIT_SECONDS
+        raw.set_option(ldap.OPT_CONNECT_ASYNC, ldap.OPT_ON)  # without it, a TLS handshake has no time limit
+        raw.set_option(ldap.OPT_X_TLS_REQUIRE_CERT, ldap.OPT_X_TLS_DEMAND)
+        raw.set_option(ldap.OPT_X_TLS_PROTOCOL_MIN, ssl.TLSVersion.TLSv1_2.value)
+        with NamedTemporaryFile("w", encoding="ascii", suffix=".pem") as file:
+            file.write(ca_certificate)
+            file.flush()
+            system = ssl.get_default_verify_paths()
+            if path := file.name if ca_certificate else system.cafile:
+                raw.set_option(ldap.OPT_X_TLS_CACERTFILE, path)
+            elif system.capath:
+                raw.set_option(ldap.OPT_X_TLS_CACERTDIR, system.capath)
+            try:
+                raw.set_option(ldap.OPT_X_TLS_NEWCTX, 0)  # applies the options above, and reads the file
+            except ValueError as error:
+                raise DirectoryError(Problem.NO_CONNECTION, "the CA certificate cannot be loaded") from error
+
+
+@sensitive_variables()
+def connect(directory: Directory, password: str) -> Connection:
+    """Return a connection of the search account to the first server that works. Raises DirectoryError."""
+    failure = DirectoryError(Problem.NO_CONNECTION)
+    for address in directory.servers:
+        try:
+            connection = Connection(parse_server(address), directory.ca_certificate)
+            connection.use_search_account(directory.search_account, password)
+        except DirectoryError as error:
+            failure = error
+            if error.problem is Problem.SEARCH_ACCOUNT_REFUSED:
+                break  # each further attempt brings the account closer to being locked
+        else:
+            return connection
+    raise failure
+
+
+def _open(server: Server) -> socket.socket:
+    try:
+        return socket.create_connection((server.host.strip("[]"), server.port), LIMIT_SECONDS)
+    except (OSError, UnicodeError) as error:
+        raise DirectoryError(Problem.NO_CONNECTION, str(error)) from error
+
+
+def _detail(error: Exception) -> str:
+    parts = error.args[0] if error.args and isinstance(error.args[0], dict) else {}
+    return ": ".join(
+        str(parts[key]) for key in ("desc", "info") if parts.get(key) not in (None, "(unknown error code)")
+    )

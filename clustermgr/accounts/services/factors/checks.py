@@ -1,0 +1,35 @@
+"""Checks an entered code, at the sign-in and when an action is confirmed."""
+
+from django.contrib.auth.models import User
+from django.http import HttpRequest
+from django.utils import timezone
+from django.views.decorators.debug import sensitive_variables
+
+from clustermgr.accounts.services.factors import codes, recovery
+from clusters.access import failed_logins, signin, throttle
+from clusters.access.throttle import Attempt
+
+CODE, RECOVERY_CODE, PASSKEY = "code", "recovery code", "passkey"  # stored in sessions
+
+
+class WrongCode(Exception):
+    """The code is wrong, or was used before."""
+
+
+@sensitive_variables()
+def check_code(request: HttpRequest, user: User, code: str) -> str:
+    """Return CODE or RECOVERY_CODE. Raises WrongCode, MustWait, Unreadable.
+
+    Wrong codes are counted for the account, so that neither another address nor a new sign-in gives more attempts.
+    Confirmations have a counter of their own, so that somebody who knows the password cannot block them.
+    """
+    now, purpose = timezone.now(), "confirmation" if request.user.is_authenticated else "sign-in"
+    attempt = Attempt(user.username, signin.address_of(request), f"code for {purpose} of {user.pk}")
+    is_recovery = recovery.has_length(code)
+    if not is_recovery:
+        throttle.count_attempt(attempt, now)
+    if not (recovery.use if is_recovery else codes.use)(user, code, now):
+        failed_logins.record(attempt, now)
+        raise WrongCode
+    throttle.forget_failures(attempt)
+    return RECOVERY_CODE if is_recovery else CODE

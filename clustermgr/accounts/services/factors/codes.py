@@ -1,0 +1,76 @@
+"""Codes of an authenticator app (RFC 6238). Each works once, in all processes together.
+
+allauth remembers used codes and wrong attempts in the cache of one process, so only its calculation is used here.
+"""
+
+import re
+from datetime import datetime
+from urllib.parse import quote, urlencode
+
+from allauth.mfa.adapter import get_adapter
+from allauth.mfa.totp.internal import auth as totp
+from django.contrib.auth.models import User
+from django.db import transaction
+from django.utils.crypto import constant_time_compare
+from django.views.decorators.debug import sensitive_variables
+
+from clustermgr.accounts.services.factors import stored
+from clusters.credentials import stored_secrets
+
+PERIOD_SECONDS = 30
+TOLERATED_PERIODS = 2  # the clock of a phone may differ by 60 seconds
+
+
+def new_secret() -> str:
+    """Return a random secret, in Base32."""
+    return str(totp.generate_totp_secret())
+
+
+def qr_code(secret: str, name: str, host: str) -> dict[str, str]:
+    """Return `viewBox` and the path `d` of the picture that an app scans."""
+    issuer = host.replace(":", " ")  # a colon ends the issuer in the label
+    query = urlencode({"secret": secret, "issuer": issuer}, quote_via=quote)
+    url = f"otpauth://totp/{quote(issuer)}:{quote(name)}?{query}"
+    document = str(get_adapter().build_totp_svg(url))
+    return dict(re.findall(r' (viewBox|d)="([^"]*)"', document))
+
+
+def code_at(secret: str, period: int) -> str:
+    """Return the code of this period since 1970."""
+    return str(totp.format_hotp_value(totp.hotp_value(secret, period)))
+
+
+@sensitive_variables()
+@transaction.atomic
+def activate(user: User, secret: str, code: str, now: datetime) -> bool:
+    """Store the secret if the code shows that the app has it. It replaces an earlier app. Raises Unreadable."""
+    period = _period_of(secret, code, now)
+    if period is None:
+        return False
+    stored.factors_of(user).filter(type=stored.APP).delete()
+    factor = stored.add(user, stored.APP, {"used": [period]})
+    stored_secrets.save(stored.secret_name(factor), secret)
+    return True
+
+
+@sensitive_variables()
+@transaction.atomic
+def use(user: User, code: str, now: datetime) -> bool:
+    """Return whether the code is right and was not used before. Raises Unreadable."""
+    factor = stored.factors_of(user).filter(type=stored.APP).select_for_update().first()
+    secret = stored_secrets.read(stored.secret_name(factor)) if factor else ""
+    period = _period_of(secret, code, now) if secret else None
+    if factor is None or period is None or period in factor.data["used"]:
+        return False
+    # Not only the latest period: after a clock that was ahead, no code would work for a long time.
+    factor.data["used"] = [*factor.data["used"], period][-4 * TOLERATED_PERIODS - 1 :]
+    factor.last_used_at = now
+    factor.save()
+    return True
+
+
+@sensitive_variables()
+def _period_of(secret: str, code: str, now: datetime) -> int | None:
+    present, digits = int(now.timestamp()) // PERIOD_SECONDS, "".join(code.split())
+    periods = range(present - TOLERATED_PERIODS, present + TOLERATED_PERIODS + 1)
+    return next((period for period in periods if constant_time_compare(code_at(secret, period), digits)), None)

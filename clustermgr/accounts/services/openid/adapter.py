@@ -1,0 +1,68 @@
+"""The HTTP requests to providers, also those of allauth's client: short, verified, and with a reason if they fail."""
+
+import os
+import ssl
+from typing import Any
+
+import requests
+from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
+
+from clustermgr.accounts.domain.openid_claims import NotConfirmed, Problem
+
+TIMEOUT_SECONDS = 5
+ERRORS = {
+    **dict.fromkeys(("invalid_client", "unauthorized_client"), Problem.CLIENT_REFUSED),
+    **dict.fromkeys(
+        ("invalid_grant", "access_denied", "interaction_required", "login_required", "consent_required"),
+        Problem.GRANT_REFUSED,
+    ),
+}
+
+
+class ProviderSession(requests.Session):
+    """Follows no redirect, because it could carry the client secret to another host."""
+
+    expects_json = True
+
+    def request(self, method: str, url: str | bytes, *args: Any, **options: Any) -> requests.Response:
+        """Return a response that contains a JSON object. Raises NotConfirmed."""
+        options |= {"timeout": TIMEOUT_SECONDS, "allow_redirects": False, "verify": _authorities()}
+        try:
+            response = super().request(method, url, *args, **options)
+        except requests.exceptions.SSLError as error:
+            raise NotConfirmed(Problem.CERTIFICATE, str(url)) from error
+        except (OSError, ValueError) as error:
+            raise NotConfirmed(Problem.UNREACHABLE, f"{url!s}: {type(error).__name__}") from error
+        if self.expects_json or response.status_code not in (200, 204):
+            _check(response)
+        response.headers["content-type"] = "application/json"  # allauth decides by this header
+        return response
+
+
+class ProviderAdapter(DefaultSocialAccountAdapter):  # type: ignore[misc]  # allauth has no types
+    """The value of SOCIALACCOUNT_ADAPTER."""
+
+    def get_requests_session(self) -> requests.Session:
+        return ProviderSession()
+
+
+def _check(response: requests.Response) -> None:
+    try:
+        body = response.json()
+    except ValueError:
+        body = None
+    status = f"{response.url}: HTTP {response.status_code}"
+    if response.status_code >= 500 or response.status_code == 429:
+        raise NotConfirmed(Problem.UNREACHABLE, status)
+    if not isinstance(body, dict):
+        raise NotConfirmed(Problem.BAD_RESPONSE, status)
+    if "error" in body:
+        error = str(body["error"])
+        raise NotConfirmed(ERRORS.get(error, Problem.BAD_RESPONSE), f"{error}: {body.get('error_description', status)}")
+    if response.status_code != 200:
+        raise NotConfirmed(Problem.BAD_RESPONSE, status)
+
+
+def _authorities() -> str | bool:
+    """Prefer the certificate authorities of the system, because companies add their own there."""
+    return os.environ.get("REQUESTS_CA_BUNDLE") or ssl.get_default_verify_paths().cafile or True

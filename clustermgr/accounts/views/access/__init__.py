@@ -1,0 +1,1 @@
+"""The pages about access: rights, sessions and the ways to sign in."""

@@ -1,0 +1,123 @@
+"""Gives, changes and removes a right. Each shows its effect first, and needs a recent confirmation of the identity."""
+
+from typing import Any
+
+from django.contrib.auth.models import User
+from django.http import Http404, HttpResponse, QueryDict
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.debug import sensitive_post_parameters
+from django.views.decorators.http import require_http_methods, require_safe
+
+from clustermgr.accounts.forms.right import RightForm, already_given
+from clustermgr.accounts.presenters.right_effect import effect_of, remaining
+from clustermgr.accounts.services import administrators, given_rights, giving
+from clustermgr.accounts.services.given_rights import AccessRole, Right
+from clustermgr.accounts.services.holders import Holder, name_of
+from clustermgr.accounts.services.rights_overview import Held, Overview
+from clustermgr.accounts.words import last_administrator, right_text
+from clusters.access import signin
+from clusters.views.access_frame import identity_error, manages_access, render_access_page
+from clusters.views.frame import UserRequest
+
+
+@manages_access
+@sensitive_post_parameters("password")
+@require_http_methods(["GET", "HEAD", "POST"])
+def give(request: UserRequest, table: str = "", number: int = 0) -> HttpResponse:
+    """Show the sentence, and store its right: a new one, or in place of the one in the address."""
+    old = _changed(table, number)
+    form = RightForm(request.POST if request.method == "POST" else None, old, request.GET.get("who", ""))
+    error = ""
+    if form.is_valid() and not (error := identity_error(request)):
+        try:
+            giving.give(form.right, old)
+        except giving.AlreadyGiven:
+            error = already_given(form.right.holder)
+        else:
+            return _to_page_of(form.right.holder)
+    content = {
+        **_effect_context(form if form.is_bound else RightForm(_as_sent(form), old)),
+        "form": form,
+        "old": old,
+        "errors": [error] if error else [],
+        "needs_password": signin.is_password_entry_old(request),
+    }
+    title = _("Change access") if old else _("Give access")
+    return render_access_page(request, "access/give.html", "access", title, content, 422 if form.is_bound else 200)
+
+
+@manages_access
+@require_safe
+def effect(request: UserRequest, table: str = "", number: int = 0) -> HttpResponse:
+    """Return the effect of the sentence as it is now."""
+    return render(request, "access/_effect.html", _effect_context(RightForm(request.GET, _changed(table, number))))
+
+
+@manages_access
+@sensitive_post_parameters("password")
+@require_http_methods(["GET", "HEAD", "POST"])
+def remove(request: UserRequest, table: str, number: int) -> HttpResponse:
+    """Ask whether to remove a right, and remove it."""
+    right, error = _stored(table, number), ""
+    refusal = _why_it_stays(right)
+    if request.method == "POST" and not refusal and not (error := identity_error(request)):
+        try:
+            giving.remove(right)
+        except giving.LastAdministrator:
+            refusal = last_administrator()
+        else:
+            return redirect("access") if right.holder == request.user else _to_page_of(right.holder)
+    content = {
+        "name": name_of(right.holder),
+        "right": right_text(right),
+        "remaining": remaining(right, timezone.now(), right),
+        "is_own": right.role is AccessRole.ADMINISTRATOR and right.holder == request.user,
+        "refusal": refusal,
+        "errors": [error] if error else [],
+        "needs_password": signin.is_password_entry_old(request),
+    }
+    status = 422 if request.method == "POST" else 200
+    return render_access_page(request, "access/remove.html", "access", _("Remove access"), content, status)
+
+
+def _why_it_stays(right: Right) -> str:
+    if right.role is not AccessRole.ADMINISTRATOR:
+        return ""
+    if Overview(timezone.now()).mappings_behind(Held(right.holder, right)):
+        return _("A mapped group makes this person an administrator. Change the mapping, or the group at its source.")
+    return last_administrator() if administrators.are_the_last([right.number]) else ""
+
+
+def _stored(table: str, number: int) -> Right:
+    if (rows := given_rights.tables().get(table)) is None:
+        raise Http404
+    return given_rights.right_of(get_object_or_404(rows, pk=number))
+
+
+def _changed(table: str, number: int) -> Right | None:
+    right = _stored(table, number) if table else None
+    if right and right.role is AccessRole.ADMINISTRATOR:
+        raise Http404  # it has nothing to change
+    return right
+
+
+def _as_sent(form: RightForm) -> QueryDict:
+    """Return what the browser would send for a form that was not touched."""
+    values = QueryDict(mutable=True)
+    for name, value in {"role": "reader", "limit": "cluster", "end": "never", **form.initial}.items():
+        values.setlist(name, value if isinstance(value, list) else [value])
+    return values
+
+
+def _effect_context(form: RightForm) -> dict[str, Any]:
+    if not form.is_valid():
+        problems = [message for messages in form.errors.values() for message in messages]
+        return {"problems": problems, "suggestions": form.suggestions()}
+    shown = effect_of(form.right, list(form.clusters.values()), form.now, form.old)
+    return {"effect": shown, "suggestions": form.suggestions()}
+
+
+def _to_page_of(holder: Holder) -> HttpResponse:
+    return redirect("access-person" if isinstance(holder, User) else "access-group", holder.pk)

@@ -1,0 +1,97 @@
+"""The names of roles, limits and actions in rights."""
+
+from collections.abc import Iterable
+
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+from django.utils.translation import ngettext
+
+from clustermgr.accounts.services.given_rights import AccessRole, Right
+from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, LimitKind
+from clusters.domain.items import Node, Role
+from clusters.domain.requests.rights.action_sets import BEST, OF_NODES, OF_OTHER_ROLES, OF_RESOURCES
+from clusters.models.limited_permission import ACTION_SETS
+from clusters.presenters.current_state import state_of
+from clusters.presenters.words.actions import action_label
+
+ROLES = {
+    AccessRole.READER: lazy("Reader"),
+    AccessRole.USE: ACTION_SETS[AccessRole.USE.value],
+    AccessRole.OPERATE_MACHINES: ACTION_SETS[AccessRole.OPERATE_MACHINES.value],
+    AccessRole.OPERATOR: lazy("Operator"),
+    AccessRole.CHOSEN: ACTION_SETS[AccessRole.CHOSEN.value],
+    AccessRole.ADMINISTRATOR: lazy("Administrator"),
+}
+WITHOUT_COMMAND = {SCREEN: lazy("Open the screen"), ACKNOWLEDGE: lazy("Acknowledge incidents")}
+MAX_NAMES = 6
+
+
+def permitted_label(action: str) -> str:
+    """Return the name of something that can be permitted."""
+    return str(WITHOUT_COMMAND.get(action) or action_label(action)).rstrip("…")
+
+
+def label_with_object(action: str) -> str:
+    """Return the name with its kind of object, for actions that have the same name."""
+    texts = (
+        (OF_RESOURCES, _("%(action)s (resource)")),
+        (OF_NODES, _("%(action)s (node)")),
+        (OF_OTHER_ROLES, _("%(action)s (other roles)")),
+    )
+    text = next((text for names, text in texts if action in names), _("%(action)s (machine)"))
+    return text % {"action": permitted_label(action)}
+
+
+def permitted_labels(actions: Iterable[str]) -> list[str]:
+    """Return the names in order. A move to the best node is part of its move."""
+    return sorted({permitted_label(action) for action in actions if not action.endswith(BEST)})
+
+
+def some_of(names: Iterable[str]) -> str:
+    """Return the first names, and how many more there are."""
+    ordered = sorted(names, key=str.casefold)
+    shown, more = ", ".join(ordered[:MAX_NAMES]), len(ordered) - MAX_NAMES
+    if more <= 0:
+        return shown
+    return ngettext("%(names)s and %(count)s more", "%(names)s and %(count)s more", more) % {
+        "names": shown,
+        "count": more,
+    }
+
+
+def clusters_text(right: Right) -> str:
+    """Return the name of the cluster, or that the right is for all."""
+    if right.role is AccessRole.ADMINISTRATOR:
+        return _("Everything")
+    return right.cluster.name if right.cluster else _("All clusters")
+
+
+def limit_name(right: Right) -> str | None:
+    """Return the tag, or the present name of the machine or node. None if the cluster does not report it."""
+    if right.cluster is None or right.limit.kind not in (LimitKind.MACHINE, LimitKind.NODE):
+        return right.limit.value
+    state, identity = state_of(right.cluster), right.limit.value
+    item = state.find(Node, identity) if right.limit.kind is LimitKind.NODE else state.find(Role, identity)
+    return item.name if item else None
+
+
+def target_text(right: Right) -> str:
+    """Return what the right is for, without its cluster if it has a limit."""
+    texts = {LimitKind.TAG: _("Tag %(name)s"), LimitKind.MACHINE: "%(name)s", LimitKind.NODE: _("Node %(name)s")}
+    if right.limit.kind is LimitKind.CLUSTER:
+        return clusters_text(right)
+    return texts[right.limit.kind] % {"name": limit_name(right) or right.limit.value}
+
+
+def right_text(right: Right) -> str:
+    """Return role and target in one line."""
+    cluster = "" if right.limit.kind is LimitKind.CLUSTER else f" ({clusters_text(right)})"
+    return f"{ROLES[right.role]}: {target_text(right)}{cluster}"
+
+
+def last_administrator() -> str:
+    """Return why the last local administrator stays."""
+    return _(
+        "One active local administrator with a password must remain, so that you can sign in when the company sign-in "
+        "does not respond. Make another local account an administrator first."
+    )

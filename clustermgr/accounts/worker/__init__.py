@@ -1,0 +1,1 @@
+"""Checks in the background that people of a company sign-in still have access."""

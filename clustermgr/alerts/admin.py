@@ -1,0 +1,113 @@
+"""Pages to change many alert addresses, rules and silences together. New addresses are added on the page Alerts."""
+
+from typing import Any
+
+from django.contrib import admin
+from django.http import HttpRequest
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as lazy
+
+from clustermgr.accounts.admin.users import ConsoleRecords
+from clustermgr.alerts.services.channels import EVENT_SELECTION, SERVICES
+from clusters import models
+from clusters.admin.names import call
+from clusters.admin.readonly import SeenBySuperusers
+from clusters.presenters.words.fields import FIELDS
+
+FIELDS |= {
+    "least_level": lazy("lowest level"),
+    "all_clusters": lazy("all clusters"),
+    "service": lazy("service"),
+    "shown": lazy("address"),
+    "language": lazy("language"),
+    "rule": lazy("rule"),
+    "threshold": lazy("threshold"),
+    "only_after_min": lazy("only after (minutes)"),
+    "begins": lazy("from"),
+    "ends": lazy("until"),
+    "begins_at": lazy("from"),
+    "ends_at": lazy("until"),
+    "critical_passes": lazy("send critical alerts"),
+    "created_by_name": lazy("added by"),
+    "subject": lazy("subject"),
+    "sent_at": lazy("delivered at"),
+    "due_at": lazy("next attempt"),
+    "attempts": lazy("attempts"),
+    "error": lazy("error"),
+}
+call(models.AlertAddress, lazy("alert address"), lazy("alert addresses"))
+call(models.AlertRule, lazy("changed alert rule"), lazy("changed alert rules"))
+call(models.QuietHours, lazy("quiet hours"), lazy("quiet hours"))
+call(models.Silence, lazy("silence for maintenance"), lazy("silences for maintenance"))
+call(models.AlertMessage, lazy("alert message"), lazy("alert messages"))
+
+
+@admin.register(models.AlertAddress)
+class AlertAddressAdmin(SeenBySuperusers):
+    """Who receives alerts. The address itself is never shown."""
+
+    list_display = ("name", "service", "shown", "least_level", "all_clusters", "language")
+    list_editable = ("least_level", "all_clusters", "language")
+    list_filter = ("service", "least_level")
+    search_fields = ("name", "shown")
+    fields = ("name", "least_level", "all_clusters", "clusters", "language")
+    filter_horizontal = ("clusters",)
+
+    def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+        """Refuse, because the address has to be checked and encrypted."""
+        return False
+
+    def save_model(self, request: HttpRequest, obj: models.AlertAddress, form: Any, change: bool) -> None:
+        """Keep earlier events from a signed webhook, as the page Alerts does."""
+        if SERVICES[obj.service].is_for_events and EVENT_SELECTION.intersection(form.changed_data):
+            obj.created_at = timezone.now()
+        super().save_model(request, obj, form, change)
+
+
+@admin.register(models.AlertRule)
+class AlertRuleAdmin(SeenBySuperusers):
+    """The changes to rules. Deleting a row restores the default."""
+
+    list_display = ("rule", "cluster", "enabled", "threshold", "only_after_min")
+    list_editable = ("enabled", "threshold", "only_after_min")
+    list_filter = ("rule", "cluster")
+    list_select_related = ("cluster",)
+
+    def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+        return False
+
+
+@admin.register(models.QuietHours)
+class QuietHoursAdmin(SeenBySuperusers):
+    list_display = ("__str__", "enabled", "time_zone", "critical_passes")
+
+    def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+        return False
+
+
+@admin.register(models.Silence)
+class SilenceAdmin(SeenBySuperusers):
+    """Planned maintenance, also of many clusters."""
+
+    list_display = ("__str__", "cluster", "begins_at", "ends_at", "reason", "created_by_name")
+    list_editable = ("begins_at", "ends_at")
+    list_filter = ("cluster",)
+    search_fields = ("reason", "node")
+    list_select_related = ("cluster",)
+    exclude = ("created_by_name",)
+
+    def save_model(self, request: HttpRequest, obj: models.Silence, form: Any, change: bool) -> None:
+        """Store who added the silence."""
+        obj.created_by_name = obj.created_by_name or request.user.get_username()
+        super().save_model(request, obj, form, change)
+
+
+@admin.register(models.AlertMessage)
+class AlertMessageAdmin(SeenBySuperusers, ConsoleRecords):
+    """The messages and their delivery. They can only be deleted."""
+
+    list_display = ("created_at", "subject", "address", "level", "sent_at", "attempts", "error")
+    list_filter = ("address", "level", "created_at")
+    search_fields = ("subject", "text")
+    list_select_related = ("address",)
+    exclude = ("html", "sender", "sender_until")

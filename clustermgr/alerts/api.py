@@ -1,0 +1,119 @@
+"""Silences for planned maintenance. As on the page Alerts, they are only for superusers."""
+
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+from django.http import HttpResponse
+from django.utils import timezone
+from ninja import Query
+from pydantic import Field
+
+from clustermgr.alerts.forms import SilenceForm
+from clustermgr.alerts.models import Silence as Row
+from clusters.api.caller import ApiRequest
+from clusters.api.problems import Problem
+from clusters.api.reading.finding import find
+from clusters.api.reading.lists import Page, Paging, list_response, refuse_unknown_parameters
+from clusters.api.routes import route
+from clusters.api.schemas import Input, Output, json_response
+from clusters.api.tasks.form_problems import require_valid
+from clusters.api.tasks.stored_rows import newest_first, row_of
+from clusters.domain.messages import say
+from clusters.domain.requests.scopes import Scope
+from clusters.domain.times.periods import FIRST_YEAR, LAST_YEAR
+from clusters.presenters.current_state import state_of
+from clusters.presenters.words.names import names_of
+
+TAG = "Incidents"
+MAX_MINUTES = 366 * 24 * 60
+
+
+class Silence(Output):
+    id: str
+    cluster: str
+    node: str | None = Field(description="Null for the whole cluster.")
+    node_name: str | None
+    begins_at: datetime
+    ends_at: datetime
+    reason: str
+    created_by: str
+
+
+class SilenceList(Page):
+    items: list[Silence]
+
+
+class SilenceFilters(Paging):
+    cluster: str = Field("", max_length=100, description="Only those of this cluster.")
+
+
+class NewSilence(Input):
+    cluster: str = Field(max_length=100)
+    node: str | None = Field(None, max_length=255, description="Its id or name. Without it: the whole cluster.")
+    begins_at: datetime | None = Field(None, description="Without it: now. Without an offset: UTC.")
+    ends_at: datetime | None = Field(None, description="Give either this or minutes.")
+    minutes: int | None = Field(None, ge=1, le=MAX_MINUTES, description="How long the silence lasts.")
+    reason: str = Field("", max_length=120)
+
+
+@route("GET", "silences", Scope.ADMIN, response=SilenceList, tag=TAG)
+def list_silences(request: ApiRequest, query: Query[SilenceFilters]) -> HttpResponse:
+    """List the silences that have not ended, newest first."""
+    refuse_unknown_parameters(request, query)
+    rows = Row.objects.select_related("cluster").filter(ends_at__gt=timezone.now())
+    if query.cluster:
+        rows = rows.filter(cluster=request.caller.cluster(query.cluster))
+    page, after = newest_first(rows, query)
+    return list_response([_describe(row) for row in page], after)
+
+
+@route("POST", "silences", Scope.ADMIN, response={201: Silence}, tag=TAG)
+def create_silence(request: ApiRequest, body: NewSilence) -> HttpResponse:
+    """Silence the alerts of a cluster or a node.
+
+    Incidents are still recorded.
+    """
+    cluster = request.caller.cluster(body.cluster)
+    node = "" if body.node is None else find(state_of(cluster), "node", body.node, field="node").id
+    begins_at, ends_at = _period(body)
+    times = {"begins_at": begins_at.replace(tzinfo=None), "ends_at": ends_at.replace(tzinfo=None), "time_zone": "UTC"}
+    form = SilenceForm({"place": f"{cluster.slug}/{node}", "reason": body.reason, **times})
+    with timezone.override(UTC):
+        require_valid(form, lambda field: "node" if field == "place" else field)
+    return json_response(_describe(form.store(request.caller.user.get_username())), 201)
+
+
+@route("DELETE", "silences/{silence}", Scope.ADMIN, response={204: None}, tag=TAG)
+def end_silence(request: ApiRequest, silence: str) -> HttpResponse:
+    """End a silence."""
+    row_of(Row.objects.all(), silence).delete()
+    return HttpResponse(status=204)
+
+
+def _period(body: NewSilence) -> tuple[datetime, datetime]:
+    """Return the beginning and the end, in UTC. Raises Problem."""
+    begins_at = _in_utc(body.begins_at or timezone.now(), "begins_at")
+    if body.ends_at and not body.minutes:
+        return begins_at, _in_utc(body.ends_at, "ends_at")
+    if body.ends_at or not body.minutes:
+        raise Problem(422, say("silence-needs-end"), field="ends_at")
+    return begins_at, begins_at + timedelta(minutes=body.minutes)
+
+
+def _in_utc(at: datetime, field: str) -> datetime:
+    if not FIRST_YEAR <= at.year < LAST_YEAR:
+        raise Problem(422, say("not-a-value", value=at.isoformat()), field=field)
+    return at.astimezone(UTC) if at.tzinfo else at.replace(tzinfo=UTC)
+
+
+def _describe(row: Row) -> dict[str, Any]:
+    return {
+        "id": str(row.pk),
+        "cluster": row.cluster.slug,
+        "node": row.node or None,
+        "node_name": names_of(state_of(row.cluster)).get(row.node, row.node) or None,
+        "begins_at": row.begins_at,
+        "ends_at": row.ends_at,
+        "reason": row.reason,
+        "created_by": row.created_by_name,
+    }

@@ -1,0 +1,205 @@
+"""The content of the page Alerts."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import TYPE_CHECKING
+
+from django.conf import settings
+from django.db.models import Count
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+from django.utils.translation import ngettext
+
+from clustermgr.alerts.models import AlertAddress, AlertMessage
+from clustermgr.alerts.services import outbox
+from clustermgr.alerts.services.channels import SERVICES, Channel
+from clustermgr.alerts.services.report import incident_url
+from clustermgr.alerts.services.rules import Setting, Settings
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode
+from clusters.models import Incident
+from clusters.presenters.words.durations import duration
+from clusters.presenters.words.sentences import sentence
+
+if TYPE_CHECKING:
+    from django.utils.functional import _StrPromise
+
+LOG_TIME = timedelta(hours=24)
+MAX_LOG = 100
+COUNTED = timedelta(days=30)
+
+
+@dataclass(frozen=True, slots=True)
+class AddressLine:
+    """An address with the result of its last message and of its last test."""
+
+    address: AlertAddress
+    service: Channel
+    shown: str
+    receives: str
+    clusters: str
+    failure: AlertMessage | None
+    failure_text: str
+    last_sent_at: datetime | None
+    test: str
+    test_failed: bool
+
+
+@dataclass(frozen=True, slots=True)
+class RuleLine:
+    """A rule with its settings, and how many of its incidents were reported."""
+
+    code: str
+    name: "_StrPromise"
+    text: "_StrPromise"
+    setting: Setting
+    unit: str
+    is_critical: bool
+    count: int
+
+
+@dataclass(frozen=True, slots=True)
+class LogLine:
+    """A message in the delivery log."""
+
+    message: AlertMessage
+    href: str  # of the incident
+    error: str
+    attempts: str
+    took: str
+
+
+RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
+    RuleCode.QUORUM: (
+        lazy("Quorum at risk"),
+        lazy("The cluster has lost its quorum, or can lose fewer nodes than this."),
+    ),
+    RuleCode.WITNESS: (lazy("Witness offline"), lazy("The disk, share or cloud witness does not respond.")),
+    RuleCode.NODE_DOWN: (lazy("Node down"), lazy("A node has left the cluster, and its roles fail over.")),
+    RuleCode.NODE_ISOLATED: (lazy("Node isolated"), lazy("A node has lost contact with the others.")),
+    RuleCode.NODE_QUARANTINED: (lazy("Node in quarantine"), lazy("A node left the cluster too often.")),
+    RuleCode.NODE_TO_BE_FENCED: (lazy("Node will be fenced"), lazy("Pacemaker is going to turn a node off.")),
+    RuleCode.ROLE_FAILED: (lazy("Role failed or not restarted"), lazy("A role is not running although it should.")),
+    RuleCode.RUNNING_TWICE: (
+        lazy("Virtual machine runs twice"),
+        lazy("The same virtual machine is running on two nodes."),
+    ),
+    RuleCode.REPLICATION: (
+        lazy("Replication critical"),
+        lazy("Hyper-V reports critical replication health for a virtual machine."),
+    ),
+    RuleCode.DRAIN_STUCK: (lazy("Drain makes no progress"), lazy("No role has left the node for this long.")),
+    RuleCode.VOLUME_FAILED: (lazy("Volume failed"), lazy("No node can reach the volume.")),
+    RuleCode.VOLUME_REDIRECTED: (
+        lazy("Volume in redirected access"),
+        lazy("A node has no direct path to the volume."),
+    ),
+    RuleCode.VOLUME_FULL: (
+        lazy("Volume almost full"),
+        lazy("The volume is fuller than this. The alert is critical when half of the rest is used, too."),
+    ),
+    RuleCode.NETWORK_FAILED: (
+        lazy("Network interrupted"),
+        lazy("Nodes are not connected to a network. The alert is critical if they have no other network."),
+    ),
+    RuleCode.NO_RESPONSE: (lazy("Cluster does not respond"), lazy("The console cannot read the cluster.")),
+    RuleCode.DRIFT: (lazy("Settings changed elsewhere"), lazy("Settings differ from those saved in the console.")),
+    RuleCode.OPERATION_FAILED: (lazy("Operation failed"), lazy("An operation failed, or its result is unknown.")),
+    RuleCode.PATCHING_WAITS: (
+        lazy("Patching run waits"),
+        lazy("A patching run continues only when a person confirms or decides something."),
+    ),
+}
+"""By rule: its name, and when it applies."""
+
+
+def address_lines() -> tuple[AddressLine, ...]:
+    """Return all addresses, those with undelivered messages first."""
+    failures = {message.address_id: message for message in outbox.undelivered().order_by("-id")}
+    last = dict(AlertMessage.objects.exclude(sent_at=None).order_by("sent_at").values_list("address", "sent_at"))
+    addresses = AlertAddress.objects.prefetch_related("clusters")
+    lines = [_address_line(address, failures.get(address.pk), last.get(address.pk)) for address in addresses]
+    return tuple(sorted(lines, key=lambda line: line.failure is None))
+
+
+def rule_lines(cluster_id: int | None, now: datetime) -> tuple[RuleLine, ...]:
+    """Return the rules for a cluster, or for all."""
+    reported = Incident.objects.filter(alerts__stage="began", alerts__event="", recorded_at__gte=now - COUNTED)
+    if cluster_id:
+        reported = reported.filter(cluster=cluster_id)
+    counts = dict(reported.values_list("rule").annotate(count=Count("pk", distinct=True)))
+    return tuple(
+        RuleLine(
+            code=code,
+            name=RULES[code][0],
+            text=RULES[code][1],
+            setting=setting,
+            unit=_unit(setting),
+            is_critical=setting.rule.level is IncidentLevel.CRITICAL,
+            count=counts.get(code, 0),
+        )
+        for code, setting in Settings().of(cluster_id).items()
+    )
+
+
+def log_lines(now: datetime) -> tuple[LogLine, ...]:
+    """Return the messages of the last day, and all undelivered ones, the newest first."""
+    visible = AlertMessage.objects.filter(summary=None).select_related("address", "incident__cluster")
+    recent = list(visible.filter(created_at__gte=now - LOG_TIME).defer("text", "html")[:MAX_LOG])
+    older = outbox.undelivered().select_related("incident__cluster").exclude(pk__in=[message.pk for message in recent])
+    return tuple(map(_log_line, (*recent, *older)))
+
+
+def undelivered_text(lines: Iterable[LogLine]) -> str:
+    """Return how many messages are not delivered; "" if there are none."""
+    count = sum(bool(line.error) for line in lines)
+    text = ngettext("%(count)s message is not delivered.", "%(count)s messages are not delivered.", count)
+    return text % {"count": count} if count else ""
+
+
+def _address_line(address: AlertAddress, failure: AlertMessage | None, last: datetime | None) -> AddressLine:
+    service = SERVICES[address.service]
+    names = ", ".join(cluster.name for cluster in address.clusters.all())
+    # A later alert says more about the address than a failed test.
+    is_outdated = bool(address.test_error and address.tested_at and last and last > address.tested_at)
+    return AddressLine(
+        address=address,
+        service=service,
+        shown=address.shown or _("address not shown"),
+        receives=_receives(address),
+        clusters=_("All clusters") if address.all_clusters else _("Only %(names)s") % {"names": names or "–"},
+        failure=failure,
+        failure_text=sentence(failure.error) if failure else "",
+        last_sent_at=last,
+        test="" if is_outdated else test_result(address),
+        test_failed=bool(address.test_error),
+    )
+
+
+def _receives(address: AlertAddress) -> str:
+    is_critical_only = address.least_level == AlertAddress.Level.CRITICAL
+    if SERVICES[address.service].is_for_events:
+        return _("Operations and critical incidents") if is_critical_only else _("Operations and incidents")
+    return _("Critical only") if is_critical_only else _("Critical and warning")
+
+
+def test_result(address: AlertAddress) -> str:
+    """Return the result of the last test in one sentence; "" without a test."""
+    if address.tested_at is None:
+        return ""
+    if address.test_error:
+        return _("Test not delivered. %(reason)s") % {"reason": sentence(address.test_error)}
+    return _("Test delivered after %(time)s.") % {"time": duration(address.test_s or 0)}
+
+
+def _unit(setting: Setting) -> str:
+    if setting.rule.code is RuleCode.VOLUME_FULL:
+        return _("percent")
+    return ngettext("more node", "more nodes", setting.threshold or 0) if setting.threshold is not None else ""
+
+
+def _log_line(message: AlertMessage) -> LogLine:
+    attempts = ngettext("%(count)s attempt.", "%(count)s attempts.", message.attempts) % {"count": message.attempts}
+    incident = message.incident
+    href = incident_url(incident).removeprefix(settings.CONSOLE_URL) if incident else ""
+    return LogLine(message, href, sentence(message.error), attempts, duration(message.sent_s or 0))

@@ -1,0 +1,1 @@
+"""Composes, stores and sends alerts. `channels` lists the kinds of receivers."""

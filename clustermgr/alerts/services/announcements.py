@@ -1,0 +1,56 @@
+"""Sends a message that is about no incident, such as an emergency sign-in. Rules and quiet hours do not apply."""
+
+from collections.abc import Callable, Iterable
+from datetime import datetime
+from uuid import uuid4
+
+from django.conf import settings
+from django.utils import translation
+
+from clustermgr.alerts.models import AlertAddress, AlertMessage
+from clustermgr.alerts.services import events
+from clustermgr.alerts.services.channels import SERVICES
+from clusters.domain.values.legible import legible
+from clusters.models import Cluster
+
+Words = Callable[[], tuple[str, str]]
+"""Return the subject and the text. It is called in the language of each receiver."""
+
+
+def tell_everybody(event: str, words: Words, path: str, now: datetime, cluster: Cluster | None = None) -> int:
+    """Store a critical message for every receiver of alerts, and return their number.
+
+    `event` is the type for signed webhooks, such as "emergency.sign-in". `path` is the page that says more.
+    """
+    return _store(AlertAddress.objects.all(), AlertAddress.Level.CRITICAL, event, words, path, now, cluster)
+
+
+def tell_receivers(event: str, words: Words, path: str, now: datetime, cluster: Cluster) -> int:
+    """Do the same with a warning, for those who receive the warnings of this cluster."""
+    level = AlertAddress.Level.WARNING
+    addresses = AlertAddress.objects.filter(least_level__lte=level).prefetch_related("clusters")
+    return _store(
+        (address for address in addresses if address.receives(cluster)), level, event, words, path, now, cluster
+    )
+
+
+def _store(
+    addresses: Iterable[AlertAddress],
+    level: int,
+    event: str,
+    words: Words,
+    path: str,
+    now: datetime,
+    cluster: Cluster | None,
+) -> int:
+    url, key, rows = settings.CONSOLE_URL + path, f"{event} {uuid4().hex}", []
+    for address in addresses:
+        with translation.override(address.language):
+            subject, text = (legible(" ".join(part.split())) for part in words())
+        message = AlertMessage(address=address, place=None, level=level, created_at=now, due_at=now)
+        message.subject, message.text = subject[:255], f"{text}\n\n{url}\n"
+        if SERVICES[address.service].is_for_events:
+            data = {"subject": subject, "text": text, "url": url}
+            message.event, message.text = key, events.body(event, now, cluster.slug if cluster else None, data)
+        rows.append(message)
+    return len(AlertMessage.objects.bulk_create(rows))

@@ -1,0 +1,108 @@
+"""Finds the incidents that must be reported to an address."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+
+from django.db.models import Q
+
+from clustermgr.alerts.domain.stages import Course, SentMessage, Stage, due_stage, is_settled
+from clustermgr.alerts.models import AlertAddress, AlertMessage, Silence
+from clustermgr.alerts.services import silences
+from clustermgr.alerts.services.channels import SERVICES
+from clustermgr.alerts.services.covering import Covering
+from clustermgr.alerts.services.grouping import Due, store
+from clustermgr.alerts.services.rules import Setting, Settings
+from clusters.incidents import records
+from clusters.models import Incident
+
+LOOK_BACK = timedelta(days=7)  # incidents that ended before are no longer reported
+
+
+def compose(process: str, now: datetime) -> int:
+    """Store the messages that are due about the clusters that this process controls. Return their number."""
+    addresses = list(AlertAddress.objects.prefetch_related("clusters"))
+    _correct_times(addresses, now)
+    addresses = [address for address in addresses if not SERVICES[address.service].is_for_events]
+    if not addresses or not (incidents := _incidents(process, now)):
+        return 0
+    circumstances = _Circumstances(incidents, now)
+    due = ((address, messages) for address in addresses for messages in circumstances.due_by_cluster(address).values())
+    return sum(store(address, messages, now) for address, messages in due)
+
+
+def _correct_times(addresses: list[AlertAddress], now: datetime) -> None:
+    """Correct addresses that were added while the clock was ahead: all incidents would be older than they are."""
+    for address in addresses:
+        if address.created_at > now:
+            address.created_at = now
+            address.save(update_fields=["created_at"])
+
+
+class _Circumstances:
+    """The incidents with everything that decides whether they are reported."""
+
+    def __init__(self, incidents: list[Incident], now: datetime) -> None:
+        self._incidents, self._now = incidents, now
+        self._earlier = _earlier_messages(incidents)
+        self._silences: list[Silence] = silences.find(now)
+        settings = Settings()
+        self._rules = {cluster: settings.of(cluster) for cluster in {incident.cluster_id for incident in incidents}}
+        self._covering = Covering(incidents, self._rules)
+
+    def due_by_cluster(self, address: AlertAddress) -> Mapping[int, list[Due]]:
+        """Return the messages that are due to this address."""
+        due = defaultdict(list)
+        for incident in self._incidents:
+            earlier = self._earlier.get((address.pk, incident.pk), ())
+            if (earlier or _is_meant_for(address, incident)) and (stage := self._stage(incident, earlier)):
+                due[incident.cluster_id].append(Due(incident, stage, earlier))
+        return due
+
+    def _stage(self, incident: Incident, earlier: tuple[SentMessage, ...]) -> Stage | None:
+        rule = self._rules[incident.cluster_id].get(incident.rule)
+        is_reported = self._is_reported(incident, rule)
+        if not earlier and not (is_reported and not self._covering.covers(incident, self._now)):
+            return None
+        stage = due_stage(self._course(incident, earlier), earlier, rule.only_after if rule else timedelta(), self._now)
+        # The end of what was reported is reported, too, whatever was changed meanwhile.
+        return stage if is_reported or stage is Stage.OVER else None
+
+    def _is_reported(self, incident: Incident, rule: Setting | None) -> bool:
+        return not ((rule and not rule.enabled) or silences.is_silenced(incident, self._silences, self._now))
+
+    def _course(self, incident: Incident, earlier: tuple[SentMessage, ...]) -> Course:
+        is_over = incident.ended_at is not None
+        # Only the first message waits for the roles, which are read here.
+        settled = is_over or bool(earlier) or is_settled(records.affected_roles(incident))
+        may_spread = self._covering.may_spread(incident)
+        return Course(incident.level, incident.recorded_at, incident.changed_at, is_over, settled, may_spread)
+
+
+def _incidents(process: str, now: datetime) -> list[Incident]:
+    """Return the incidents that are open or ended lately."""
+    controlled = Incident.objects.filter(cluster__ledger__lease_holder=process, cluster__enabled=True)
+    recent = controlled.filter(Q(ended_at=None) | Q(changed_at__gte=now - LOOK_BACK))
+    # The roles, of which there may be thousands, are read only when they matter.
+    # Sorted here, because SQLite would otherwise read all incidents instead of two indexes.
+    return sorted(recent.select_related("cluster").defer("roles").order_by(), key=lambda incident: incident.pk)
+
+
+def _earlier_messages(incidents: list[Incident]) -> Mapping[tuple[int, int], tuple[SentMessage, ...]]:
+    """Return by address and incident what was reported, the oldest first."""
+    messages: dict[tuple[int, int], tuple[SentMessage, ...]] = defaultdict(tuple)
+    rows = AlertMessage.objects.filter(incident__in=[incident.pk for incident in incidents], event="").order_by("id")
+    for address, incident, stage, level, at in rows.values_list("address", "incident", "stage", "level", "created_at"):
+        if incident is not None:
+            messages[address, incident] += (SentMessage(Stage(stage), level, at),)
+    return messages
+
+
+def _is_meant_for(address: AlertAddress, incident: Incident) -> bool:
+    """Return whether the address receives alerts of this level and cluster, and is older than the incident."""
+    level = incident.highest_level if incident.ended_at else incident.level
+    return (
+        level >= address.least_level
+        and address.created_at <= incident.recorded_at
+        and address.receives(incident.cluster)
+    )

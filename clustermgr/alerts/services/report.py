@@ -1,0 +1,260 @@
+"""What a message about an incident says, as a value. `mails` writes it as plain text and as HTML."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from django.conf import settings
+from django.urls import reverse
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from clustermgr.alerts.domain.stages import Stage
+from clusters.domain.incidents.incident import SETTLED, AffectedRole, Outcome
+from clusters.domain.incidents.incident import Incident as Value
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode
+from clusters.domain.placement.node_losses import without_memory
+from clusters.domain.state import State
+from clusters.domain.values.legible import legible
+from clusters.incidents import records
+from clusters.ledger import snapshots
+from clusters.ledger.snapshots import Snapshot, cluster_time
+from clusters.ledger.sources import MAIN
+from clusters.models import Incident, Source
+from clusters.presenters.incidents.steps import next_steps
+from clusters.presenters.incidents.texts import (
+    BY_SEVERITY,
+    incident_title,
+    restarted_text,
+    role_outcome,
+    unsettled_text,
+)
+from clusters.presenters.lists.quorum import quorum_words
+from clusters.presenters.moment_addresses import record_address
+from clusters.presenters.pages.spare_capacity import unplaced
+from clusters.presenters.words.copies import marked_name
+from clusters.presenters.words.durations import duration
+from clusters.presenters.words.names import Names, names_of
+from clusters.presenters.words.sentences import sentence
+
+MAX_SUBJECT = 180  # characters
+MAX_ROLES = 100  # in one section
+IN_TITLE = frozenset({"incident-node-down", "incident-witness"})
+
+
+@dataclass(frozen=True, slots=True)
+class ReportRow:
+    """A line of a section: a name or a time, a word with its colour, and a text."""
+
+    text: str
+    name: str = ""
+    word: str = ""
+    tone: str = ""
+    is_link: bool = False  # the text is an address
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    title: str
+    rows: tuple[ReportRow, ...]
+    is_numbered: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """The content of one message."""
+
+    subject: str
+    tone: str  # crit, warn or over
+    word: str
+    place: str
+    title: str
+    lead: str
+    url: str
+    sections: tuple[Section, ...] = ()
+    note: str = ""
+    moment_url: str = ""  # shows the cluster when the incident began
+
+
+def report(row: Incident, stage: Stage, first_at: datetime | None = None) -> Report:
+    """Return the message about an incident in the active language. `first_at` is the time of the first message."""
+    incident, snapshot = records.incident_of(row), snapshots.current(row.cluster_id)
+    names, is_over = names_of(snapshot.state), stage is Stage.OVER
+    risk, steps = _risk(row, snapshot, _("Now") if is_over else _("Risk now")), _steps(row, incident, names)
+    if is_over:
+        happened = _restarts_since(incident, snapshot, names, first_at, ZoneInfo(row.cluster.time_zone))
+        sections = [happened, _acknowledgement(row), risk, steps]
+    else:
+        not_running = _not_running(incident, snapshot.state, names)
+        sections = [not_running, risk, steps, _others(row), _restarted(incident, names)]
+    is_critical = row.level == IncidentLevel.CRITICAL
+    return Report(
+        subject=subject(incident, is_over),
+        tone="over" if is_over else "crit" if is_critical else "warn",
+        word=_("Over") if is_over else _("Critical") if is_critical else _("Warning"),
+        place=_("%(cluster)s, incident %(number)s") % {"cluster": marked_name(row.cluster), "number": row.pk},
+        title=incident_title(incident),
+        lead=_lead(incident, snapshot.state, names, ZoneInfo(row.cluster.time_zone)),
+        url=incident_url(row),
+        moment_url=settings.CONSOLE_URL + record_address(row.cluster.slug, row.began_at),
+        sections=tuple(section for section in sections if section.rows),
+        note="" if is_over else _("One more message follows when the incident is over."),
+    )
+
+
+def subject(incident: Value, is_over: bool) -> str:
+    """Return a subject that says enough on a telephone. It has no line breaks, whatever the names contain."""
+    title = incident_title(incident)
+    if is_over:
+        title = _("Over: %(title)s") % {"title": title}
+    if incident.roles:
+        running = sum(role.state is Outcome.RESTARTED for role in incident.roles)
+        figures = {"running": running, "count": len(incident.roles), "rest": len(incident.roles) - running}
+        text = (
+            ngettext("%(count)s role restarted", "%(count)s roles restarted", figures["count"])
+            if running == figures["count"]
+            else _("%(running)s of %(count)s roles restarted, %(rest)s not running")
+        )
+        title = f"{title}: {text % figures}" if not is_over else f"{title}, {text % figures}"
+    return one_line(title)
+
+
+def one_line(text: str) -> str:
+    """Return the text as a subject: short, and without line breaks."""
+    line = legible(" ".join(text.split()))
+    return line if len(line) <= MAX_SUBJECT else f"{line[: MAX_SUBJECT - 1]}…"
+
+
+def incident_url(row: Incident) -> str:
+    """Return the address of the incident's page."""
+    return settings.CONSOLE_URL + reverse("incident", args=[row.cluster.slug, row.pk])
+
+
+def _lead(incident: Value, state: State, names: Names, zone: ZoneInfo) -> str:
+    """Return since when, what is wrong, and what happened to the roles."""
+    figures = {"begin": _time(incident.began_at, zone)}
+    times = _("Since %(begin)s.")
+    if incident.ended_at and incident.lasted is not None:
+        figures |= {"end": _time(incident.ended_at, zone), "lasted": duration(incident.lasted)}
+        times = _("From %(begin)s to %(end)s (%(lasted)s).")
+    is_in_title = (incident.ended_at and incident.is_observed) or incident.summary.code in IN_TITLE
+    reason = "" if is_in_title else sentence(incident.summary, names)
+    outcome = restarted_text(incident.roles), unsettled_text(incident.roles, state)
+    return " ".join(filter(None, (times % figures, reason, *outcome)))
+
+
+def _time(at: datetime, zone: ZoneInfo) -> str:
+    local = at.astimezone(zone)
+    return f"{date_format(local, 'j F, H:i')} {local:%Z}"
+
+
+def _not_running(incident: Value, state: State, names: Names) -> Section:
+    roles = [role for role in incident.roles if role.state not in SETTLED]
+    roles.sort(key=lambda role: BY_SEVERITY.index(role.state))
+    rows = [
+        ReportRow(sentence(role.reason, names), role.name, mark.word, "crit" if mark.tone == "crit" else "warn")
+        for role, mark in ((role, role_outcome(role, state)) for role in roles[:MAX_ROLES])
+    ]
+    title = ngettext("Not running: %(count)s role", "Not running: %(count)s roles", len(roles))
+    return Section(title % {"count": len(roles)}, (*rows, *_more(len(roles))))
+
+
+def _restarted(incident: Value, names: Names) -> Section:
+    """Return the restarted roles by node."""
+    by_node = defaultdict(list)
+    for role in incident.roles:
+        if role.state is Outcome.RESTARTED:
+            by_node[names.get(role.node, role.node)].append(role.name)
+    count = sum(map(len, by_node.values()))
+    rows = [
+        ReportRow(", ".join(roles[:MAX_ROLES]) + (" …" if len(roles) > MAX_ROLES else ""), f"{node} ({len(roles)})")
+        for node, roles in sorted(by_node.items())
+    ]
+    title = ngettext("Restarted: %(count)s role", "Restarted: %(count)s roles", count)
+    return Section(title % {"count": count}, tuple(rows))
+
+
+def _restarts_since(
+    incident: Value, snapshot: Snapshot, names: Names, first_at: datetime | None, zone: ZoneInfo
+) -> Section:
+    """Return the roles that started after the first message, in that order."""
+    if first_at is None:
+        return _restarted(incident, names)
+    first = cluster_time(snapshot, first_at)
+    later = [role for role in incident.roles if role.state is Outcome.RESTARTED and role.since > first]
+    later.sort(key=lambda role: role.since)
+    rows = [ReportRow(_started(role, names), f"{role.since.astimezone(zone):%H:%M}") for role in later[:MAX_ROLES]]
+    return Section(_("Since the first message"), (*rows, *_more(len(later))))
+
+
+def _started(role: AffectedRole, names: Names) -> str:
+    return _("%(role)s started on %(node)s") % {"role": role.name, "node": names.get(role.node, role.node)}
+
+
+def _more(count: int) -> Iterator[ReportRow]:
+    if count > MAX_ROLES:
+        yield ReportRow(_("and %(count)s more") % {"count": count - MAX_ROLES})
+
+
+def _acknowledgement(row: Incident) -> Section:
+    note = [ReportRow(row.note, row.acknowledged_by_name)] if row.acknowledged_at else []
+    return Section(_("Acknowledged"), tuple(note))
+
+
+def _risk(row: Incident, snapshot: Snapshot, title: str) -> Section:
+    """Return which further losses the cluster can tolerate."""
+    state = snapshot.state
+    is_old = Source.objects.filter(cluster=row.cluster_id, name=MAIN, failing_since__isnull=False).exists()
+    if is_old or not state.cluster.has_quorum or state.cluster.survives <= 0:
+        quorum = quorum_words(state.cluster, None, old=is_old)
+        return Section(title, (ReportRow(f"{quorum.sentence}."),))
+    count = state.cluster.survives
+    text = ngettext("The cluster can lose %(count)s more node.", "The cluster can lose %(count)s more nodes.", count)
+    return Section(title, (ReportRow(text % {"count": count}), ReportRow(_capacity(row.cluster_id, snapshot))))
+
+
+def _others(row: Incident) -> Section:
+    """Return the other incidents of a cluster without quorum, about which no messages are sent."""
+    others = Incident.objects.filter(cluster=row.cluster_id, ended_at=None).exclude(pk=row.pk).select_related("cluster")
+    is_lost = row.rule == RuleCode.QUORUM and row.level == IncidentLevel.CRITICAL
+    rows = [ReportRow(incident_title(records.incident_of(other))) for other in others[:MAX_ROLES]] if is_lost else []
+    return Section(_("Other open incidents"), tuple(rows))
+
+
+def _steps(row: Incident, incident: Value, names: Names) -> Section:
+    """Return what to do. The reasons why roles do not run are in another section."""
+    steps = next_steps(row.cluster, incident, names)
+    rows = [ReportRow(f"{step.title}: {step.text}" if incident.ended_at else step.title) for step in steps]
+    return Section(_("Next steps"), tuple(rows), is_numbered=True)
+
+
+def _capacity(cluster_id: int, snapshot: Snapshot) -> str:
+    loss = unplaced(cluster_id, snapshot.state)
+    if loss is None and any(node.is_memory_unknown for node in without_memory(snapshot.state)):
+        return _("If one more node fails, there may be no room for its roles: the free memory is unknown.")
+    if loss is None:
+        return _("If one more node fails, there is room for all its roles.")
+    text = ngettext(
+        "If %(node)s fails, there is no room for %(count)s role.",
+        "If %(node)s fails, there is no room for %(count)s roles.",
+        len(loss.stranded),
+    )
+    return text % {"node": loss.node.name, "count": len(loss.stranded)}
+
+
+def summary(subjects: Sequence[tuple[str, str]], title: str, level: int) -> Report:
+    """Return one message for several. `subjects` are their subjects and addresses."""
+    is_critical = level == IncidentLevel.CRITICAL
+    return Report(
+        subject=one_line(title),
+        tone="crit" if is_critical else "warn",
+        word=_("Critical") if is_critical else _("Warning"),
+        place=ngettext("%(count)s alert", "%(count)s alerts", len(subjects)) % {"count": len(subjects)},
+        title=title,
+        lead="",
+        url=settings.CONSOLE_URL + reverse("alerts"),
+        sections=(Section(_("Alerts"), tuple(ReportRow(url, text, is_link=True) for text, url in subjects)),),
+    )

@@ -1,0 +1,217 @@
+"""Sends one message to one address, by e-mail or with apprise. Nothing here reads or writes the database."""
+
+import logging
+import re
+import smtplib
+import ssl
+import sys
+import threading
+import traceback
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from http import HTTPStatus
+from typing import TYPE_CHECKING, Any
+
+from django.conf import settings
+from django.core.mail import EmailMultiAlternatives
+
+from clusters.domain.messages import Message, say
+from clusters.domain.values.legible import legible
+
+if TYPE_CHECKING:
+    from apprise.plugins.base import NotifyBase
+
+APP_NAME = "Cluster Console"
+CONNECT_SECONDS, ANSWER_SECONDS = 10.0, 20.0
+MAX_ANSWER = 300  # characters of a server's answer that are stored
+HTTP_ERROR = re.compile(r"error=(\d{3})\b")
+UNCONFIRMED = "alert-unconfirmed"
+"""The code of the reason if the server took the whole message, but did not answer in time."""
+CHAT_MARKUP = re.compile(r"(?<=[@<])|(?<=\])(?=\()")
+WORD_JOINER = "\N{WORD JOINER}"
+
+
+class NotDelivered(Exception):
+    """The message was not delivered. The message of the exception says why, and contains no secrets."""
+
+    def __init__(self, message: Message) -> None:
+        super().__init__(message.code)
+        self.message = message
+
+
+class Urgency(StrEnum):
+    """How services show the message: the types of apprise."""
+
+    CRITICAL = "failure"
+    WARNING = "warning"
+    OVER = "success"
+    INFO = "info"
+
+
+@dataclass(frozen=True, slots=True)
+class Parcel:
+    """A message with its address."""
+
+    service: str
+    url: str = field(repr=False)  # may contain a key
+    subject: str
+    text: str
+    id: str  # the same in every attempt, so that mail servers recognize a repetition
+    html: str = ""
+    thread: str = ""  # the id of the first message about the same incident
+    incident: str = ""  # the id of the incident, the same in all its messages; "" if the message is about several
+    urgency: Urgency = Urgency.INFO
+
+
+def plugin(url: str) -> "NotifyBase | None":
+    """Return what apprise sends with to this address, or None if the address is not valid."""
+    # Here, because loading all its services takes half a second and 30 MB.
+    from apprise import Apprise, AppriseAsset
+
+    asset = AppriseAsset(
+        app_id=APP_NAME,
+        app_desc=APP_NAME,
+        app_url=settings.CONSOLE_URL,
+        image_url_mask="",  # no pictures from other sites
+        image_url_logo="",
+        allow_templates=False,  # these are files on this machine
+    )
+    service = Apprise.instantiate(url, asset=asset)
+    if service is not None:
+        # Longer than the 4 seconds of apprise, because a message whose answer comes too late is sent again.
+        service.socket_connect_timeout, service.socket_read_timeout = CONNECT_SECONDS, ANSWER_SECONDS
+        # After a redirect, the message would be missing: the new request is a GET, and any page answers it with 200.
+        service.redirects = False
+    return service
+
+
+def send_mail(parcel: Parcel) -> None:
+    """Send the message as an e-mail. Raises NotDelivered."""
+    mail = EmailMultiAlternatives(parcel.subject, parcel.text, to=[parcel.url], headers=_headers(parcel))
+    if parcel.html:
+        mail.attach_alternative(parcel.html, "text/html")
+    try:
+        mail.send()
+    except smtplib.SMTPRecipientsRefused as refused:
+        raise NotDelivered(_smtp_answer(*next(iter(refused.recipients.values())))) from None
+    except smtplib.SMTPResponseException as refused:
+        raise NotDelivered(_smtp_answer(refused.smtp_code, refused.smtp_error)) from None
+    except (OSError, smtplib.SMTPException) as error:  # also of TLS
+        raise NotDelivered(_mail_failure(error)) from None
+
+
+def _headers(parcel: Parcel) -> dict[str, str]:
+    headers = {"Auto-Submitted": "auto-generated", "Message-ID": f"<{parcel.id}>"}
+    if parcel.thread:
+        headers |= {"In-Reply-To": f"<{parcel.thread}>", "References": f"<{parcel.thread}>"}
+    return headers | ({"Importance": "high"} if parcel.urgency is Urgency.CRITICAL else {})
+
+
+def _mail_failure(error: Exception) -> Message:
+    server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"
+    if isinstance(error, smtplib.SMTPNotSupportedError):
+        return say("alert-mail-security", server=server)
+    if isinstance(error, ssl.SSLError):
+        return say("alert-mail-tls", server=server, reason=error.reason or type(error).__name__)
+    if isinstance(error, TimeoutError):
+        return say("alert-mail-timeout", server=server)
+    return say("alert-mail-unreachable", server=server)
+
+
+def _smtp_answer(code: int, text: bytes | str) -> Message:
+    answer = text.decode(errors="replace") if isinstance(text, bytes) else text
+    return say("alert-answer", answer=legible(" ".join(f"{code} {answer}".split()))[:MAX_ANSWER])
+
+
+def send_to_chat(parcel: Parcel) -> None:
+    """Send the message with apprise, to a service that may show its text as markup. Raises NotDelivered."""
+    send_unchanged(replace(parcel, subject=_without_markup(parcel.subject), text=_without_markup(parcel.text)))
+
+
+def send_unchanged(parcel: Parcel) -> None:
+    """Send the message with apprise. Raises NotDelivered."""
+    service = plugin(parcel.url)
+    if service is None:
+        raise NotDelivered(say("alert-address-invalid"))
+    _identify(service, parcel)
+    with _captured() as answers:
+        try:
+            delivered = service.notify(
+                body=parcel.text, title=parcel.subject, notify_type=parcel.urgency.value, overflow="truncate"
+            )
+        except Exception:
+            # From any of its services. Its text may contain the address, so it is not shown.
+            raise NotDelivered(say("alert-rejected")) from None
+    if not delivered:
+        raise NotDelivered(_explain(answers))
+
+
+def _identify(service: Any, parcel: Parcel) -> None:
+    """Add the ids of the message and of its incident, where the service has a place for them."""
+    schemas = service.schemas()
+    if "pagerduty" in schemas:
+        # The end of an incident resolves what was opened with the same key.
+        service.action, service.dedup = "map", parcel.incident or parcel.id
+    if "json" in schemas:
+        service.payload_extras = {"id": parcel.id, "incident": parcel.incident, **service.payload_extras}
+    if not {"json", "xml", "form"}.isdisjoint(schemas):
+        service.headers = {"Idempotency-Key": parcel.id, **service.headers}
+
+
+def _without_markup(text: str) -> str:
+    """Separate characters with which a name could mention people or hide a link in a chat."""
+    return CHAT_MARKUP.sub(WORD_JOINER, text)
+
+
+def _explain(answers: "Answers") -> Message:
+    """Return the reason, from the warnings of apprise. Other parts of them are not used: they may contain keys."""
+    text = "\n".join(answers.texts)
+    if found := HTTP_ERROR.search(text):
+        return http_failure(int(found[1]))
+    if any(map(is_answer_missing, answers.errors)):
+        return say(UNCONFIRMED, seconds=int(ANSWER_SECONDS))
+    return say("alert-unreachable" if "onnection error" in text else "alert-rejected")
+
+
+def http_failure(code: int) -> Message:
+    """Return why a message is not delivered if the server answers with this status."""
+    phrase = HTTPStatus(code).phrase if code in HTTPStatus._value2member_map_ else ""
+    return say("alert-redirect" if 300 <= code < 400 else "alert-answer", answer=f"{code} {phrase}".strip())
+
+
+def is_answer_missing(error: BaseException) -> bool:
+    """Return whether the request was sent completely, and only the answer is missing."""
+    from requests import ReadTimeout
+
+    # A connection whose encryption takes too long ends with the same exception.
+    return isinstance(error, ReadTimeout) and "handshake" not in "".join(traceback.format_exception(error))
+
+
+@dataclass(slots=True)
+class Answers:
+    """What apprise logged, and the errors that it was handling meanwhile."""
+
+    texts: list[str] = field(default_factory=list)
+    errors: list[BaseException] = field(default_factory=list)
+
+
+@contextmanager
+def _captured() -> Iterator[Answers]:
+    """Collect what apprise logs in this thread."""
+    thread, answers = threading.get_ident(), Answers()
+
+    class Collector(logging.Handler):
+        def emit(self, record: logging.LogRecord) -> None:
+            if record.thread == thread:
+                answers.texts.append(record.getMessage())
+                if error := sys.exc_info()[1]:
+                    answers.errors.append(error)
+
+    collector, logger = Collector(), logging.getLogger("apprise")
+    logger.addHandler(collector)
+    try:
+        yield answers
+    finally:
+        logger.removeHandler(collector)

@@ -1,0 +1,40 @@
+"""Sends a test message."""
+
+import time
+from datetime import datetime
+
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from clustermgr.alerts.models import AlertAddress
+from clustermgr.alerts.services import addresses, channels, events, mails, outbox
+from clustermgr.alerts.services.transport import NotDelivered, Parcel
+from clusters.credentials.keyring import Unreadable
+from clusters.domain import codec
+from clusters.domain.messages import NOTHING
+
+
+def send(address: AlertAddress, now: datetime) -> None:
+    """Send a test message and store its result with the address."""
+    began, reason = time.monotonic(), NOTHING
+    try:
+        channels.send(_parcel(address, now))
+    except (NotDelivered, Unreadable) as failure:
+        reason = failure.message
+    address.tested_at, address.test_s = now, time.monotonic() - began
+    address.test_error = codec.encode(reason) if reason else {}
+    address.save(update_fields=["tested_at", "test_s", "test_error"])
+
+
+def _parcel(address: AlertAddress, now: datetime) -> Parcel:
+    url = addresses.decrypt(address)
+    with translation.override(address.language):
+        text = _("This is a test. Alerts will arrive here in the same way.")
+        is_for_events = channels.SERVICES[address.service].is_for_events
+        return Parcel(
+            service=address.service,
+            url=url,
+            subject=_("Test message from the Cluster Console"),
+            text=events.body("test", now, None, {}) if is_for_events else f"{text}\n\n{mails.alerts_url()}",
+            id=f"test-{address.pk}-{now:%Y%m%d%H%M%S%f}@{outbox.mail_domain()}",
+        )

@@ -1,0 +1,160 @@
+"""The page Alerts: addresses, rules, quiet hours, silences and the delivery log. Only superusers can open it."""
+
+from typing import Any
+
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+from django.views.decorators.debug import sensitive_post_parameters
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from clustermgr.alerts import presenters as page
+from clustermgr.alerts.forms import AddressForm, QuietForm, SilenceForm, places, read_rules
+from clustermgr.alerts.models import AlertAddress, AlertMessage, QuietHours, Silence
+from clustermgr.alerts.services import outbox, quiet, trial
+from clustermgr.alerts.services.channels import SERVICES
+from clustermgr.alerts.services.rules import Settings
+from clusters.audit.recording import record
+from clusters.credentials.keyring import Unreadable
+from clusters.domain.audit.events import AuditEvent
+from clusters.models import Cluster
+from clusters.presenters.words.sentences import sentence
+from clusters.views.frame import Crumb, UserRequest, themes
+from clusters.views.superusers import superusers_only
+
+administrators_only = superusers_only(
+    lazy("Only superusers can manage alerts"), lazy("Contact the console's administrator.")
+)
+
+
+@require_safe
+@administrators_only
+def alerts(request: UserRequest) -> HttpResponse:
+    """Show everything about alerts."""
+    return _show(request)
+
+
+@sensitive_post_parameters("url", "secret")
+@require_http_methods(["GET", "HEAD", "POST"])
+@administrators_only
+def address(request: UserRequest, number: int | None = None) -> HttpResponse:
+    """Add, change or remove an address."""
+    stored = get_object_or_404(AlertAddress, pk=number) if number else None
+    if stored and "remove" in request.POST:
+        stored.delete()
+        return redirect("alerts")
+    form = AddressForm(request.POST or None, instance=stored)
+    if request.method == "POST" and form.is_valid():
+        try:
+            saved = form.store()
+        except Unreadable as unreadable:
+            form.add_error(None, sentence(unreadable.message))
+        else:
+            if "test" in request.POST:
+                trial.send(saved, timezone.now())
+            return redirect("alerts")
+    title = _("Change %(name)s") % {"name": stored.name} if stored else _("Add an address")
+    context = {
+        **_frame(title),
+        "form": form,
+        "stored": stored,
+        "services": SERVICES,
+        # Never the address itself, which may contain a key.
+        "values": {name: form[name].value() for name in form.fields if name != "url"},
+        "clusters": Cluster.objects.all(),
+        "chosen": {str(value) for value in form["clusters"].value() or ()},
+    }
+    return render(request, "alerts/address.html", context, status=422 if form.errors else 200)
+
+
+@require_POST
+@administrators_only
+def test(request: UserRequest, number: int) -> HttpResponse:
+    """Send a test message. The page then shows its result."""
+    stored = get_object_or_404(AlertAddress, pk=number)
+    record(AuditEvent.DELIVERY_REQUESTED, request.user, stored.name, object="test message")
+    trial.send(stored, timezone.now())
+    return redirect(f"{reverse('alerts')}#address-{number}")
+
+
+@require_POST
+@administrators_only
+def rules(request: UserRequest) -> HttpResponse:
+    """Save the rules for one cluster, or for all."""
+    cluster = Cluster.objects.filter(slug=request.POST.get("cluster", "")).first()
+    if error := read_rules(request.POST, cluster.pk if cluster else None):
+        return _show(request, rules_error=error)
+    return redirect(f"{reverse('alerts')}{f'?cluster={cluster.slug}' if cluster else ''}#rules")
+
+
+@require_POST
+@administrators_only
+def quiet_hours(request: UserRequest) -> HttpResponse:
+    """Save the quiet hours."""
+    form = QuietForm(request.POST, instance=QuietHours.objects.first())
+    if not form.is_valid():
+        return _show(request, quiet=form)
+    form.save()
+    quiet.reschedule(timezone.now())
+    return redirect(f"{reverse('alerts')}#quiet")
+
+
+@require_POST
+@administrators_only
+def silences(request: UserRequest) -> HttpResponse:
+    """Add a silence, or end one."""
+    if "end" in request.POST:
+        Silence.objects.filter(pk__in=[end for end in request.POST.getlist("end") if end.isdecimal()]).delete()
+        return redirect(f"{reverse('alerts')}#silences")
+    form = SilenceForm(request.POST)
+    if not form.is_valid():
+        return _show(request, silence=form)
+    form.store(request.user.get_username())
+    return redirect(f"{reverse('alerts')}#silences")
+
+
+@require_POST
+@administrators_only
+def retry(request: UserRequest, number: int) -> HttpResponse:
+    """Send an undelivered message again as soon as possible."""
+    message = get_object_or_404(AlertMessage, pk=number)
+    record(AuditEvent.DELIVERY_REQUESTED, request.user, message.subject, object="alert")
+    outbox.retry(message, timezone.now())
+    return redirect(f"{reverse('alerts')}#log")
+
+
+def _show(request: UserRequest, **changed: Any) -> HttpResponse:
+    """Show the page, also with a form that has errors."""
+    now, settings = timezone.now(), Settings()
+    clusters = list(Cluster.objects.filter(enabled=True))
+    slug = request.POST.get("cluster") or request.GET.get("cluster", "")
+    cluster = next((cluster for cluster in clusters if cluster.slug == slug), None)
+    hours = QuietHours.objects.first()
+    log = page.log_lines(now)
+    rows = page.rule_lines(cluster.pk if cluster else None, now)
+    context = {
+        **_frame(),
+        "addresses": page.address_lines(),
+        "rules": rows,
+        "enabled": sum(row.setting.enabled for row in rows),
+        "cluster": cluster,
+        "clusters": [(cluster, settings.differing(cluster.pk)) for cluster in clusters],
+        "quiet": QuietForm(instance=hours),
+        "quiet_until": quiet.ends_at(hours, now) if hours else None,
+        "silence": SilenceForm(),
+        "silences": Silence.objects.filter(ends_at__gt=now).select_related("cluster"),
+        "places": list(places()),
+        "now": now,
+        "log": log,
+        "undelivered": page.undelivered_text(log),
+        **changed,
+    }
+    return render(request, "alerts/alerts.html", context, status=422 if changed else 200)
+
+
+def _frame(title: str = "") -> dict[str, Any]:
+    crumbs = [Crumb(_("Clusters"), reverse("start")), Crumb(_("Alerts"), reverse("alerts"))]
+    return {"crumbs": (*crumbs, Crumb(title)) if title else tuple(crumbs), "themes": themes(), "title": title}

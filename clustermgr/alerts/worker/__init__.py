@@ -1,0 +1,1 @@
+"""Sends alerts and reminders in the background."""

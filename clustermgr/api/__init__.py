@@ -1,1 +1,0 @@
-"""Puts the API together from the addresses of both apps. It is loaded with its first request, to keep starts short."""

@@ -1,0 +1,1 @@
+"""Decides about requests, and carries out the approved ones."""

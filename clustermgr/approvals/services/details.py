@@ -1,0 +1,119 @@
+"""Describes a waiting request for the person who decides: its exact settings, and its effects at this moment."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from hashlib import sha256
+from zoneinfo import ZoneInfo
+
+from django.utils.translation import gettext as _
+
+from clustermgr.approvals.services.contents import commands_of
+from clustermgr.maintenance.domain.patching.run import Run
+from clusters.domain import codec
+from clusters.domain.actions.command_risks import effects_of
+from clusters.domain.actions.origins import action_of
+from clusters.domain.commands import Command
+from clusters.domain.keys import Key
+from clusters.domain.requests.approvals import Topic
+from clusters.domain.state import State
+from clusters.models import Approval, Cluster
+from clusters.operations import connections, services, undoing
+from clusters.presenters.actions.command_lines import lines_of
+from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS
+from clusters.presenters.words.names import name_of, names_of
+from clusters.presenters.words.sentences import sentence
+
+
+@dataclass(frozen=True, slots=True)
+class Effect:
+    """`is_new`: the requester has not seen it."""
+
+    text: str
+    is_new: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Details:
+    """`refused` are the names of objects that would be left out now, each with the reason."""
+
+    settings: tuple[str, ...] = ()
+    effects: tuple[Effect, ...] = ()
+    refused: tuple[tuple[str, str], ...] = ()
+    has_forecast: bool = False
+
+    @property
+    def digest(self) -> str:
+        """A text that changes with the settings and the effects."""
+        return sha256(repr((self.settings, self.effects)).encode()).hexdigest()[:16]
+
+
+def present_details(approval: Approval, cluster: Cluster, state: State) -> Details:
+    """Return the details. A request of another version has none."""
+    try:
+        if approval.topic == Topic.COMMANDS:
+            return _of_commands(approval, cluster, state)
+        settings = tuple(_run_settings(approval, cluster)) if approval.topic == Topic.PATCHING else ()
+    except codec.Unreadable:
+        return Details()
+    text = _effect(approval, cluster)
+    return Details(settings, (Effect(text),) if text else ())
+
+
+def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
+    commands, names = commands_of(approval), names_of(state)
+    earlier = [codec.decode(effect) for effect in approval.effects]
+    effects = (Effect(sentence(effect, names), effect not in earlier) for effect in effects_of(commands, state))
+    is_few = len(commands) <= MAX_FORECAST_OBJECTS
+    checked = commands if is_few and len(commands) > 1 else []  # each needs several queries
+    reasons = (
+        (command.subject, undoing.late_refusal(cluster, token) or services.expected_refusal(cluster, command, state))
+        for command, token in zip(checked, approval.content["tokens"], strict=False)
+    )
+    refused = tuple((name_of(state, key), sentence(reason, names)) for key, reason in reasons if reason)
+    has_forecast = is_few and any((action := action_of(one, state)) and action.has_forecast for one in commands)
+    return Details(settings_of(commands, state), tuple(effects), refused, has_forecast)
+
+
+def settings_of(commands: Sequence[Command], state: State) -> tuple[str, ...]:
+    """Return the settings of the commands. A line that is not true for all objects begins with their names."""
+    names, objects = names_of(state), defaultdict[str, dict[Key, None]](dict)
+    for command in commands:
+        for label, text in lines_of(command, state, names):
+            objects[f"{label}: {text}"][command.subject] = None
+    count = len({command.subject for command in commands})
+    return tuple(
+        line if len(keys) == count else f"{', '.join(name_of(state, key) for key in keys)} · {line}"
+        for line, keys in objects.items()
+    )
+
+
+def _run_settings(approval: Approval, cluster: Cluster) -> Iterator[str]:
+    run: Run = codec.decode(approval.content["run"])
+    at = f"{run.begins_at.astimezone(ZoneInfo(cluster.time_zone)):%Y-%m-%d %H:%M} ({cluster.time_zone})"
+    yield _("Starts at %(at)s") % {"at": at} if approval.content["is_planned"] else _("Starts after the approval")
+    if run.runs_command:
+        yield _("The console runs the patch command on each drained node")
+    else:
+        yield _("The console restarts each drained node") if run.restarts else _("A person patches each drained node")
+    yield f"{_('Nodes out of service at the same time')}: {run.at_once}"
+    if run.fails_back:
+        yield _("Fail roles back to each node afterwards")
+    if run.unattended:
+        yield _("Continue after a failure, until a third of the nodes have failed")
+
+
+def _effect(approval: Approval, cluster: Cluster) -> str:
+    removal = (
+        _("The simulated cluster is destroyed, with its history.")
+        if connections.is_simulated(cluster.backend)
+        else _("The console deletes the history and the keys of this cluster. The cluster itself keeps running.")
+    )
+    effects: dict[str, str] = {
+        Topic.PATCHING: _("The nodes are drained and patched in this order. The steps need no further approval."),
+        Topic.VALIDATION: _("The disk moves to each node and back. Roles that use it may be interrupted."),
+        Topic.REMOVE_CLUSTER: removal,
+        Topic.LOWER_LEVEL: _("Afterwards, one person can do more without approval."),
+        Topic.UNPROTECT: _("Afterwards, it is possible to delete or remove this."),
+    }
+    return effects.get(approval.topic, "")

@@ -1,0 +1,163 @@
+"""For each topic of a request: what is against it now, and how it is carried out."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from django.contrib.auth.models import User
+
+from clustermgr.approvals.services import levels
+from clustermgr.approvals.services.contents import commands_of, keys_of
+from clustermgr.connections.services import registration
+from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.validation.run import Validation, begin
+from clustermgr.maintenance.services import patching, validation
+from clusters.domain import codec, protections
+from clusters.domain.actions.command_risks import content_effects, refusals_together, risk_of
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.requests.approvals import CLOCK_TOLERANCE, Level, Topic
+from clusters.ledger import clocks, snapshots
+from clusters.models import Approval, Cluster
+from clusters.operations import approvals, batches, protecting, services, undoing
+from clusters.operations.services import Refused
+
+Result = dict[str, codec.Json]
+
+
+@dataclass(frozen=True, slots=True)
+class Case:
+    """A waiting request, with the account in whose name it is carried out. `now` is wall time."""
+
+    approval: Approval
+    cluster: Cluster
+    requester: User
+    now: datetime
+
+
+def obstacle(case: Case) -> Message:
+    """Return why nothing of the request can be carried out now, or NOTHING."""
+    try:
+        return HANDLERS[Topic(case.approval.topic)].obstacle(case)
+    except ValueError:  # also codec.Unreadable
+        return say("approval-unreadable")
+
+
+def carry_out(case: Case) -> Result:
+    """Do what was requested, and return what the request stores about it. Raises Refused, Denied."""
+    if reason := obstacle(case):
+        raise Refused(reason)
+    return HANDLERS[Topic(case.approval.topic)].carry_out(case)
+
+
+def _against_commands(case: Case) -> Message:
+    commands, state = commands_of(case.approval), snapshots.current(case.cluster.pk).state
+    if worse := [command for command in commands if risk_of(command, state) > case.approval.risk]:
+        return say("approval-risk-has-risen", why=to_parameter(content_effects(worse, state)))
+    if together := refusals_together(commands, state):
+        return together[0]
+    # One possible command is enough: as without approval, the others are then refused one by one.
+    reasons = (one.refusal or services.expected_refusal(case.cluster, one.command, state) for one in _requests(case))
+    first = next(reasons)
+    return first if first and all(reasons) else NOTHING
+
+
+def _requests(case: Case) -> Iterator[batches.Request]:
+    for token, command in zip(case.approval.content["tokens"], commands_of(case.approval), strict=True):
+        yield batches.Request(token, command, undoing.late_refusal(case.cluster, token))
+
+
+def _request_commands(case: Case) -> Result:
+    content, requests = case.approval.content, list(_requests(case))
+    refused = batches.request_cleared(case.cluster, requests, case.requester, case.approval.reason, content["batch"])
+    if len(refused) == len(requests):
+        raise Refused(codec.decode(next(iter(refused.values())).message))
+    return {"left_out": approvals.refusals(refused.values())}
+
+
+def _patching_run(case: Case) -> Run:
+    """Return the run. One that was to begin immediately does so now."""
+    run: Run = codec.decode(case.approval.content["run"])
+    return run if case.approval.content["is_planned"] else replace(run, begins_at=_cluster_time(case))
+
+
+def _cluster_time(case: Case) -> datetime:
+    return clocks.present_time(case.cluster.pk, snapshots.current(case.cluster.pk), case.now)
+
+
+def _against_patching(case: Case) -> Message:
+    run = _patching_run(case)
+    if run.begins_at < _cluster_time(case) - CLOCK_TOLERANCE:  # its maintenance window may be over
+        return say("approval-time-passed")
+    return patching.start_refusal(case.cluster, run, case.now)
+
+
+def _start_patching(case: Case) -> Result:
+    reason = case.approval.reason
+    return {
+        "run": patching.start(case.cluster, _patching_run(case), case.requester, reason, case.now, is_approved=True).pk
+    }
+
+
+def _validation_run(case: Case) -> Validation:
+    """Return the run with the same tests, and with the moves from the present owner of the disk."""
+    run: Validation = codec.decode(case.approval.content["run"])
+    state = snapshots.current(case.cluster.pk).state
+    return begin(state, frozenset(run.waiting), run.failover.disk if run.failover else "")
+
+
+def _against_validation(case: Case) -> Message:
+    cannot_move = _validation_run(case).failover is None
+    return services.unavailable_reason(case.cluster) or (
+        say("validation-disk-cannot-move", name=case.approval.names[0]) if cannot_move else NOTHING
+    )
+
+
+def _start_validation(case: Case) -> Result:
+    run, reason = _validation_run(case), case.approval.reason
+    return {"run": validation.start(case.cluster, run, case.requester, reason, case.now, is_approved=True).pk}
+
+
+def _against_removal(case: Case) -> Message:
+    if registration.count_unfinished(case.cluster, case.now):
+        return say("approval-unfinished-operations")
+    return protections.cluster_refusal(snapshots.current(case.cluster.pk).state)
+
+
+def _remove_cluster(case: Case) -> Result:
+    registration.remove(case.cluster, case.requester, is_approved=True)
+    return {}
+
+
+def _against_lowering(case: Case) -> Message:
+    return levels.against_lowering(case.cluster, Level(case.approval.content["level"]))
+
+
+def _lower_level(case: Case) -> Result:
+    level = Level(case.approval.content["level"])
+    if level.is_lower_than(approvals.level_of(case.cluster)):  # another request may have lowered it further
+        levels.store(case.cluster, level, case.requester)
+    return {}
+
+
+def _unprotect(case: Case) -> Result:
+    for key in keys_of(case.approval):
+        protecting.switch_off(case.cluster, key, case.requester, case.approval.decided_by_name, case.approval.reason)
+    return {}
+
+
+@dataclass(frozen=True, slots=True)
+class Handler:
+    """The functions of one topic."""
+
+    carry_out: Callable[[Case], Result]
+    obstacle: Callable[[Case], Message] = lambda case: NOTHING
+
+
+HANDLERS = {
+    Topic.COMMANDS: Handler(_request_commands, _against_commands),
+    Topic.PATCHING: Handler(_start_patching, _against_patching),
+    Topic.VALIDATION: Handler(_start_validation, _against_validation),
+    Topic.REMOVE_CLUSTER: Handler(_remove_cluster, _against_removal),
+    Topic.LOWER_LEVEL: Handler(_lower_level, _against_lowering),
+    Topic.UNPROTECT: Handler(_unprotect),
+}

@@ -1,0 +1,1 @@
+"""Finds changes in the audit log, and writes entries for other servers."""

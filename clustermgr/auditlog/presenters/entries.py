@@ -1,0 +1,72 @@
+"""The entries of the audit log as rows of its page and as lines of a CSV file."""
+
+import json
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clustermgr.auditlog.words import event_label, way_label
+from clusters.domain.audit.entry import Detail, Entry, time_text
+from clusters.domain.audit.events import ALARMING
+
+COLUMNS = ("number", "at", "event", "person", "way", "token", "address", "cluster", "subject", "details", "seal")
+LABELS = {
+    "before": lazy("Before"),
+    "after": lazy("After"),
+    "added": lazy("Added"),
+    "removed": lazy("Removed"),
+    "replaced": lazy("Replaced"),
+    "action": lazy("Action"),
+    "result": lazy("Result"),
+    "cause": lazy("Cause"),
+    "reason": lazy("Reason"),
+    "values": lazy("Values"),
+    "objects": lazy("Objects"),
+    "nodes": lazy("Nodes"),
+}
+"""The details that a row shows in this order. The others open on request."""
+SUMMARY = ("object", "change", "list", "method", "decision", "count")
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """`summary` says in a few words what was done with the subject."""
+
+    entry: Entry
+    event: str
+    way: str
+    is_alarming: bool
+    summary: str
+    facts: tuple[tuple[str, str], ...]
+    more: tuple[tuple[str, str], ...]
+
+
+def present_entry(entry: Entry) -> Row:
+    """Return the row. Details stay as they were stored, so that the search finds what the page shows."""
+    details = entry.details if isinstance(entry.details, dict) else {"details": str(entry.details)}
+    summary = " · ".join(_text(details[name]) for name in SUMMARY if name in details)
+    facts = tuple((str(label), _text(details[name])) for name, label in LABELS.items() if name in details)
+    others = sorted(details.keys() - {*SUMMARY, *LABELS})
+    more = (("at", time_text(entry.at)), *((name.replace("_", " "), _text(details[name])) for name in others))
+    return Row(entry, event_label(entry.event), way_label(entry.way), entry.event in ALARMING, summary, facts, more)
+
+
+def audit_lines(entries: Iterable[Entry]) -> Iterator[list[str]]:
+    """Yield the headings and the entries. Both are the same in all languages, because programs read them."""
+    yield list(COLUMNS)
+    for entry in entries:
+        texts = {
+            "number": str(entry.number or ""),
+            "at": time_text(entry.at),
+            "details": json.dumps(entry.details, ensure_ascii=False),
+        }
+        yield [texts[name] if name in texts else getattr(entry, name) for name in COLUMNS]
+
+
+def _text(value: Detail) -> str:
+    if isinstance(value, list):
+        return "; ".join(map(str, value)) or "–"
+    if isinstance(value, bool):
+        return "yes" if value else "no"
+    return "–" if value in (None, "") else str(value)

@@ -1,0 +1,1 @@
+"""Seals, checks, searches and forwards the audit log."""

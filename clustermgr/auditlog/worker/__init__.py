@@ -1,0 +1,1 @@
+"""Seals and forwards new entries in the background."""

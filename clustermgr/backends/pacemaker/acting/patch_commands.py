@@ -1,0 +1,121 @@
+"""Runs the patch command of the cluster on drained nodes, and finds out how it ended.
+
+The command may restart its node. Then the connection ends without a result, and the node leaves the cluster.
+"""
+
+import asyncio
+from collections.abc import Mapping
+from functools import partial
+
+from clustermgr.backends.pacemaker.acting.background import TaskSet
+from clustermgr.backends.pacemaker.acting.operation_tracker import Goal
+from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
+from clustermgr.backends.pacemaker.state.nodes import drain_state
+from clustermgr.backends.pacemaker.state.overrides import Argv
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.errors import (
+    NotReached,
+    ProgramCutOff,
+    ProgramForbidden,
+    ProgramMissing,
+    TimedOut,
+    TransportError,
+)
+from clusters.contract.ssh.transport import Finished, Transport
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.operations import RUNNING, SUCCEEDED, Phase, Task
+from clusters.domain.states import DrainState
+from clusters.domain.values.legible import legible
+
+TIME_LIMIT_S = 3600.0
+LEAVES_WITHIN_S = 180.0  # after the connection has ended; the shutdown of a server can take minutes
+MAX_LINES = 5
+MAX_OUTPUT_LENGTH = 500
+
+
+class PatchCommands:
+    """The patch command of a cluster; `argv` is empty if none is set."""
+
+    def __init__(self, argv: Argv, transports: Mapping[str, Transport]) -> None:
+        self._argv = argv
+        self._transports = transports
+        self._tasks = TaskSet()
+
+    def refusal(self) -> Message:
+        """Return that no command is set, or NOTHING."""
+        return NOTHING if self._argv else say("patch-command-not-set")
+
+    def begin(self, node_id: str, view: View, against_restart: Message) -> Goal:
+        """Start the command on a node, and return the function that reports its result. Raises Refused."""
+        node = find_node(node_id, view)
+        if node is None:
+            raise Refused(say("no-such-node", node=node_id))
+        if not node.standby or drain_state(node, view)[0] is not DrainState.DRAINED:
+            raise Refused(say("patch-command-needs-drain", node=node.name))
+        if node.name not in self._transports:
+            raise Refused(say("node-address-missing", node=node.name))
+        if against_restart:
+            raise Refused(against_restart)
+        started = StartedCommand(node_id, self._transports[node.name])
+        self._tasks.begin(partial(started.run, self._argv), started.refuse)
+        return started.task
+
+    async def close(self) -> None:
+        """Stop waiting for the commands. Their results stay unknown."""
+        await self._tasks.close()
+
+
+class StartedCommand:
+    """The patch command on one node."""
+
+    def __init__(self, node_id: str, transport: Transport) -> None:
+        self._node_id = node_id
+        self._transport = transport
+        self._result: Task | None = None
+        self._lost_at: float | None = None  # when the connection ended without a result
+
+    async def run(self, argv: Argv) -> None:
+        """Run the command and record its result. Raises Refused if it has certainly failed."""
+        node = self._transport.node
+        try:
+            finished = await self._transport.run(argv, TIME_LIMIT_S)
+        except (NotReached, ProgramCutOff):
+            self._lost_at = asyncio.get_running_loop().time()
+        except TimedOut as error:
+            raise Refused(say("patch-command-too-long", node=node, minutes=int(TIME_LIMIT_S / 60))) from error
+        except (ProgramMissing, ProgramForbidden) as error:
+            raise Refused(say("patch-command-not-found", node=node, program=argv[0])) from error
+        except TransportError as error:
+            raise Refused(error.message) from error
+        else:
+            if finished.code:
+                raise Refused(_failure(node, finished))
+            self._result = SUCCEEDED
+
+    def refuse(self, reason: Message) -> None:
+        """Record that the command has failed."""
+        self._result = Task(Phase.FAILED, message=reason)
+
+    def task(self, view: View) -> Task:
+        """Return the result, if there is one. A node that leaves the cluster after the connection ended, restarts."""
+        if self._result or self._lost_at is None:
+            return self._result or RUNNING
+        node = find_node(self._node_id, view)
+        if node is None or node.online is not True:
+            return Task(Phase.SUCCEEDED, progress=1.0, message=say("patch-command-restarted", node=self._node_id))
+        if asyncio.get_running_loop().time() - self._lost_at >= LEAVES_WITHIN_S:
+            return Task(Phase.FAILED, message=say("patch-command-unknown", node=self._node_id))
+        return Task(Phase.RUNNING, message=say("patch-command-cut-off", node=self._node_id))
+
+
+def _failure(node: str, finished: Finished) -> Message:
+    """Return the exit code with the end of the output. Errors count more than other output."""
+    if output := last_lines(finished.err) or last_lines(finished.out):
+        return say("patch-command-failed", node=node, exit=finished.code, output=output)
+    return say("patch-command-failed-without-output", node=node, exit=finished.code)
+
+
+def last_lines(output: str) -> str:
+    """Return the last lines of an output as one short line without invisible characters."""
+    lines = [legible(" ".join(line.split())) for line in output[-MAX_OUTPUT_LENGTH * MAX_LINES :].splitlines()]
+    return " / ".join([line for line in lines if line][-MAX_LINES:])[-MAX_OUTPUT_LENGTH:]

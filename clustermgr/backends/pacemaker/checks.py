@@ -1,0 +1,175 @@
+"""Tests of the connection to each node: address, host key, login, programs, permissions.
+
+If a test fails, the tests that depend on it are skipped. Nothing on the nodes is changed.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
+
+from clustermgr.backends.pacemaker.observing.queries import query_node
+from clustermgr.backends.pacemaker.options import transports
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clusters.contract.access_checks import Finding, Options, Secrets, Verdict
+from clusters.contract.ssh.errors import TransportError
+from clusters.contract.ssh.transport import Local, Transport
+from clusters.domain.messages import Message, say
+
+DEADLINE_S = 8.0
+REACH, HOST_KEY, LOGIN = "check-reach", "check-host-key", "check-login"
+PROGRAMS, ACCOUNT, NAME, RIGHTS, MEMBERS, QUORUM = (
+    "check-programs", "check-account", "check-name", "check-rights", "check-members", "check-quorum",
+)  # fmt: skip
+# The test that fails with each error. All other errors belong to the first test.
+FAILED_TEST = {
+    "ssh-wrong-host-key": HOST_KEY,
+    "ssh-host-key-changed": HOST_KEY,
+    "ssh-host-key-unconfirmed": HOST_KEY,
+    "ssh-refused": LOGIN,
+    "ssh-key-refused": LOGIN,
+    "ssh-no-key": LOGIN,
+    "ssh-agent": LOGIN,
+    "ssh-file": LOGIN,
+    "credential-key-lost": LOGIN,
+    "credential-damaged": LOGIN,
+    "credential-missing": LOGIN,
+    "credential-keys-unreadable": LOGIN,
+}
+# These errors show that the machine responded, so earlier tests have succeeded.
+MACHINE_RESPONDED = frozenset({"ssh-wrong-host-key", "ssh-host-key-changed", "ssh-refused", "ssh-key-refused"})
+VERSIONS = (
+    ("crm_mon", "--version"),
+    ("cibadmin", "--version"),
+    ("crm_resource", "--version"),
+    ("crm_attribute", "--version"),
+    ("corosync-quorumtool", "-V"),
+    ("virsh", "--version"),
+)
+
+FurtherTest = tuple[str, Callable[[Transport], Awaitable[Message | Finding]]]
+"""A further test, such as that of libvirt: its name, and a function that returns the finding, or the message of a test
+that has passed. Raises TransportError."""
+
+
+async def check_nodes(
+    options: Options, secrets: Secrets, further: Sequence[FurtherTest] = ()
+) -> dict[str, tuple[Finding, ...]]:
+    """Test all nodes at the same time. Raises Refused."""
+    nodes = transports(options, secrets)
+    names = frozenset(transport.node for transport in nodes)
+    try:
+        findings = await asyncio.gather(*(_check_node(transport, names, further) for transport in nodes))
+    finally:
+        for transport in nodes:
+            await transport.close()
+    return {transport.node: results for transport, results in zip(nodes, findings, strict=True)}
+
+
+async def _check_node(
+    transport: Transport, names: frozenset[str], further: Sequence[FurtherTest]
+) -> tuple[Finding, ...]:
+    later_tests = (PROGRAMS, ACCOUNT, NAME, RIGHTS, MEMBERS, QUORUM, *(name for name, _ask in further))
+    login_findings = await _check_login(transport)
+    if any(finding.verdict is Verdict.FAILED for finding in login_findings):
+        return (*login_findings, *_skipped(later_tests))
+    # At the same time, because a user is waiting.
+    tests = _run_test(PROGRAMS, _check_programs(transport)), _check_account(transport), _check_name(transport)
+    further_tests = (_run_test(name, ask(transport)) for name, ask in further)
+    cluster_findings, findings = await asyncio.gather(
+        _check_cluster(transport, names), asyncio.gather(*tests, *further_tests)
+    )
+    return (*login_findings, *findings[: len(tests)], *cluster_findings, *findings[len(tests) :])
+
+
+async def _check_login(transport: Transport) -> list[Finding]:
+    """Test address, host key and login with one connection."""
+    tests = (REACH,) if isinstance(transport, Local) else (REACH, HOST_KEY, LOGIN)
+    try:
+        await transport.run(("true",), DEADLINE_S)
+    except TransportError as error:
+        code = error.message.code
+        failed = tests.index(stop) if (stop := FAILED_TEST.get(code, REACH)) in tests else 0
+        verdict = Verdict.WELL if code in MACHINE_RESPONDED else Verdict.SKIPPED
+        earlier = [Finding(name, verdict) for name in tests[:failed]]
+        return [*earlier, Finding(tests[failed], Verdict.FAILED, error.message), *_skipped(tests[failed + 1 :])]
+    return [Finding(name, Verdict.WELL) for name in tests]
+
+
+async def _run_test(name: str, question: Awaitable[Message | Finding]) -> Finding:
+    try:
+        answer = await question
+        return answer if isinstance(answer, Finding) else Finding(name, Verdict.WELL, answer)
+    except TransportError as error:
+        return Finding(name, Verdict.FAILED, error.message)
+
+
+async def _check_programs(transport: Transport) -> Message:
+    """Test whether the necessary programs are installed, in supported versions."""
+    results = [await transport.run(argv, DEADLINE_S) for argv in VERSIONS]
+    first_lines = [finished.out.strip().splitlines()[:1] for finished in results]
+    versions = [lines[0][:60] if lines else "" for lines in first_lines]
+    return say("check-versions", pacemaker=versions[0], libvirt=versions[-1])
+
+
+async def _check_account(transport: Transport) -> Finding:
+    """Report the account. An account that may change the cluster has the same power as root."""
+    try:
+        user = (await transport.run(("id", "-u", "-n"), DEADLINE_S)).out.strip()
+        groups = (await transport.run(("id", "-G", "-n"), DEADLINE_S)).out.split()
+    except TransportError as error:
+        return Finding(ACCOUNT, Verdict.FAILED, error.message)
+    if user == "root":
+        return Finding(ACCOUNT, Verdict.WARNING, say("account-root", node=transport.node))
+    if "haclient" in groups:
+        return Finding(ACCOUNT, Verdict.WELL, say("account-in-haclient", user=user, node=transport.node))
+    return Finding(ACCOUNT, Verdict.WELL, say("account-plain", user=user, node=transport.node))
+
+
+async def _check_name(transport: Transport) -> Finding:
+    """Test whether the node has the configured name."""
+    try:
+        finished = await transport.run(("crm_node", "-n"), DEADLINE_S)
+    except TransportError as error:
+        return Finding(NAME, Verdict.FAILED, error.message)
+    reported = finished.out.strip()
+    if finished.code or not reported:
+        return Finding(NAME, Verdict.WARNING, say("check-name-not-reported", node=transport.node))
+    if reported != transport.node:
+        return Finding(NAME, Verdict.FAILED, say("check-name-differs", node=transport.node, own=reported[:100]))
+    return Finding(NAME, Verdict.WELL)
+
+
+async def _check_cluster(transport: Transport, names: frozenset[str]) -> list[Finding]:
+    """Test whether the account may read the cluster, which nodes it has, and whether it has quorum."""
+    try:
+        view = await query_node(transport)
+    except TransportError as error:
+        return [Finding(RIGHTS, Verdict.FAILED, error.message), *_skipped((MEMBERS, QUORUM))]
+    return [Finding(RIGHTS, Verdict.WELL), _check_members(view, names), _check_quorum(view)]
+
+
+def _check_members(view: View, names: frozenset[str]) -> Finding:
+    members = {node.name for node in view.monitor.nodes if node.type != "remote"}
+    if unknown := names - members:
+        return Finding(MEMBERS, Verdict.FAILED, say("check-not-members", nodes=", ".join(sorted(unknown))))
+    if missing := members - names:
+        nodes = ", ".join(_node_lines(missing, view))
+        return Finding(MEMBERS, Verdict.WARNING, say("check-nodes-left-out", nodes=nodes))
+    return Finding(MEMBERS, Verdict.WELL)
+
+
+def _node_lines(names: set[str], view: View) -> list[str]:
+    """Return the nodes as lines for the form, with their addresses from corosync.conf if known."""
+    addresses = {node.name: view.addresses.get((0, node.id), "") for node in view.monitor.nodes}
+    return [f"{name} {addresses[name]}".strip() for name in sorted(names)]
+
+
+def _check_quorum(view: View) -> Finding:
+    if view.quorate:
+        return Finding(QUORUM, Verdict.WELL)
+    if view.quorate is None:
+        return Finding(QUORUM, Verdict.WARNING, say("no-coordinator-yet", nodes=view.node))
+    return Finding(QUORUM, Verdict.WARNING, say("check-no-quorum", node=view.node))
+
+
+def _skipped(names: Sequence[str]) -> list[Finding]:
+    return [Finding(name, Verdict.SKIPPED) for name in names]

@@ -1,0 +1,122 @@
+"""The connections to a Pacemaker cluster, its last observation, and the questions that it answers."""
+
+import asyncio
+from collections.abc import Callable, Iterable
+from datetime import UTC, datetime
+
+from clustermgr.backends.pacemaker.acting.executor import Executor
+from clustermgr.backends.pacemaker.forecasting.forecasting import forecast
+from clustermgr.backends.pacemaker.forecasting.harm_checks import HarmChecks
+from clustermgr.backends.pacemaker.observing.notifications import (
+    FOLLOW_LOG,
+    Notifications,
+    ObservationTrigger,
+    reports_change,
+)
+from clustermgr.backends.pacemaker.observing.observer import Observer
+from clustermgr.backends.pacemaker.observing.source_status import SourceStatus
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view
+from clustermgr.backends.pacemaker.state.instances import with_several_owners
+from clustermgr.backends.pacemaker.state.moves import read_moves
+from clustermgr.backends.pacemaker.state.nodes import cluster_time
+from clustermgr.backends.pacemaker.state.snapshot import build_state
+from clusters.contract.backend import Answer, Question, Refused, Stream, Unreachable
+from clusters.contract.ssh.errors import TransportError
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.commands import StartNode
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.state import State
+
+NOTIFYING_NODES = 2  # every node reports every change; the second takes over if the first fails
+
+
+def wall_time() -> datetime:
+    return datetime.now(UTC)
+
+
+class ObservedCluster:
+    """Has one transport for each node. `name` is shown until the cluster reports its own."""
+
+    def __init__(self, transports: Iterable[Transport], name: str, now: Callable[[], datetime]) -> None:
+        self.transports = {transport.node: transport for transport in transports}
+        self.chosen: ChosenView | None = None
+        self.observation_trigger = ObservationTrigger()
+        self.harm_checks = HarmChecks(self.transports, now)
+        self._answers: dict[str, View] = {}
+        self._name = name
+        self._now = now
+        self._executor = Executor(self.transports)
+        self._observer = Observer(self.transports.values())
+        self._notifications = Notifications(self.transports.values(), FOLLOW_LOG, reports_change, NOTIFYING_NODES)
+        self._newest_config = (0, 0)
+        self._source_status = SourceStatus(self.transports)
+        self._state = State()
+        self._is_observed = False
+
+    @property
+    def view(self) -> View | None:
+        """The view of the last observation, trusted or not."""
+        return self.chosen.view if self.chosen else None
+
+    def moves_in_progress(self) -> dict[str, str]:
+        """Return the moves in the cluster's configuration: their roles by operation key."""
+        return {move.key: move.role for move in read_moves(self.chosen.view.cib)} if self.chosen else {}
+
+    async def _read(self) -> tuple[dict[str, View], dict[str, TransportError], ChosenView | None]:
+        """Return the views and errors of the nodes, and the chosen view.
+
+        State and history come from two programs. At the end of a live migration they can disagree, so that a role seems
+        to run on two nodes. That is believed only if a second reading confirms it.
+        """
+        known = with_several_owners(self.chosen.view) if self.chosen else frozenset()
+        for _ in range(2):
+            answers, errors = await self._observer.gather()
+            chosen = choose_view(list(answers.values()), self._newest_config, not errors, self._executor.trusted_node)
+            if chosen is None or with_several_owners(chosen.view) <= known:
+                break
+        return answers, errors, chosen
+
+    def _store(self, chosen: ChosenView, answers: dict[str, View]) -> None:
+        self.chosen, self._answers, self._executor.trusted_node = chosen, answers, chosen.view.node
+        if chosen.trusted:
+            self._newest_config = chosen.view.cib.config_version()
+        self._source_status.record(chosen, answers, self._now(), asyncio.get_running_loop().time())
+        self._state = build_state(chosen, answers, self._name, self._state)
+
+    def _cluster_time(self, view: View) -> datetime:
+        return cluster_time(view.monitor, self._now())
+
+    def why_untrusted(self, command: type | None = None) -> Message:
+        """Return why the last observation cannot be trusted, for that kind of command if there is one, or NOTHING."""
+        if self.chosen is None:
+            return say("not-observed-yet")
+        # Starting a node needs no quorum, and may be what the others wait for.
+        return NOTHING if self.chosen.trusted or command is StartNode else self.chosen.reason
+
+    def _trusted_view(self, command: type | None = None) -> View:
+        if self.chosen is None or self.why_untrusted(command):
+            raise Unreachable(self.why_untrusted(command))
+        return self.chosen.view
+
+    async def ask(self, question: Question) -> Answer:
+        """Answer "forecast" with Pacemaker's scheduler, and "reach" with the nodes that do not respond."""
+        if question.kind == "forecast" and question.command:
+            view, transport = self._trusted_view(), self.transports[self._executor.trusted_node]
+            assert self.chosen is not None
+            commands, at = (question.command, *question.also), self._cluster_time(view)
+            return await forecast(commands, transport, self.chosen, self._answers, self._state, at)
+        if question.kind != "reach":
+            return Answer((say("request-not-supported", kind=question.kind),))
+        answers, errors = await self._observer.gather()
+        if errors:
+            return Answer(tuple(error.message for _, error in sorted(errors.items())))
+        return Answer((say("all-nodes-answer", nodes=", ".join(sorted(answers))),))
+
+    async def open_screen(self, role: str, state: State) -> Stream:
+        """Refuse it: only virtual machines have a screen, and their backend opens it."""
+        raise Refused(say("no-screen"))
+
+    def watch(self, wake: Callable[[], None]) -> None:
+        """Call `wake` after changes of the configuration or the status. Observations at intervals continue."""
+        self.observation_trigger.watch(wake)
+        self._notifications.begin(self.observation_trigger.trigger)

@@ -1,0 +1,80 @@
+"""Forecasts by Pacemaker's scheduler, which runs on a node with a copy of the configuration. Nothing is changed."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from datetime import datetime
+from functools import partial
+
+from clustermgr.backends.pacemaker.forecasting import drafts, scheduler
+from clustermgr.backends.pacemaker.observing.queries import CIB, DEADLINE_S, OK, program_error
+from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
+from clusters.contract.backend import Answer, Refused, Unreachable
+from clusters.contract.ssh.errors import TransportError
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.commands import Command, InjectFault
+from clusters.domain.faults import Fault, FaultType
+from clusters.domain.messages import NOTHING, Message
+from clusters.domain.requests.next_loss import remaining_nodes, worst_next_loss
+from clusters.domain.state import State
+
+MOVE_CHECK_S = 8.0  # short, because commands that need a forecast must still be sent in time
+NO_PLAN = (TimeoutError, TransportError, Refused, drafts.NotPredictable, Unreadable)
+MAX_NODES_TRIED = 8
+NEXT_LOSS_S = 8.0
+"""Limits for the forecast of a further node failure: number of nodes, and seconds of work on a node of the cluster."""
+
+
+async def forecast(
+    commands: Sequence[Command],
+    transport: Transport,
+    chosen: ChosenView,
+    answers: Mapping[str, View],
+    before: State,
+    at: datetime,
+) -> Answer:
+    """Return the effect of the commands together. Raises Unreachable or Refused."""
+    view = chosen.view
+    try:
+        cib = await transport.run(CIB, DEADLINE_S)
+        draft, plan = await plan_commands(cib.out, commands, transport, view, at)
+    except TransportError as error:
+        raise Unreachable(error.message) from error
+    except (drafts.NotPredictable, Unreadable) as error:
+        return Answer((error.message,))
+    after = scheduler.predicted_state(plan, draft, chosen, answers, before)
+
+    async def state_without(node: str) -> State:
+        with_failure = [*commands, InjectFault(Fault(FaultType.POWER, node))]
+        next_draft, next_plan = await plan_commands(cib.out, with_failure, transport, view, at)
+        return scheduler.predicted_state(next_plan, next_draft, chosen, answers, before)
+
+    nodes = [node.id for node in remaining_nodes(after, commands)]
+    next_loss = partial(_next_loss, after, nodes, state_without) if 0 < len(nodes) <= MAX_NODES_TRIED else None
+    findings = tuple(scheduler.findings(plan, draft))
+    return Answer(findings, after, tuple(scheduler.predicted_transitions(plan, view, at)), next_loss=next_loss)
+
+
+async def plan_commands(
+    cib: str, commands: Sequence[Command], transport: Transport, view: View, at: datetime
+) -> tuple[drafts.Draft, scheduler.Plan]:
+    """Return the changed configuration and the scheduler's plan."""
+    draft = await asyncio.to_thread(drafts.draft_commands, cib, commands, view, at)
+    return draft, await run_scheduler(draft, transport, view, scheduler.DEADLINE_S)
+
+
+async def run_scheduler(draft: drafts.Draft, transport: Transport, view: View, within_s: float) -> scheduler.Plan:
+    """Return the plan for a changed configuration. Raises one of NO_PLAN."""
+    finished = await transport.run(drafts.PROGRAM, within_s, draft.text)
+    if finished.code != OK:
+        raise Refused(program_error(view.node, drafts.PROGRAM, finished).message)
+    return await asyncio.to_thread(scheduler.read_plan, finished.out)
+
+
+async def _next_loss(after: State, nodes: Sequence[str], state_without: Callable[[str], Awaitable[State]]) -> Message:
+    """Return the effect of the worst loss of one of these nodes; NOTHING if not all could be predicted."""
+    try:
+        async with asyncio.timeout(NEXT_LOSS_S):
+            return worst_next_loss(after, {node: await state_without(node) for node in nodes})
+    except NO_PLAN:
+        return NOTHING

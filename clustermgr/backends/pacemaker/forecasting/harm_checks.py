@@ -1,0 +1,199 @@
+"""Holds back steps that would stop a virtual machine without saying so (see `clusters.domain.requests.harm_gate`).
+
+Pacemaker's scheduler says which machines and which storage a change stops. The hypervisors say which machines really
+run, and which of them need that storage: Pacemaker does not know machines outside the cluster, nor those that it is
+probing.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Collection, Container, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import datetime
+
+from clustermgr.backends.pacemaker.forecasting import drafts, move_checks, side_effects
+from clustermgr.backends.pacemaker.forecasting.forecasting import MOVE_CHECK_S, NO_PLAN, plan_commands, run_scheduler
+from clustermgr.backends.pacemaker.forecasting.scheduler import Plan
+from clustermgr.backends.pacemaker.forecasting.side_effects import DRAINS, STOPS, SideEffects
+from clustermgr.backends.pacemaker.hypervisor import Hypervisor, NoHypervisor
+from clustermgr.backends.pacemaker.observing.queries import CIB
+from clustermgr.backends.pacemaker.parsing.node_views import View, node_name
+from clustermgr.backends.pacemaker.state.mounts import folders_of
+from clustermgr.backends.pacemaker.state.moves import Move
+from clustermgr.backends.pacemaker.state.staying_roles import resources_to_stop, roles_on, staying_roles
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.commands import Command, PauseNode, ResumeNode
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.requests import harm_gate
+from clusters.domain.requests.harm_gate import Proof
+
+Question = Callable[[Transport], Awaitable[frozenset[str] | None]]
+
+
+class HarmChecks:
+    """Each method returns why a step must not be taken, or NOTHING. `now` is wall time."""
+
+    def __init__(self, transports: Mapping[str, Transport], now: Callable[[], datetime]) -> None:
+        self.hypervisor: Hypervisor = NoHypervisor()
+        self._transports, self._now = transports, now
+
+    async def against_command(self, command: Command, view: View, at: datetime, may_restart: bool = True) -> Message:
+        """Check a command. The dialog of a drain lists the machines that restart, unless `may_restart` is False. That
+        of a stop lists all that stops with it."""
+        draining = PauseNode(command.node) if isinstance(command, DRAINS) else None
+        leaving = roles_on(draining.node, view) if draining else []
+        if draining and not leaving:
+            return NOTHING
+        transport = self._transports[view.node]
+        try:
+            async with asyncio.timeout(MOVE_CHECK_S):
+                cib = (await transport.run(CIB, MOVE_CHECK_S)).out
+                _, plan = await plan_commands(cib, [draining or command], transport, view, at)
+                if reason := move_checks.against_draining(leaving, plan, view):
+                    return reason
+                effects = await self._new_effects(plan, cib, view, at)
+        except NO_PLAN:
+            if draining:
+                return move_checks.against_draining_without_plan(leaving, view)
+            worst = side_effects.without_plan(command, view)
+            machines = await self._running(worst.off)
+            return say("may-stop-machines", machines=machines) if machines else await self._against(worst)
+        if isinstance(command, STOPS):
+            effects = replace(effects, off={}, restarted={})
+        return await self._against(replace(effects, restarted={}) if draining and may_restart else effects)
+
+    async def against_moves(
+        self, planned: Sequence[Move], ended: Container[str], view: View, at: datetime
+    ) -> dict[str, Message]:
+        """Return the moves that Pacemaker would not carry out, or only by stopping other machines, by operation key.
+
+        All are checked together. If some are refused, the others are checked again, because they may depend on them.
+        """
+        refused: dict[str, Message] = {}
+        transport = self._transports[view.node]
+        try:
+            async with asyncio.timeout(MOVE_CHECK_S):
+                cib = (await transport.run(CIB, MOVE_CHECK_S)).out if planned else ""
+                while remaining := [move for move in planned if move.key not in refused]:
+                    draft = await asyncio.to_thread(drafts.draft_moves, cib, remaining, ended, view, at)
+                    plan = await run_scheduler(draft, transport, view, MOVE_CHECK_S)
+                    if refusals := move_checks.refusals(remaining, plan, view):
+                        refused |= refusals
+                        continue
+                    effects = await self._new_effects(plan, cib, view, at, {move.role for move in remaining})
+                    break
+                else:
+                    return refused
+        except NO_PLAN:
+            return move_checks.refusals_without_plan(planned) | refused
+        reason = await self._against(effects)
+        return refused | {move.key: reason for move in remaining if reason}
+
+    async def against_failbacks(
+        self, command: ResumeNode, planned: Sequence[Move], ended: Container[str], view: View, at: datetime
+    ) -> dict[str, Message]:
+        """Return why roles must not return to the node that is being resumed, by role.
+
+        Moves that do harm together are halved until the harmful ones are found. The others were checked together.
+        """
+        accepted: list[Move] = []
+        refused: dict[str, Message] = {}
+        groups, has_plan = [planned] if planned else [], False
+        with suppress(*NO_PLAN):
+            async with asyncio.timeout(MOVE_CHECK_S):
+                cib = (await self._transports[view.node].run(CIB, MOVE_CHECK_S)).out if planned else ""
+                while groups:
+                    group = groups.pop()
+                    moves = [*group, *accepted]
+                    draft = await asyncio.to_thread(drafts.draft_moves, cib, moves, ended, view, at, [command])
+                    plan = await run_scheduler(draft, self._transports[view.node], view, MOVE_CHECK_S)
+                    has_plan = True
+                    if not (reason := await self._against_returning(moves, plan, cib, view, at)):
+                        accepted += group
+                    elif half := len(group) // 2:
+                        groups += [group[half:], group[:half]]
+                    else:
+                        refused[group[0].role] = reason
+        if not has_plan and not side_effects.can_displace(view):
+            return {}
+        return {
+            move.role: refused.get(move.role, say("failback-not-checked")) for move in planned if move not in accepted
+        }
+
+    async def _against_returning(
+        self, moves: Sequence[Move], plan: Plan, cib: str, view: View, at: datetime
+    ) -> Message:
+        # The reasons are those after the resume, so the pause is not among them.
+        bans = tuple(ban for ban in view.cib.node_bans if ban.node != moves[0].node)
+        resumed = replace(view, monitor=replace(view.monitor, nodes=plan.nodes), cib=replace(view.cib, node_bans=bans))
+        if refusals := move_checks.refusals(moves, plan, resumed):
+            return next(iter(refusals.values()))
+        return await self._against(await self._new_effects(plan, cib, view, at, {move.role for move in moves}))
+
+    async def against_emptied_node(self, node: str, view: View) -> Message:
+        """Check the last step of a drain: standby, or the stop of the Cluster service of a node (by id)."""
+        name, staying = node_name(node, view), staying_roles(node, view)
+        folders = folders_of(resources_to_stop(node, view), view.cib)
+
+        async def harmed(transport: Transport) -> frozenset[str] | None:
+            running = await self.hypervisor.running(transport)
+            if not running:
+                return running
+            roles = running.intersection(view.monitor.by_id) - staying
+            others = await self.hypervisor.using(transport, folders, roles) if folders else frozenset[str]()
+            return None if others is None else roles | others
+
+        return harm_gate.against_stopping(name, await self._proof(name, harmed), self._now()) or NOTHING
+
+    async def against_restart(self, node: str, view: View) -> Message:
+        """Check a step that may restart a node (by id), and so stops all that runs there."""
+        name = node_name(node, view)
+        return (
+            harm_gate.against_stopping(name, await self._proof(name, self.hypervisor.running), self._now()) or NOTHING
+        )
+
+    async def _new_effects(
+        self, plan: Plan, cib: str, view: View, at: datetime, moved: Collection[str] = ()
+    ) -> SideEffects:
+        """Return the effects of a plan that Pacemaker has not planned anyway. `moved` roles may restart."""
+        effects = side_effects.of_plan(plan, view)
+        effects = replace(effects, restarted={role: on for role, on in effects.restarted.items() if role not in moved})
+        if not effects:
+            return effects
+        _, unchanged = await plan_commands(cib, [], self._transports[view.node], view, at)
+        return effects.without(side_effects.of_plan(unchanged, view))
+
+    async def _against(self, effects: SideEffects) -> Message:
+        """Return which running machines these effects would harm."""
+        if machines := await self._running(effects.off):
+            return say("would-stop-machines", machines=machines)
+        if machines := await self._running(effects.restarted):
+            return say("would-restart-machines", machines=machines)
+        questions = {node: self._using(folders, effects.leaving) for node, folders in effects.unmounted.items()}
+        proofs = await asyncio.gather(*(self._proof(node, question) for node, question in questions.items()))
+        closed = harm_gate.check(questions, proofs, self._now())
+        if closed and closed.machines:
+            return say("would-remove-storage", machines=", ".join(closed.machines))
+        return say("no-proof-of-unused-storage", nodes=", ".join(closed.unanswered)) if closed else NOTHING
+
+    async def _running(self, machines: Mapping[str, str]) -> str:
+        """Return the names of those of the machines that run, or whose node (the value) does not answer."""
+
+        async def among_them(transport: Transport) -> frozenset[str] | None:
+            running = await self.hypervisor.running(transport)
+            return None if running is None else running.intersection(machines)
+
+        nodes = {*machines.values()}
+        proofs = await asyncio.gather(*(self._proof(node, among_them) for node in nodes))
+        closed = harm_gate.check(nodes, proofs, self._now())
+        if closed is None:
+            return ""
+        uncertain = (role for role, node in machines.items() if node in closed.unanswered)
+        return ", ".join(sorted({*closed.machines, *uncertain}))
+
+    def _using(self, folders: Collection[str], ignored: Collection[str]) -> Question:
+        return lambda transport: self.hypervisor.using(transport, folders, ignored)
+
+    async def _proof(self, node: str, question: Question) -> Proof:
+        asked_at, transport = self._now(), self._transports.get(node)
+        return Proof(node, await question(transport) if transport else None, asked_at)

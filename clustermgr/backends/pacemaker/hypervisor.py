@@ -1,0 +1,26 @@
+"""What the backend asks the hypervisor of a node before a step that could stop a virtual machine."""
+
+from collections.abc import Collection
+from typing import Protocol
+
+from clusters.contract.ssh.transport import Transport
+
+
+class Hypervisor(Protocol):
+    """Machines of the cluster are named by the id of their role. None means that the answer is missing."""
+
+    async def running(self, node: Transport) -> frozenset[str] | None:
+        """Return the machines that run on the node now."""
+
+    async def using(self, node: Transport, folders: Collection[str], ignored: Collection[str]) -> frozenset[str] | None:
+        """Return those that have a file in one of the folders, or may have one. `ignored` ones are not examined."""
+
+
+class NoHypervisor:
+    """For a cluster that is managed without its virtual machines."""
+
+    async def running(self, node: Transport) -> frozenset[str] | None:
+        return frozenset()
+
+    async def using(self, node: Transport, folders: Collection[str], ignored: Collection[str]) -> frozenset[str] | None:
+        return frozenset()

@@ -1,0 +1,1 @@
+"""Carries out the commands for virtual machines. `actions` and `job_table` list them."""

@@ -1,0 +1,108 @@
+"""Carries out the commands for virtual machines of a Pacemaker cluster.
+
+Pacemaker itself moves and stops the machines. If libvirt did, Pacemaker would start them a second time.
+"""
+
+from collections.abc import Mapping
+from functools import partial
+
+from clustermgr.backends.pacemaker.forecasting.drafts import Forget, MoveLive
+from clustermgr.backends.pacemaker.libvirt import offline
+from clustermgr.backends.pacemaker.libvirt.acting import membership
+from clustermgr.backends.pacemaker.libvirt.acting.shutdowns import is_going_off
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import require
+from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.moves import MoveKind
+from clusters.contract.backend import Refused
+from clusters.domain.commands import Command, MoveRole, StopRole
+from clusters.domain.keys import Key
+from clusters.domain.messages import Message, say
+from clusters.domain.operations import Phase, Task
+from vms.domain import commands
+from vms.domain.items import OfflineAction
+
+STOPS: Mapping[type, tuple[OfflineAction, ...]] = {
+    commands.SaveMachine: (OfflineAction.SAVE,),
+    commands.ShutDownMachine: (OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED),
+    commands.TurnOffMachine: (OfflineAction.TURN_OFF,),
+}
+"""What each command does to the guest. `forced` in the command selects the second action."""
+
+
+def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
+    """Return why the command is not possible for that machine, or NOTHING."""
+    definition = offline.definition_of(role, cluster.view) if cluster.view else None
+    if command is commands.LiveMigrate:
+        return cluster.against_moving(role)
+    if command is commands.QuickMigrate:
+        return cluster.against_moving(role, live=False) or offline.against(definition, OfflineAction.SAVE)
+    if command is commands.TurnOffMachine and cluster.view and is_going_off(role, cluster.view):
+        return cluster.why_untrusted()
+    if command in STOPS:
+        return cluster.refusal(StopRole, Key("role", role)) or offline.against(definition, *STOPS[command])
+    if command is commands.CancelMigration:
+        return cluster.against_cancelling(role)
+    if command is commands.AddMachine:
+        return cluster.why_untrusted()
+    if command is commands.RemoveMachine:
+        return cluster.why_untrusted() or membership.against_removing(role, cluster)
+    if command is commands.RefreshConfiguration:
+        return cluster.why_untrusted() or membership.against_refreshing(role, cluster)
+    if command is commands.SetOfflineAction:
+        return cluster.refusal(StopRole, Key("role", role)) or offline.against(definition)
+    return say("not-with-pacemaker", command=getattr(command, "name", ""))
+
+
+async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
+    """Carry out a command. Raises Refused or Unreachable."""
+    role = command.subject.id
+    if isinstance(command, commands.LiveMigrate):  # also adopts a migration that is in progress
+        await cluster.move_role(key, role, command.target, MoveKind.LIVE)
+        return
+    if isinstance(command, commands.CancelMigration):
+        await cluster.cancel_move(key, role)
+        return
+    if isinstance(command, commands.AddMachine):
+        await membership.add(key, command, cluster)
+        return
+    if isinstance(command, commands.RemoveMachine):
+        await membership.remove(key, command, cluster)
+        return
+    definition = offline.definition_of(role, cluster.view) if cluster.view else None
+    if isinstance(command, commands.QuickMigrate):
+        require(offline.against(definition, OfflineAction.SAVE))
+        stopping = offline.stop_attributes(definition, OfflineAction.SAVE)
+        await cluster.move_role(key, role, command.target, MoveKind.QUICK, stopping)
+    elif type(command) in STOPS:
+        action = _action(command)
+        require(offline.against(definition, action))
+        await cluster.stop_role(key, role, offline.stop_attributes(definition, action))
+    elif isinstance(command, commands.SetOfflineAction):
+        require(refusal(commands.SetOfflineAction, role, cluster))
+        assert definition is not None
+        begin = (offline.set_action(definition, command.action),)
+        await cluster.start_operation(key, begin, partial(_is_set, role, command.action))
+    else:
+        raise Refused(say("not-with-pacemaker", command=command.name))
+
+
+def as_cluster_command(command: Command) -> Command:
+    """Return the command in the form that Pacemaker's scheduler can forecast."""
+    if isinstance(command, commands.LiveMigrate):
+        return MoveLive(command.role, command.target)
+    if isinstance(command, commands.QuickMigrate):
+        return MoveRole(command.role, command.target)
+    if isinstance(command, commands.RemoveMachine):
+        return Forget(command.role)
+    return StopRole(command.subject.id) if type(command) in STOPS else command
+
+
+def _action(command: Command) -> OfflineAction:
+    choices = STOPS[type(command)]
+    return choices[-1] if getattr(command, "forced", False) else choices[0]
+
+
+def _is_set(role: str, action: OfflineAction, view: View) -> Task:
+    reached = offline.offline_action(offline.definition_of(role, view)) is action
+    return Task(Phase.SUCCEEDED, progress=1.0) if reached else Task(Phase.RUNNING)

@@ -1,0 +1,295 @@
+"""Creates, applies and deletes checkpoints: snapshots inside the disk images, which are on shared storage.
+
+libvirt does not migrate a machine of which it knows snapshots. It is therefore made to forget them each time. What it
+needs to return to one is in a file beside the definition, and the list of checkpoints is in the definition. So they
+stay with the machine on every node.
+"""
+
+import hashlib
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import UTC, datetime
+from functools import partial
+from xml.etree.ElementTree import Element, tostring
+
+from clustermgr.backends.pacemaker.libvirt import hosts
+from clustermgr.backends.pacemaker.libvirt.acting import actions
+from clustermgr.backends.pacemaker.libvirt.acting.all_definitions import Described
+from clustermgr.backends.pacemaker.libvirt.acting.definition_files import (
+    parsed,
+    read_definition,
+    read_disks,
+    require_paths,
+    write_definition,
+)
+from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result, delete_unneeded, proven_users
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
+from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause
+from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists, text_of
+from clustermgr.backends.pacemaker.libvirt.disk_formats import info_command
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_image
+from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
+from clustermgr.backends.pacemaker.libvirt.xml.hardware import DiskFile, Hardware, read_hardware, source_path
+from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.commands import StartRole
+from clusters.domain.messages import NOTHING, Message, say
+from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
+from vms.domain.hardware import Checkpoint, Firmware
+from vms.domain.items import Power
+
+MEMORY_S = 3600.0  # for writing or reading the memory of a large machine
+
+
+async def create(command: CreateCheckpoint, cluster: ManagedCluster, job: Job) -> Message:
+    """Store the present state. Of a running machine, libvirt always stores the memory, too."""
+    await _create(command.role, command.label, job.key, cluster, job)
+    return NOTHING
+
+
+async def apply(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -> Message:
+    """Return to a checkpoint: a running machine if the checkpoint has memory, otherwise a machine that is off."""
+    mark = _identity(job.key)
+    machine = cluster.machine(command.role)
+    if read_hardware(await read_definition(machine, cluster)).applied == mark:
+        return NOTHING  # the guest may have continued since
+    checkpoint = _find(machine, command.checkpoint)
+    require_own_disks = partial(_require_own_disks, machine, checkpoint, cluster)
+    await require_own_disks()
+    if command.keep_as:
+        await _create(command.role, command.keep_as, f"{job.key}-kept", cluster, job)
+    job.report(say("applying-checkpoint", checkpoint=checkpoint.name))
+    must_start = checkpoint.has_memory and machine.host is None  # the memory can only be read by a running machine
+    must_stop = not checkpoint.has_memory and machine.host is not None
+    if must_start:
+        await job.in_cluster("start", partial(cluster.pacemaker.submit, command=StartRole(command.role)))
+    if must_stop:
+        turn_off = TurnOffMachine(command.role)
+        await job.in_cluster("off", partial(actions.submit, command=turn_off, cluster=cluster.pacemaker))
+    if command.keep_as or must_start or must_stop:  # these steps can take long, and the answers must be fresh
+        await require_own_disks()
+    if checkpoint.has_memory:
+        top = await _revert(command, cluster, job)
+    else:
+        top = await read_definition(machine, cluster)
+        await _change_images(await read_disks(top, cluster), "-a", checkpoint.id, cluster)
+    edits.set_own(top, "applied-by", [mark])
+    edits.set_checkpoints(top, read_hardware(top).checkpoints, checkpoint.id)
+    await write_definition(machine, top, cluster)
+    return NOTHING
+
+
+async def delete(command: DeleteCheckpoint, cluster: ManagedCluster, job: Job) -> Message:
+    """Delete a checkpoint, and later ones if requested. Others then continue its parent."""
+    machine = cluster.machine(command.role)
+    top = await read_definition(machine, cluster)
+    hardware = await read_disks(top, cluster)
+    deleted = next((checkpoint for checkpoint in hardware.checkpoints if checkpoint.id == command.checkpoint), None)
+    if deleted is None:
+        return NOTHING  # a repeated command
+    gone = {deleted.id, *(_later(deleted.id, hardware.checkpoints) if command.with_later else ())}
+    job.report(say("deleting-checkpoint", checkpoint=deleted.name))
+    for identity in gone:
+        await _delete_snapshot(machine, hardware, identity, cluster)
+    kept = await delete_unneeded([description_file(machine, identity) for identity in gone], cluster)
+    left = [replace(checkpoint, parent=deleted.parent) if checkpoint.parent in gone else checkpoint
+            for checkpoint in hardware.checkpoints if checkpoint.id not in gone]  # fmt: skip
+    edits.set_checkpoints(top, left, deleted.parent if hardware.checkpoint in gone else hardware.checkpoint)
+    await write_definition(machine, top, cluster)
+    return as_result(kept.messages())
+
+
+async def rename(command: RenameCheckpoint, cluster: ManagedCluster, job: Job) -> Message:
+    machine = cluster.machine(command.role)
+    _find(machine, command.checkpoint)
+    top = await read_definition(machine, cluster)
+    hardware = read_hardware(top)
+    renamed = [
+        replace(checkpoint, name=command.label) if checkpoint.id == command.checkpoint else checkpoint
+        for checkpoint in hardware.checkpoints
+    ]
+    edits.set_checkpoints(top, renamed, hardware.checkpoint)
+    await write_definition(machine, top, cluster)
+    return NOTHING
+
+
+async def _create(role: str, label: str, key: str, cluster: ManagedCluster, job: Job) -> None:
+    machine, identity = cluster.machine(role), _identity(key)
+    top = await read_definition(machine, cluster)
+    hardware = await read_disks(top, cluster)
+    if any(checkpoint.id == identity for checkpoint in hardware.checkpoints):
+        return
+    if machine.vm.power is Power.SAVED:
+        raise Refused(say("checkpoint-of-saved-memory"))
+    if raw := next((disk for disk in hardware.disks if disk.format != "qcow2"), None):
+        raise Refused(say("checkpoint-needs-qcow2", file=raw.label))
+    require_paths(hardware.disks)
+    if machine.host and hardware.firmware is Firmware.UEFI:
+        raise Refused(say("checkpoint-of-running-uefi"))
+    at = datetime.now(UTC)
+    name = label or f"{machine.vm.name} - {at:%Y-%m-%d %H:%M:%S}"
+    job.report(say("creating-checkpoint", checkpoint=name))
+    if machine.host:
+        await _snapshot_running(machine, machine.host, identity, cluster)
+    else:
+        await _change_images(hardware, "-c", identity, cluster)
+    created = Checkpoint(identity, name, hardware.checkpoint, at, has_memory=machine.host is not None)
+    edits.set_checkpoints(top, (*hardware.checkpoints, created), identity)
+    await write_definition(machine, top, cluster)
+
+
+async def _require_own_disks(machine: Machine, checkpoint: Checkpoint, cluster: ManagedCluster) -> None:
+    """Raise Refused if another machine may have one of the disks, or a disk that is based on one: it would go back
+    too. A checkpoint with memory also brings back the disks that were detached since."""
+    top = await read_definition(machine, cluster)
+    hardware = await read_disks(top, cluster)
+    disks = _with_snapshots(hardware)
+    if checkpoint.has_memory and (text := await text_of(file := description_file(machine, checkpoint.id), cluster)):
+        for domain in _description(text, file, hardware).iterfind("domain"):
+            require_paths(former := _with_snapshots(await read_disks(domain, cluster)))
+            disks += former
+
+    def is_own(other: Described) -> bool:
+        is_namesake = len({_uuid(top), _uuid(other.top)} - {""}) > 1
+        return other.file == machine.config or (other.name == machine.name and not other.role and not is_namesake)
+
+    files = [*dict.fromkeys(disk.path for disk in disks if disk.path)]
+    for file, users in (await proven_users(files, cluster, is_own)).items():
+        raise Refused(say("checkpoint-of-needed-disk", file=file, machines=users))
+
+
+def _uuid(top: Element) -> str:
+    return top.findtext("uuid", "").strip().lower().replace("-", "")
+
+
+async def _snapshot_running(machine: Machine, host: Transport, identity: str, cluster: ManagedCluster) -> None:
+    """Let libvirt create the snapshot, keep its description, and make libvirt forget it."""
+    names = (await hosts.output_of(host, (*hosts.VIRSH_READ, "snapshot-list", "--name", machine.name))).split()
+    if identity not in names:
+        if await exists(description_file(machine, identity), cluster):
+            return
+        create = (*hosts.VIRSH, "snapshot-create-as", "--domain", machine.name, "--name", identity)
+        await hosts.output_of(host, create, deadline_s=MEMORY_S)
+    described = (*hosts.VIRSH, "snapshot-dumpxml", "--security-info", machine.name, identity)
+    description = await hosts.output_of(host, described)
+    await hosts.write_file(cluster.host(machine.config), description_file(machine, identity), description)
+    await _forget(machine, host, identity)
+
+
+async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -> Element:
+    """Return the running machine to a checkpoint, and return its new definition.
+
+    libvirt stops QEMU for this and starts it again. Pacemaker must not take that for a failure.
+    """
+    machine = cluster.machine(command.role)
+    host = machine.running_host()
+    top = await read_definition(machine, cluster)
+    async with MonitoringPause(command.role, cluster, job):
+        await _redefine(machine, host, command.checkpoint, await read_disks(top, cluster), cluster)
+        revert = (*hosts.VIRSH, "snapshot-revert", machine.name, command.checkpoint, "--running", "--force")
+        try:
+            await hosts.output_of(host, revert, deadline_s=MEMORY_S)
+        finally:
+            await _forget(machine, host, command.checkpoint)
+    present = (*hosts.VIRSH, "dumpxml", "--inactive", "--security-info", "--domain", machine.name)
+    # The settings are those of the checkpoint, but the list of checkpoints is the present one.
+    reverted = parsed(await hosts.output_of(host, present), machine.name)
+    edits.copy_own(top, reverted)
+    return reverted
+
+
+async def _delete_snapshot(machine: Machine, hardware: Hardware, identity: str, cluster: ManagedCluster) -> None:
+    """Delete a snapshot from the disk images. One that is already gone is no error."""
+    if machine.host is None:
+        await _change_images(hardware, "-d", identity, cluster)
+        return
+    image_host = _image_host(hardware, cluster)
+    if not any([await _is_in_image(disk.path, identity, image_host) for disk in _with_snapshots(hardware)]):
+        return
+    await _redefine(machine, machine.host, identity, hardware, cluster)
+    await hosts.output_of(machine.host, (*hosts.VIRSH, "snapshot-delete", machine.name, identity), deadline_s=MEMORY_S)
+
+
+async def _redefine(
+    machine: Machine, host: Transport, identity: str, hardware: Hardware, cluster: ManagedCluster
+) -> None:
+    """Describe a snapshot to libvirt, with the present places of the disks."""
+    file = description_file(machine, identity)
+    text = await text_of(file, cluster)
+    if not text:  # created while the machine was off
+        text = f"<domainsnapshot><name>{identity}</name><state>shutoff</state><creationTime>0</creationTime>"
+        present = (*hosts.VIRSH, "dumpxml", "--security-info", "--domain", machine.name)
+        text += f"{await hosts.output_of(host, present)}</domainsnapshot>"
+    argv = (*hosts.VIRSH, "snapshot-create", machine.name, "/dev/stdin", "--redefine")
+    await hosts.output_of(host, argv, tostring(_description(text, file, hardware), encoding="unicode"))
+
+
+def _description(text: str, file: str, hardware: Hardware) -> Element:
+    """Return the description of a snapshot with the present places of the disks. Raises Refused."""
+    try:
+        top = parse_xml(text, "domainsnapshot")
+    except Unreadable as unreadable:
+        raise Refused(say("no-domain-there", file=file, reason=unreadable)) from unreadable
+    for parent in top.findall("parent"):  # libvirt does not know it
+        top.remove(parent)
+    places = {disk.target: disk.path for disk in hardware.disks if disk.is_file and not disk.pool}
+    for domain in (*top.findall("domain"), *top.findall("inactiveDomain")):
+        for target, path in places.items():
+            disk = edits.find_disk(domain, target)
+            if disk is not None and source_path(disk) != path:
+                edits.set_file(disk, path)
+    return top
+
+
+async def _forget(machine: Machine, host: Transport, identity: str) -> None:
+    """Make libvirt forget a snapshot, which stays in the disk images."""
+    await hosts.output_of(host, (*hosts.VIRSH, "snapshot-delete", machine.name, identity, "--metadata"))
+
+
+async def _change_images(hardware: Hardware, option: str, identity: str, cluster: ManagedCluster) -> None:
+    """Create (-c), apply (-a) or delete (-d) a snapshot in the disk images of a machine that is off."""
+    host = _image_host(hardware, cluster)
+    for disk in _with_snapshots(hardware):
+        if await _is_in_image(disk.path, identity, host) is not (option == "-c"):
+            await hosts.output_of(host, ("qemu-img", "snapshot", option, identity, disk.path), deadline_s=MEMORY_S)
+
+
+def _with_snapshots(hardware: Hardware) -> list[DiskFile]:
+    """Return the disks that can have snapshots. Others may have been added after the checkpoint."""
+    return [disk for disk in hardware.disks if disk.format == "qcow2"]
+
+
+async def _is_in_image(path: str, identity: str, host: Transport) -> bool:
+    image = read_image(await hosts.output_of(host, info_command(path, "qcow2")))
+    return image is not None and identity in image.snapshots
+
+
+def _image_host(hardware: Hardware, cluster: ManagedCluster) -> Transport:
+    """Return a node on which all volumes with disks of the machine are mounted. Raises Refused or Unreachable."""
+    require_paths(_with_snapshots(hardware))
+    return cluster.host(*(disk.path for disk in hardware.disks))
+
+
+def _find(machine: Machine, identity: str) -> Checkpoint:
+    for checkpoint in machine.vm.checkpoints:
+        if checkpoint.id == identity:
+            return checkpoint
+    raise Refused(say("no-such-checkpoint", checkpoint=identity))
+
+
+def _later(identity: str, checkpoints: Collection[Checkpoint]) -> set[str]:
+    """Return the checkpoints that continue this one, directly or not."""
+    children = {checkpoint.id for checkpoint in checkpoints if checkpoint.parent == identity}
+    return children.union(*(_later(child, checkpoints) for child in children))
+
+
+def _identity(key: str) -> str:
+    """Return the id of the checkpoint that an operation creates."""
+    return f"checkpoint-{hashlib.sha256(key.encode()).hexdigest()[:12]}"
+
+
+def description_file(machine: Machine, identity: str) -> str:
+    """Return the file with libvirt's description of a checkpoint."""
+    return f"{machine.folder}/{machine.name}.{identity}"

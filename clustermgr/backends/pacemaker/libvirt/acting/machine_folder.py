@@ -1,0 +1,83 @@
+"""The folder of a new machine on a shared volume, and which files in it the console has created.
+
+A file in the folder marks it as incomplete until the machine is a role. Only marked folders are continued or discarded.
+"""
+
+import json
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from clustermgr.backends.pacemaker.libvirt import hosts
+from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import Kept, as_result, delete_unneeded
+from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists, text_of
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import INCOMPLETE_MARK
+from clustermgr.backends.pacemaker.libvirt.xml.hardware import SEED_FILE
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.messages import say
+
+COPY_ENDINGS = ("", ".part", ".lock", ".log", ".cancel")
+WRITE_ENDINGS = ("", ".console-new")
+
+
+@dataclass(frozen=True, slots=True)
+class MachineFolder:
+    """The paths of a machine's files."""
+
+    path: str
+    machine: str
+
+    @property
+    def mark(self) -> str:
+        return f"{self.path}/{INCOMPLETE_MARK}"
+
+    @property
+    def definition(self) -> str:
+        return f"{self.path}/{self.machine}.xml"
+
+    @property
+    def disk(self) -> str:
+        return f"{self.path}/{self.machine}.qcow2"
+
+    @property
+    def seed(self) -> str:
+        return f"{self.path}/{SEED_FILE}"
+
+    def created_files(self) -> Iterable[str]:
+        """Return all files that the creation of a machine may leave. The mark comes last."""
+        yield from (f"{self.disk}{ending}" for ending in COPY_ENDINGS)
+        yield f"{self.path}/{self.machine}.nvram"
+        yield from (f"{path}{ending}" for path in (self.seed, self.definition, self.mark) for ending in WRITE_ENDINGS)
+
+
+async def open_folder(host: Transport, folder: MachineFolder, disk: object, cluster: ManagedCluster) -> bool:
+    """Create the folder, or continue with it. Return False if the machine is complete, or the folder is not ours.
+
+    `disk` describes the disk to create. If an earlier attempt created another one, its files are deleted. Raises
+    Refused if they must stay.
+    """
+    wanted = json.dumps(disk)
+    created = await hosts.run(host, ("mkdir", "--", folder.path))
+    if created.code == 0 or not (await hosts.output_of(host, ("ls", "-A", "--", folder.path))).strip():
+        await hosts.write_file(host, folder.mark, wanted)
+        return True
+    marked = await text_of(folder.mark, cluster)
+    if marked is None:
+        return False
+    if marked != wanted:
+        require(as_result((await discard(folder, cluster)).messages()))
+        return await open_folder(host, folder, disk, cluster)
+    return True
+
+
+async def discard(folder: MachineFolder, cluster: ManagedCluster) -> Kept:
+    """Delete the files of an incomplete machine, and the folder if it is then empty. Return the files that stay.
+
+    Raises Refused if the folder is not marked as incomplete.
+    """
+    if not await exists(folder.mark, cluster):
+        raise Refused(say("nothing-to-discard", machine=folder.machine))
+    kept = await delete_unneeded(folder.created_files(), cluster)
+    await hosts.run(cluster.host(folder.path), ("rmdir", "--", folder.path))
+    return kept

@@ -1,0 +1,45 @@
+"""Refuses commands that would harm machines which run on a node, but not in the cluster. Pure.
+
+Pacemaker cannot move them. If their node were paused, or its Cluster service stopped, it would unmount the shared
+volumes, and the machines would end.
+"""
+
+from collections.abc import Iterator, Mapping
+
+from clustermgr.backends.pacemaker.libvirt.misplaced_machines import USING_DISKS, MisplacedMachine
+from clusters.domain.commands import BringOnline, PauseNode, StartRole, StopNode
+from clusters.domain.items import Node, Role
+from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.state import State
+from vms.domain.items import UnclusteredMachine, VirtualMachine
+
+STARTS = (StartRole, BringOnline)
+UNMOUNTING = (PauseNode, StopNode)
+
+
+def against_command(command: type, key: Key, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
+    """Return which machines prevent the command, or NOTHING. `misplaced` are machines of roles, by role."""
+    if command in STARTS and key.id in misplaced:
+        return misplaced[key.id].information
+    return _against_unmounting(key.id, state, misplaced) if command in UNMOUNTING else NOTHING
+
+
+def _against_unmounting(node: str, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
+    found = state.find(Node, node)
+    names = sorted({machine.name for machine in _outside(node, state, misplaced) if _uses_volumes(machine)})
+    return say("volumes-in-use", node=found.name, machines=", ".join(names)) if found and names else NOTHING
+
+
+def _outside(node: str, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Iterator[VirtualMachine]:
+    for outside in state.all(UnclusteredMachine):
+        if outside.machine.owner == node and outside.machine.power in USING_DISKS:
+            yield outside.machine
+    for identity, place in misplaced.items():
+        role, machine = state.find(Role, identity), state.find(VirtualMachine, identity)
+        if role and machine and role.owner != node and node in place.hosts:
+            yield machine
+
+
+def _uses_volumes(machine: VirtualMachine) -> bool:
+    return not machine.is_hardware_known or any(disk.volume for disk in machine.disks)

@@ -1,0 +1,65 @@
+"""Pauses, resumes and resets running machines, and deletes saved memory.
+
+Pacemaker's agents accept a paused machine as running.
+"""
+
+from collections.abc import Mapping
+from typing import Any
+
+from clustermgr.backends.pacemaker.libvirt import hosts
+from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import proven_users
+from clustermgr.backends.pacemaker.libvirt.acting.shared_files import delete_files, exists
+from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster
+from clustermgr.backends.pacemaker.observing.queries import program_error
+from clusters.contract.backend import Refused
+from clusters.domain.commands import Command
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.operations import Phase, Task
+from vms.domain.commands import DeleteSavedState, PauseMachine, ResetMachine, ResumeMachine
+from vms.domain.items import Power, VirtualMachine
+
+PROGRAMS: Mapping[type, tuple[str, tuple[Power, ...]]] = {
+    PauseMachine: ("suspend", (Power.PAUSED,)),
+    ResumeMachine: ("resume", (Power.RUNNING,)),
+    ResetMachine: ("reset", ()),
+}
+"""The command of `virsh`, and the states in which a repeated command has nothing left to do."""
+COMMANDS = (*PROGRAMS, DeleteSavedState)
+
+
+def refusal(command: type, role: str, cluster: ManagedCluster) -> Message:
+    """Return why the command is not possible for that machine, or NOTHING."""
+    is_unknown = cluster.state().find(VirtualMachine, role) is None
+    return cluster.pacemaker.why_untrusted() or (say("role-unknown", role=role) if is_unknown else NOTHING)
+
+
+async def submit(key: str, command: Command, cluster: ManagedCluster) -> None:
+    """Carry out the command. Raises Refused or Unreachable."""
+    machine = cluster.machine(command.subject.id)
+    if isinstance(command, DeleteSavedState):
+        await _delete_saved_state(machine, cluster)
+    else:
+        host = machine.running_host()
+        word, reached = PROGRAMS[type(command)]
+        argv = (*hosts.VIRSH, word, "--domain", machine.name)
+        finished = await hosts.run(host, argv)
+        if finished.code != 0:
+            query = (*hosts.VIRSH_READ, "domstats", "--nowait", "--state", machine.name)
+            stats = read_domstats((await hosts.run(host, query)).out).get(machine.name)
+            if stats is None or stats.power not in reached:
+                raise Refused(program_error(host.node, argv, finished).message)
+    await cluster.pacemaker.start_operation(key, (), _done)
+
+
+async def _delete_saved_state(machine: Machine, cluster: ManagedCluster) -> None:
+    if machine.host is not None or not machine.saved:
+        raise Refused(say("no-saved-state"))
+    if await exists(machine.saved, cluster):  # not if the command is repeated
+        if users := await proven_users([machine.saved], cluster, lambda other: other.file == machine.config):
+            raise Refused(say("file-is-needed", file=machine.saved, machines=users[machine.saved]))
+        await delete_files([machine.saved], cluster)
+
+
+def _done(view: Any) -> Task:
+    return Task(Phase.SUCCEEDED, 1.0, NOTHING)

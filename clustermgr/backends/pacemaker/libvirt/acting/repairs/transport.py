@@ -1,0 +1,41 @@
+"""Gives machines a transport for live migrations. Without one, libvirt uses TLS, which needs certificates."""
+
+from functools import partial
+
+from clustermgr.backends.pacemaker.acting.move_results import find_unit
+from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause
+from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Correction, Repair, Situation
+from clustermgr.backends.pacemaker.libvirt.definitions import TRANSPORT, used_transport
+from clustermgr.backends.pacemaker.libvirt.offline import definition_of
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.instances import is_unprobed
+from clusters.domain.operations import Phase, Task
+
+
+def is_needed(seen: Situation) -> bool:
+    """Return whether the resource leaves the transport to libvirt."""
+    return "config" in seen.parameters and not any(seen.parameters.get(name) for name in (TRANSPORT, "remoteuri"))
+
+
+async def set_transport(repair: Repair) -> None:
+    """Set the parameter while Pacemaker ignores the machine, because it restarts machines whose parameters change.
+
+    It then forgets with which parameters it had started the machine, and finds it running.
+    """
+    role, pacemaker = repair.machine.vm.id, repair.cluster.pacemaker
+    transport = used_transport(repair.cluster.view(), pacemaker.migration_transport)
+    resource = ("crm_resource", f"--resource={role}")
+    programs = ((*resource, f"--set-parameter={TRANSPORT}", f"--parameter-value={transport}"), (*resource, "--refresh"))
+    async with MonitoringPause(role, repair.cluster, repair.job):
+        start = partial(pacemaker.start_operation, programs=programs, goal=partial(_is_set, role))
+        await repair.job.in_cluster("transport", start)
+
+
+def _is_set(role: str, view: View) -> Task:
+    definition, unit = definition_of(role, view), find_unit(view, role)
+    is_known = unit is not None and not any(is_unprobed(member, view) for member in unit.members)
+    is_set = definition is not None and bool(definition.params.get(TRANSPORT))
+    return Task(Phase.SUCCEEDED if is_set and is_known else Phase.RUNNING)
+
+
+CORRECTIONS = (Correction("migration-transport", is_needed, set_transport),)

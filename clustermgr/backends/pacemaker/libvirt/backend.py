@@ -1,0 +1,401 @@
+"""The backend for Pacemaker clusters with virtual machines.
+
+It wraps the backend for Pacemaker, and adds the virtual machines to its observations. It queries libvirt on every host
+with `virsh`, over the connections of the Pacemaker backend. The commands for virtual machines are in `actions`.
+"""
+
+import asyncio
+import contextlib
+from collections.abc import Callable, Container, Iterable, Mapping
+from dataclasses import replace
+from datetime import UTC, datetime
+from functools import partial
+
+from clustermgr.backends.pacemaker.acting.background import SingleTask
+from clustermgr.backends.pacemaker.libvirt import migration_addresses, offered_items, screens
+from clustermgr.backends.pacemaker.libvirt.acting import actions, job_table, membership, power
+from clustermgr.backends.pacemaker.libvirt.acting.actions import as_cluster_command
+from clustermgr.backends.pacemaker.libvirt.acting.adopting import shared_definition
+from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
+from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import against_command
+from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situation
+from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import needed
+from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import KEEPS_MEMORY, SavedMemoryChecks
+from clustermgr.backends.pacemaker.libvirt.acting.shutdowns import Shutdowns, destroy, is_going_off, turn_off
+from clustermgr.backends.pacemaker.libvirt.definitions import used_transport
+from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
+from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS, HostQueries
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.machines import (
+    Host,
+    Subject,
+    blackouts_of,
+    contradiction,
+    forecast_machines,
+    machine,
+    migrating_away,
+    start_time,
+    with_blackouts,
+    with_errors,
+    with_host_state,
+    with_machines,
+    with_progress,
+)
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
+from clustermgr.backends.pacemaker.libvirt.misplaced_machines import MisplacedMachine, events, find_misplaced
+from clustermgr.backends.pacemaker.libvirt.offers import Offers
+from clustermgr.backends.pacemaker.libvirt.offline import against_saving, definition_of, state_file
+from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
+from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
+from clustermgr.backends.pacemaker.libvirt.readings.traffic import Traffic
+from clustermgr.backends.pacemaker.libvirt.readings.usage import Usage, counts
+from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachines
+from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO, Storage
+from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
+from clustermgr.backends.pacemaker.observing.fan_out import FanOut
+from clustermgr.backends.pacemaker.observing.notifications import MAX_RUN_S, Notifications
+from clustermgr.backends.pacemaker.observing.queries import query_monitor
+from clustermgr.backends.pacemaker.parsing.cib import Definition
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clusters.contract.backend import Answer, Observation, Question, Refused, Source, Stream, Unreachable
+from clusters.contract.ssh.errors import TransportError
+from clusters.domain.actions import registry
+from clusters.domain.commands import Command, SetMigrationNetworks
+from clusters.domain.items import Node, Role
+from clusters.domain.keys import Key
+from clusters.domain.limits import limits_of, with_limits
+from clusters.domain.messages import NOTHING, Message
+from clusters.domain.observing.lifecycle import CRITICAL
+from clusters.domain.operations import Task
+from clusters.domain.state import State
+from clusters.domain.states import RoleState, RoleType
+from vms.domain.commands import COMMANDS, AddMachine, RefreshConfiguration, SetOfflineAction, TurnOffMachine
+from vms.domain.items import OfflineAction, Power, VirtualMachine
+
+EVENTS = ("timeout", str(MAX_RUN_S), *VIRSH_READ, "event", "--loop", "--all")
+SHOWN_EVENTS = ("'lifecycle'", "'migration-iteration'", "'job-completed'", "'reboot'", "'io-error'", "'control-error'")
+DEADLINE_S = 8.0
+
+
+class Libvirt:
+    """Pacemaker and libvirt as one backend."""
+
+    def __init__(self, cluster: PacemakerPort, now: Callable[[], datetime] = lambda: datetime.now(UTC)) -> None:
+        self._cluster = cluster
+        self._now = now
+        self._host_queries = HostQueries(now)
+        self._hosts_at_once: FanOut[Host] = FanOut(cluster.transports.values(), self._host_queries.query)
+        self._notifications = Notifications(cluster.transports.values(), EVENTS, self._read_event)
+        self._storage = Storage(cluster.transports, now)
+        self._offers = Offers(cluster.transports, now)
+        self._aborts = SingleTask()
+        self._files = offered_items.StoredFiles()
+        self._jobs = Jobs()
+        self._own_changes = OwnChanges(self._jobs.is_running)
+        self._state = State()
+        self._managed = ManagedCluster(
+            cluster, self._offers, lambda: self._state, self._storage, self._host_queries.forget
+        )
+        self._machines: dict[str, VirtualMachine] = {}
+        self._answered_at: dict[str, datetime] = {}
+        self._usage = Usage()
+        self._traffic = Traffic()
+        self._saved_memory = SavedMemoryChecks()
+        self._shutdowns = Shutdowns()
+        self._machine_names: dict[str, str] = {}  # by role
+        self._cannot_save: dict[str, Message] = {}  # by role: why a machine is shut down instead of saved
+        self._misplaced: dict[str, MisplacedMachine] = {}
+        cluster.harm_checks.hypervisor = RunningMachines(lambda: self._machine_names)
+
+    async def observe(self, cursor: str) -> Observation:
+        """Observe the cluster and its virtual machines. Each host is a source of its own."""
+        self._own_changes.begin_observation()
+        observation = await self._cluster.observe(cursor)
+        unreachable = {source.name for source in observation.sources if source.error}
+        subjects = await self._subjects(observation.state, unreachable)
+        self._host_queries.migrating = migrating_away(subjects, observation.state)
+        self._cannot_save = {subject.role.id: subject.against_saving for subject in subjects if subject.against_saving}
+        ids = {node.name: node.id for node in observation.state.all(Node)}
+        hosts, errors, misplaced = await self._hosts(subjects, unreachable, ids)
+        by_id = _by_id(hosts, ids)
+        subjects, state = with_findings(subjects, by_id, observation.state)
+        names = {identity: name for name, identity in ids.items()}
+        new_events = events(misplaced, self._misplaced, names, observation.at)
+        log, self._misplaced = (*observation.log, *new_events), misplaced
+        self._answered_at |= {node: host.at for node, host in hosts.items()}
+        volumes = offered_items.shared_volumes(observation.state)
+        domains = [subject.domain for subject in subjects]
+        formats = configured_formats(domains) if all(domains) else None
+        self._offers.begin(volumes, self._readers(unreachable), self._definition_files(subjects), formats)
+        if subjects and (view := self._cluster.view):
+            transport = used_transport(view, self._cluster.migration_transport)
+            self._offers.migrations.begin(self._readers(unreachable), transport)
+        self._machines = {subject.role.id: self._machine(subject, by_id, volumes) for subject in subjects}
+        await self._aborts.begin(partial(self._interrupt, subjects, hosts, observation.tasks))
+        sizes = {ids[name]: size for name, size in self._host_queries.sizes.items() if name in ids}
+        roles = {subject.domain_name: subject.role.id for subject in subjects}
+        self._machine_names = {role: name for name, role in roles.items()}
+        tasks = self._with_memory_results(observation.tasks, subjects, hosts)
+        tasks = self._shutdowns.with_messages(tasks, roles, self._cluster.view)
+        tasks = with_progress(tasks, self._cluster.moves_in_progress(), self._machines)
+        state = self._shutdowns.with_deadlines(state, self._cluster.view)
+        correct = partial(self._corrected, self._contradictions(subjects, by_id))
+        state = with_machines(state, self._machines, sizes, correct)
+        state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id)
+        cluster_errors = {source.name: source.error for source in observation.sources if source.error}
+        state = with_errors(state, cluster_errors, {node: error.message for node, error in errors.items()})
+        self._state = state
+        tasks = with_blackouts(tasks, self._cluster.moves_in_progress(), blackouts_of(subjects, by_id))
+        readings = self._usage.read(counts(subjects, self._machines, by_id, sizes), self._now())
+        return replace(
+            observation,
+            log=(*log, *self._host_queries.blackouts.new_events(roles, ids, observation.at)),
+            state=with_limits(state, limits_of(state, registry.commands(), self.refusal)),
+            tasks=self._jobs.with_tasks(tasks),
+            sources=(*observation.sources, *self._sources(errors), *self._storage.sources()),
+            origin={**observation.origin, **self._origin(observation.state)},
+            readings=self._traffic.complete(readings, subjects, by_id, self._now()),
+        )
+
+    async def _hosts(
+        self, subjects: list[Subject], unreachable: set[str], ids: Mapping[str, str]
+    ) -> tuple[dict[str, Host], dict[str, TransportError], dict[str, MisplacedMachine]]:
+        """Return the state of the hosts, their errors, and the machines that run in the wrong place.
+
+        If there seems to be a new such machine, cluster and hosts are queried again, because it may have been started
+        or moved between the two queries.
+        """
+        view, started_at = self._cluster.view, self._now()
+        self._host_queries.owners = {subject.domain_name: subject.role.owner for subject in subjects}
+        self._host_queries.node_ids = ids
+        hosts, errors = await self._hosts_at_once.gather(unreachable)
+        found = find_misplaced(subjects, _by_id(hosts, ids, started_at), view) if view else {}
+        if view and found.keys() - self._misplaced.keys():
+            try:
+                monitor = await query_monitor(self._cluster.transports[view.node], DEADLINE_S)
+                queried = await asyncio.gather(*(self._query_machines(name, host) for name, host in hosts.items()))
+                newest = _by_id(dict(zip(hosts, queried, strict=True)), ids, started_at)
+            except TransportError:
+                return hosts, errors, {role: misplaced for role, misplaced in found.items() if role in self._misplaced}
+            found = find_misplaced(subjects, newest, replace(view, monitor=monitor))
+        return hosts, errors, found
+
+    async def _query_machines(self, node: str, host: Host) -> Host:
+        """Return the host with the machines that are running there now. Raises TransportError."""
+        finished = await self._cluster.transports[node].run(DOMSTATS, DEADLINE_S)
+        return replace(host, machines=read_domstats(finished.out)) if finished.code == 0 else host
+
+    def _machine(self, subject: Subject, hosts: Mapping[str, Host], volumes: Mapping[str, str]) -> VirtualMachine:
+        before = self._machines.get(subject.role.id)
+        vm = machine(subject, hosts, before)
+        running = hosts[vm.owner].running.get(subject.domain_name) if vm.owner in hosts else None
+        vm = offered_items.with_hardware(vm, subject.domain, self._offers, volumes, running)
+        vm = self._own_changes.with_former_drift(vm, before)
+        parameters = subject.definition.params if subject.definition else {}
+        vm = offered_items.with_definition_file(vm, parameters.get("config", ""), volumes)
+        return replace(vm, repairs=needed(Situation(subject.domain, parameters)) if subject.domain else ())
+
+    def _readers(self, unreachable: Container[str]) -> list[str]:
+        """Return the nodes that can read shared volumes. The one from which the cluster was observed comes first."""
+        first = self._cluster.view.node if self._cluster.view else ""
+        reachable = (node for node in self._cluster.transports if node not in unreachable)
+        return sorted(reachable, key=lambda node: node != first)
+
+    def _definition_files(self, subjects: Iterable[Subject]) -> set[str]:
+        return {subject.definition.params.get("config", "") for subject in subjects if subject.definition}
+
+    def _corrected(self, contradictions: Mapping[str, Power], role: Role) -> Role:
+        """Return the role with what its hosts report."""
+        if misplaced := self._misplaced.get(role.id):
+            return replace(role, status=misplaced.status, severity=CRITICAL, information=misplaced.information)
+        return with_host_state(role, contradictions[role.id]) if role.id in contradictions else role
+
+    async def _interrupt(self, subjects: list[Subject], hosts: Mapping[str, Host], tasks: Mapping[str, Task]) -> None:
+        """End what a user has cancelled or replaced, and what the cluster itself does not end."""
+        await self._abort_migrations(subjects, hosts)
+        for role in self._shutdowns.roles_to_turn_off(tasks, self._cluster.view):
+            with contextlib.suppress(Refused, Unreachable):  # tried again after the next observation
+                await destroy(role, self._machine_names.get(role, role), self._cluster)
+
+    async def _abort_migrations(self, subjects: list[Subject], hosts: Mapping[str, Host]) -> None:
+        """Abort cancelled migrations on their source host. If a migration has just ended, the cluster reports how."""
+        roles = set(self._cluster.migrations_to_abort().values())
+        for name in [subject.domain_name for subject in subjects if subject.role.id in roles]:
+            for node in [node for node, host in hosts.items() if name in host.jobs]:
+                with contextlib.suppress(TransportError):
+                    await self._cluster.transports[node].run((*VIRSH, "domjobabort", "--domain", name), DEADLINE_S)
+
+    def _with_memory_results(
+        self, tasks: Mapping[str, Task], subjects: list[Subject], hosts: Mapping[str, Host]
+    ) -> Mapping[str, Task]:
+        self._saved_memory.add_moves(self._cluster.view, self._cannot_save)
+        booted = {name for host in hosts.values() for name, stats in host.machines.items() if stats.booted}
+        live_migrated = {name for host in hosts.values() for name, stats in host.machines.items() if stats.migrated}
+        arrived = {subject.role.id for subject in subjects if subject.domain_name in live_migrated}
+        # If the folder could not be read, a machine that is off may have been saved.
+        files = {subject.role.id: _memory_file(subject) for subject in subjects}
+        maybe_saved = {role for role, file in files.items() if file and not self._storage.is_missing(file)}
+        off = {role for role in maybe_saved if self._machines[role].power is Power.OFF}
+        return self._saved_memory.with_results(
+            {**tasks, **self._cluster.confirm_live_migrations(arrived)},
+            {role: machine for role, machine in self._machines.items() if role not in off},
+            {subject.role.id: subject.started for subject in subjects if subject.domain_name in booted},
+        )
+
+    def _contradictions(self, subjects: list[Subject], hosts: Mapping[str, Host]) -> dict[str, Power]:
+        states = {
+            subject.role.id: contradiction(subject, hosts, self._machines[subject.role.id]) for subject in subjects
+        }
+        return {role: power for role, power in states.items() if power}
+
+    def _sources(self, errors: Mapping[str, TransportError]) -> tuple[Source, ...]:
+        reasons = {node: error.message for node, error in errors.items()}
+        pushed = self._notifications.is_connected
+        return tuple(
+            Source(_source(node), self._answered_at.get(node), reasons.get(node, NOTHING), pushed=pushed(node))
+            for node in self._cluster.transports
+        )
+
+    def _origin(self, state: State) -> dict[Key, str]:
+        """Return the host that each machine was observed on. Machines without an owner come from the cluster."""
+        names = {node.id: node.name for node in state.all(Node)}
+        owned = [vm for vm in self._machines.values() if vm.owner in names]
+        return {Key("vm", vm.id): _source(names[vm.owner]) for vm in owned}
+
+    async def _subjects(self, state: State, unreachable: Container[str]) -> list[Subject]:
+        """Return the roles of virtual machines, with their configuration and whether their memory is saved."""
+        view = self._cluster.view
+        roles = [role for role in state.all(Role) if role.type is RoleType.VIRTUAL_MACHINE]
+        if view is None:
+            return [Subject(role, None, None) for role in roles]
+        definitions = {role.id: definition_of(role.id, view) for role in roles}
+        files_of_roles = (definition.params.get("config") for definition in definitions.values() if definition)
+        paths = [path for path in files_of_roles if path]
+        other_nodes = (node for node in self._cluster.transports if node != view.node and node not in unreachable)
+
+        def subjects() -> list[Subject]:
+            return [self._subject(role, definitions[role.id], view) for role in roles]
+
+        def files() -> list[str]:
+            return [file for subject in subjects() if (file := _memory_file(subject))]
+
+        await self._storage.read(paths, files, (view.node, *other_nodes), offered_items.mounts_of(state))
+        return subjects()
+
+    def _subject(self, role: Role, definition: Definition | None, view: View) -> Subject:
+        domain = self._storage.configuration(definition.params.get("config", "")) if definition else None
+        reason = against_saving(definition, self._storage.is_local)
+        subject = Subject(role, definition, domain, False, start_time(definition, role.owner, view), reason)
+        file = _memory_file(subject)
+        return replace(subject, saved=self._storage.is_saved(file)) if file else subject
+
+    def _read_event(self, line: str) -> bool:
+        """Return whether an event needs a new observation. New devices need a new definition, too."""
+        self._shutdowns.read_event(line)
+        return self._host_queries.read_event(line) or is_relevant(line)
+
+    # Commands
+
+    def refusal(self, command: type, key: Key) -> Message:
+        """Return why the command is not possible for that object, or NOTHING."""
+        if reason := against_command(command, key, self._state, self._misplaced):
+            return reason
+        if command in KEEPS_MEMORY and key.id in self._cannot_save:
+            return self._cannot_save[key.id]
+        if command in WORK:
+            return job_table.refusal(command, key.id, self._managed)
+        if command in power.COMMANDS:
+            return power.refusal(command, key.id, self._managed)
+        if command in COMMANDS:
+            return actions.refusal(command, key.id, self._cluster)
+        if command is SetMigrationNetworks:
+            return migration_addresses.refusal(self._cluster.view)
+        return self._cluster.refusal(command, key)
+
+    async def submit(self, key: str, command: Command) -> None:
+        if reason := against_command(type(command), command.subject, self._state, self._misplaced):
+            raise Refused(reason)
+        sets_save = isinstance(command, SetOfflineAction) and command.action is OfflineAction.SAVE
+        if sets_save and command.subject.id in self._cannot_save:
+            raise Refused(self._cannot_save[command.subject.id])
+        if isinstance(command, RefreshConfiguration):
+            self._storage.forget(await membership.refresh(key, command, self._cluster))
+            return
+        if type(command) in WORK:
+            self._managed.view()  # raises Unreachable; the job finds all other reasons, and what is done already
+            self._jobs.begin(key, partial(WORK[type(command)], command, self._managed))
+            self._own_changes.add(command.subject.id, key)
+            return
+        if type(command) in power.COMMANDS:
+            await power.submit(key, command, self._managed)
+            return
+        if isinstance(command, AddMachine):
+            command = AddMachine(await shared_definition(command.config, self._managed))
+            self._offers.expire()
+        view = self._cluster.view  # from before the command, when the machine was still running
+        if isinstance(command, TurnOffMachine) and view and is_going_off(command.role, view):
+            await turn_off(key, command.role, self._machine_names.get(command.role, command.role), self._cluster)
+        elif type(command) in COMMANDS:
+            await actions.submit(key, command, self._cluster)
+        else:
+            await self._cluster.submit(key, command)
+        self._saved_memory.add(key, command, view, self._cannot_save)
+        self._shutdowns.add(key, command, view)
+
+    async def cancel(self, key: str) -> None:
+        if key in self._jobs:
+            self._jobs.cancel(key)
+        else:
+            await self._cluster.cancel(key)
+
+    async def ask(self, question: Question) -> Answer:
+        """Ask for a forecast. Pacemaker's scheduler knows only moves and stops."""
+        first = as_cluster_command(question.command) if question.command else None
+        also = tuple(as_cluster_command(command) for command in question.also)
+        answer = await self._cluster.ask(replace(question, command=first, also=also))
+        if answer.state is None:
+            return answer
+        by_name = self._host_queries.sizes
+        sizes = {node.id: by_name[node.name] for node in answer.state.all(Node) if node.name in by_name}
+        machines = forecast_machines(answer.state, self._machines)
+        return replace(answer, state=with_machines(answer.state, machines, sizes))
+
+    async def open_screen(self, role: str, state: State) -> Stream:
+        return await screens.open_screen(role, state, self._cluster.transports)
+
+    def watch(self, wake: Callable[[], None]) -> None:
+        """Wake the controller also after events of libvirt, which come earlier than those of the cluster."""
+        self._cluster.watch(wake)
+        self._notifications.begin(self._cluster.observation_trigger.trigger)
+
+    async def close(self) -> None:
+        await self._jobs.close()
+        await self._notifications.close()
+        await self._hosts_at_once.close()
+        await self._host_queries.agents.close()
+        await self._storage.close()
+        await self._offers.close()
+        await self._aborts.close()
+        await self._cluster.close()
+
+
+def is_relevant(line: str) -> bool:
+    """Return whether an event may change a page. Many events do not, such as changes of clock and memory."""
+    return any(word in line for word in SHOWN_EVENTS)
+
+
+def _by_id(hosts: Mapping[str, Host], ids: Mapping[str, str], since: datetime = LONG_AGO) -> dict[str, Host]:
+    """Return the hosts that were queried since then, by node id."""
+    return {ids[name]: host for name, host in hosts.items() if name in ids and host.at >= since}
+
+
+def _source(node: str) -> str:
+    return f"libvirt {node}"
+
+
+def _memory_file(subject: Subject) -> str:
+    """Return the file that may contain the memory of a stopped machine; "" if it is running or is never saved."""
+    is_off = subject.role.state is RoleState.OFFLINE
+    return state_file(subject.definition, subject.domain_name) if is_off else ""

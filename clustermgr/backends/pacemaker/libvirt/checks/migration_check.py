@@ -1,0 +1,105 @@
+"""Tests whether a node can connect to the hypervisors of others, as the resource agent does for a live migration."""
+
+import asyncio
+import contextlib
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from datetime import datetime, timedelta
+
+from clustermgr.backends.pacemaker.state.failure_causes import find_cause
+from clustermgr.maintenance.domain.validation.machines import NOT_ALLOWED
+from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.ssh.errors import TransportError
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.messages import say
+from clusters.domain.values.migration_transport import MigrationTransport
+
+MIGRATION_CHECK = "check-migration"
+DEADLINE_S = 15.0
+MAX_AGE, RETRY_AFTER = timedelta(hours=24), timedelta(minutes=10)
+MAX_TARGETS = 4  # of each node, so that large clusters are not flooded with connections
+# The agent runs as root. Its keys and certificates are not those of the console's account.
+AS_ROOT = """
+if [ "$(id -u)" = 0 ]; then exec "$@"; fi
+sudo --non-interactive --list "$@" >/dev/null 2>&1 || exit 77
+exec sudo --non-interactive "$@"
+"""
+REFUSED_BY_SUDO = 77
+
+
+def query(node: str, transport: str) -> tuple[str, ...]:
+    """Return the program that connects to the hypervisor of a node and changes nothing."""
+    options = "?no_tty=1" if transport == MigrationTransport.SSH else ""  # never ask for a password
+    return ("virsh", "--readonly", "--connect", f"qemu+{transport}://{node}/system{options}", "uri")
+
+
+async def errors_of(host: Transport, nodes: Sequence[str], transport: str) -> Mapping[str, str]:
+    """Return for some of the other nodes why a live migration from the host fails: the code of a cause, or a text. ""
+    means that it reaches the node, and NOT_ALLOWED that the account may not test it. Raises TransportError."""
+    place = nodes.index(host.node) if host.node in nodes else 0
+    following = [node for node in (*nodes[place + 1 :], *nodes[:place]) if node != host.node][:MAX_TARGETS]
+    errors = await asyncio.gather(*(_error(host, node, transport) for node in following))
+    return dict(zip(following, errors, strict=True))
+
+
+async def _error(host: Transport, node: str, transport: str) -> str:
+    finished = await host.run(("sh", "-c", AS_ROOT, "as-root", *query(node, transport)), DEADLINE_S)
+    if finished.code == REFUSED_BY_SUDO:
+        return NOT_ALLOWED
+    return find_cause(finished.err.strip()[-300:] or f"virsh: {finished.code}") if finished.code else ""
+
+
+class MigrationChecks:
+    """Repeats the test in the background. `errors` has the last results by node."""
+
+    def __init__(self, transports: Mapping[str, Transport], now: Callable[[], datetime]) -> None:
+        self.errors: dict[str, Mapping[str, str]] = {}
+        self._transports, self._now = transports, now
+        self._tested: dict[str, datetime] = {}
+        self._used = ""
+        self._task: asyncio.Task[None] | None = None
+
+    def begin(self, nodes: Collection[str], transport: str) -> None:
+        """Test the connections from these nodes whose last result is too old."""
+        if transport != self._used:
+            self._used, self._tested = transport, {}
+        due = [node for node in nodes if self._is_due(node)]
+        if due and len(nodes) > 1 and (self._task is None or self._task.done()):
+            self._tested |= dict.fromkeys(due, self._now())
+            self._task = asyncio.create_task(self._test(due, sorted(nodes), transport))
+
+    async def finish(self) -> None:
+        """Wait until the present tests have ended."""
+        if self._task:
+            await self._task
+
+    async def close(self) -> None:
+        if self._task:
+            self._task.cancel()
+            await asyncio.gather(self._task, return_exceptions=True)
+
+    def _is_due(self, node: str) -> bool:
+        failing = {*self.errors.get(node, {}).values()} - {"", NOT_ALLOWED}
+        return node not in self._tested or self._now() - self._tested[node] > (RETRY_AFTER if failing else MAX_AGE)
+
+    async def _test(self, due: Iterable[str], nodes: Sequence[str], transport: str) -> None:
+        for node in due:  # one after the other, because nobody waits for it
+            with contextlib.suppress(TransportError):
+                self.errors[node] = await errors_of(self._transports[node], nodes, transport)
+
+
+async def migrations_reach(host: Transport, nodes: Sequence[str], transport: str) -> Finding:
+    """Test the connections for live migrations from a node. A failure is a warning, because all else works."""
+    try:
+        errors = await errors_of(host, nodes, transport)
+    except TransportError as error:
+        return Finding(MIGRATION_CHECK, Verdict.WARNING, error.message)
+    if not errors:  # there is only this node
+        return Finding(MIGRATION_CHECK, Verdict.SKIPPED)
+    failing = {node: cause for node, cause in errors.items() if cause}
+    if not failing:
+        return Finding(MIGRATION_CHECK, Verdict.WELL, say("check-migration-works", nodes=", ".join(errors)))
+    if NOT_ALLOWED in failing.values():
+        return Finding(MIGRATION_CHECK, Verdict.SKIPPED, say("check-migration-not-allowed", node=host.node))
+    cause = min(failing.values())
+    names = ", ".join(node for node, reason in failing.items() if reason == cause)
+    return Finding(MIGRATION_CHECK, Verdict.WARNING, say("check-migration-fails", nodes=names, cause=cause))

@@ -1,0 +1,116 @@
+"""Builds the commands that add a virtual machine to a Pacemaker cluster, or remove it without stopping it. Pure."""
+
+import re
+from collections.abc import Mapping
+from datetime import datetime
+from xml.etree.ElementTree import Element, SubElement, tostring
+
+from clustermgr.backends.pacemaker.parsing.attributes import CONSOLE_PREFIX
+from clustermgr.backends.pacemaker.parsing.cib import Definition
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.overrides import Argv, keep_orphans
+from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.values.migration_transport import MigrationTransport
+
+AGENTS = {True: ("console", "VirtualMachine"), False: ("heartbeat", "VirtualDomain")}
+"""By whether the console's agent is installed."""
+AGENT_FILE = "/usr/lib/ocf/resource.d/console/VirtualMachine"
+OPERATIONS = (
+    # A guest may take long to shut down, and a stop that fails gets the node fenced.
+    ("start", "0", "180s", ""), ("stop", "0", "300s", ""), ("monitor", "10s", "30s", ""),
+    # A live migration that fails leaves the guest where it is.
+    ("migrate_to", "0", "3600s", "block"), ("migrate_from", "0", "600s", ""),
+)  # fmt: skip
+TRANSPORT = "migration_transport"
+SHARED_PARAMETERS = (
+    "hypervisor", TRANSPORT, "migrate_options", "migration_network_suffix", "migration_user", "migrateuri",
+    "remoteuri", "autoset_utilization_cpu", "autoset_utilization_hv_memory", "autoset_utilization_host_memory",
+    "state_dir",
+)  # fmt: skip
+"""Parameters about the hosts of the cluster. A new machine gets the values that all other machines have."""
+
+NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]{0,127}")  # valid ids in Pacemaker's configuration
+
+
+def against_joining(name: str, path: str, view: View) -> Message:
+    """Return why a machine of that name cannot become a resource, or NOTHING."""
+    if not NAME.fullmatch(name):
+        return say("name-not-valid-for-role", name=name)
+    existing = view.cib.definitions.get(name)
+    if existing is not None and existing.params.get("config") != path:
+        return say("name-used-in-cluster", name=name)
+    roles = (definition.id for definition in view.cib.definitions.values() if definition.params.get("config") == path)
+    duplicate = next((role for role in roles if role != name), "")
+    return say("machine-is-a-role", role=duplicate) if duplicate else NOTHING
+
+
+def add_command(name: str, values: Mapping[str, str], has_own_agent: bool, is_running: bool) -> Argv:
+    """Return the command that creates the resource with these parameters. A running machine continues, a stopped one
+    stays off."""
+    provider, agent = AGENTS[has_own_agent]
+    resource = Element("primitive", {"id": name, "class": "ocf", "provider": provider, "type": agent})
+    _pairs(resource, "instance_attributes", values)
+    target_role = "Started" if is_running else "Stopped"
+    _pairs(resource, "meta_attributes", {"allow-migrate": "true", "target-role": target_role})
+    operations = SubElement(resource, "operations")
+    for task, interval, timeout, on_fail in OPERATIONS:
+        facts = {"id": f"{name}-{task}", "name": task, "interval": interval, "timeout": timeout}
+        SubElement(operations, "op", facts | ({"on-fail": on_fail} if on_fail else {}))
+    text = tostring(resource, encoding="unicode")
+    return ("cibadmin", "--create", "--sync-call", "-o", "resources", "--xml-text", text)
+
+
+def parameters(path: str, view: View, transport: MigrationTransport | None = None) -> dict[str, str]:
+    """Return the parameters of a new machine. `transport` is the setting of the cluster for live migrations."""
+    shared = _shared(view)
+    return {"config": path, "hypervisor": "qemu:///system", **shared, TRANSPORT: used_transport(view, transport)}
+
+
+def used_transport(view: View, chosen: MigrationTransport | None) -> str:
+    """Return how new machines migrate: as the cluster's setting says, like all other machines, or over SSH.
+
+    Without a transport, libvirt would use TLS, which needs certificates on every node.
+    """
+    return chosen or _shared(view).get(TRANSPORT) or MigrationTransport.SSH
+
+
+def remove_commands(role: str, key: str, until: datetime, maintained: str = "") -> tuple[Argv, ...]:
+    """Return the commands that remove the machine, in this order.
+
+    Pacemaker stops resources without a configuration. The first command prevents that until the last one has deleted
+    the resource's history. `maintained`: see `keep_orphans`.
+    """
+    # Only constraints of this role alone. The command fails if another constraint was added in the meantime.
+    own = f"//rsc_location[@rsc='{role}'] | //rsc_ticket[@rsc='{role}']"
+    sets = f"//constraints/*[resource_set/resource_ref/@id='{role}' and not(resource_set/resource_ref/@id!='{role}')]"
+    pairs = f"//rsc_colocation[starts-with(@id,'{CONSOLE_PREFIX}') and (@rsc='{role}' or @with-rsc='{role}')]"
+    orders = f"//rsc_order[starts-with(@id,'{CONSOLE_PREFIX}') and @then='{role}']"
+    path = f"//primitive[@id='{role}'] | {own} | {sets} | {pairs} | {orders}"
+    return (
+        keep_orphans(key, role, until, maintained),
+        ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path),
+        ("crm_resource", "--refresh", "--force", f"--resource={role}"),
+    )
+
+
+def machines_of(view: View) -> list[Definition]:
+    """Return the resources that are virtual machines."""
+    resources = (definition for definition in view.cib.definitions.values() if definition.kind != "template")
+    return [definition for definition in resources if is_virtual_machine(definition.agent)]
+
+
+def _shared(view: View) -> Mapping[str, str]:
+    machines, shared = machines_of(view), {}
+    for name in SHARED_PARAMETERS:
+        values = {machine.params.get(name, "") for machine in machines}
+        if len(values) == 1 and (value := values.pop()):
+            shared[name] = value
+    return shared
+
+
+def _pairs(resource: Element, tag: str, values: Mapping[str, str]) -> None:
+    identity = f"{resource.get('id')}-{tag}"
+    attributes = SubElement(resource, tag, {"id": identity})
+    for name, value in values.items():
+        SubElement(attributes, "nvpair", {"id": f"{identity}-{name}", "name": name, "value": value})

@@ -1,0 +1,104 @@
+"""Queries libvirt on the hosts: machines, migrations, load, and definitions and addresses of running machines."""
+
+import contextlib
+from collections.abc import Callable, Iterable, Mapping
+from datetime import datetime
+
+from clustermgr.backends.pacemaker.libvirt.domain_stats import Job, read_domstats, read_job, read_nodeinfo
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.machines import Host
+from clustermgr.backends.pacemaker.libvirt.readings.blackouts import Blackouts
+from clustermgr.backends.pacemaker.libvirt.readings.guest_addresses import GuestAgents
+from clustermgr.backends.pacemaker.libvirt.readings.host_loads import RegularQuery, query_load, query_transferred
+from clustermgr.backends.pacemaker.libvirt.storage import CONFIGURATION_AGE, LONG_AGO, MAX_CONFIGURATIONS, read_machine
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
+from clustermgr.backends.pacemaker.state import failure_causes
+from clusters.contract.ssh.errors import LibvirtStopped, ProgramFailed, TransportError
+from clusters.contract.ssh.transport import Transport
+from vms.domain.items import Power
+
+# --nowait, because on the target of a migration domstats would wait until the migration has ended.
+DOMSTATS = (*VIRSH_READ, "domstats", "--nowait", "--state", "--balloon", "--vcpu")
+DEADLINE_S = 8.0
+DEVICE_EVENTS = ("'device-added'", "'device-removed'", "'agent-lifecycle'")
+
+
+class HostQueries:
+    """What is remembered between the queries. `now` is wall time."""
+
+    def __init__(self, now: Callable[[], datetime]) -> None:
+        self.migrating: dict[str, list[str]] = {}  # by node name: the machines that are migrating away from it
+        self.sizes: dict[str, tuple[int, int]] = {}  # by node name: processors and memory
+        self.owners: dict[str, str] = {}  # node ids, by name of the machine
+        self.node_ids: Mapping[str, str] = {}  # by name
+        self.blackouts = Blackouts()
+        self.agents = GuestAgents(now)
+        self._loads = RegularQuery(query_load, now)
+        # A query of its own: libvirt may have to wait for the storage of a disk.
+        self._transferred = RegularQuery(query_transferred, now)
+        self._running_domains: dict[str, dict[str, tuple[datetime, Domain | None]]] = {}  # by node and name
+        self._now = now
+
+    async def query(self, transport: Transport) -> Host:
+        at = self._now()
+        finished = await transport.run(DOMSTATS, DEADLINE_S)
+        if finished.code != 0:
+            error_lines = finished.err.strip().splitlines()
+            if failure_causes.find_cause(finished.err) == "cause-libvirt":
+                raise LibvirtStopped(transport.node)
+            reason = error_lines[-1] if error_lines else ""
+            raise ProgramFailed(transport.node, program="virsh", exit=f"rc {finished.code}", reason=reason)
+        if transport.node not in self.sizes:
+            self.sizes[transport.node] = read_nodeinfo((await transport.run((*VIRSH_READ, "nodeinfo"), DEADLINE_S)).out)
+        jobs = {name: await _job(transport, name) for name in self.migrating.get(transport.node, ())}
+        load = await self._loads.read(transport)
+        migrations = {name: job for name, job in jobs.items() if job}
+        machines = read_domstats(finished.out)
+        running = await self._definitions(transport, machines)
+        blackouts = await self.blackouts.read(transport, machines)
+        transferred = await self._transferred.read(transport)
+        steady = {name for name, stats in machines.items() if stats.power is Power.RUNNING and name not in jobs}
+        addresses = self.agents.read(transport, running, steady)
+        return Host(machines, migrations, at, load, running, blackouts, transferred, addresses)
+
+    async def _definitions(self, transport: Transport, machines: Iterable[str]) -> dict[str, Domain]:
+        """Return the definitions of its running machines. Each observation reads only some of them again."""
+        definitions = self._running_domains.setdefault(transport.node, {})
+        for name in definitions.keys() - set(machines):
+            del definitions[name]
+        now = self._now()
+        due = [name for name in machines if name not in definitions or now - definitions[name][0] > CONFIGURATION_AGE]
+        if len(due) > MAX_CONFIGURATIONS:
+            # Machines whose role has another owner come first: the UUID shows whether this is the same machine.
+            node_id = self.node_ids.get(transport.node, "")
+            due.sort(key=lambda name: name in definitions or self.owners.get(name, node_id) == node_id)
+        with contextlib.suppress(TransportError):
+            for name in due[:MAX_CONFIGURATIONS]:
+                # Also if the host does not respond.
+                definitions[name] = self._now(), definitions.get(name, (LONG_AGO, None))[1]
+                argv = (*VIRSH_READ, "dumpxml", "--domain", name)
+                definitions[name] = self._now(), await read_machine(transport, argv)
+        return {name: domain for name, (_, domain) in definitions.items() if domain}
+
+    def read_event(self, line: str) -> bool:
+        """Return whether devices have changed. The definitions of these machines are then read again."""
+        devices_changed = any(word in line for word in DEVICE_EVENTS)
+        for definitions in self._running_domains.values() if devices_changed else ():
+            for name in [name for name in definitions if f" domain '{name}':" in line]:
+                definitions[name] = LONG_AGO, definitions[name][1]
+        return devices_changed
+
+    def forget(self, name: str) -> None:
+        """Read the definition of that running machine again, because the console has changed it."""
+        for definitions in self._running_domains.values():
+            if name in definitions:
+                definitions[name] = LONG_AGO, definitions[name][1]
+
+
+async def _job(transport: Transport, name: str) -> Job | None:
+    """Return the progress of a migration. None if the host does not respond: the migration may have just ended."""
+    argv = (*VIRSH_READ, "domjobinfo", "--rawstats", "--domain", name)
+    try:
+        return read_job((await transport.run(argv, DEADLINE_S)).out)
+    except TransportError:
+        return None

@@ -1,0 +1,301 @@
+"""Combines what the cluster reports of a role and what its host reports of the virtual machine. Pure.
+
+The cluster knows the owner of a role, and the host knows whether the guest is running. During a live migration two
+hosts know the machine, and only the report of the owner counts.
+"""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+
+from clustermgr.backends.pacemaker.libvirt.domain_stats import Job, Load, Stats, Transferred
+from clustermgr.backends.pacemaker.libvirt.drift import drift
+from clustermgr.backends.pacemaker.libvirt.offline import offline_action
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
+from clustermgr.backends.pacemaker.parsing.cib import Definition
+from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
+from clusters.domain.items import Node, Role
+from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.observing.lifecycle import WARNING, role_severity
+from clusters.domain.operations import Phase, Task
+from clusters.domain.state import State
+from clusters.domain.states import RoleState
+from vms.domain.drift import changes
+from vms.domain.items import MigrationState, OfflineAction, Power, VirtualMachine
+
+MIGRATING = "live-migrating"
+HYPERVISOR_STATES = frozenset({Power.PAUSED, Power.PAUSED_CRITICAL, Power.SAVED})
+"""States that only the hypervisor knows: the cluster reports a paused guest as running and a saved one as stopped."""
+UP = frozenset({Power.RUNNING, Power.PAUSED, Power.PAUSED_CRITICAL})
+
+DEFAULT_POWER = {"starting": Power.STARTING, "stopping": Power.STOPPING, "off": Power.OFF, "failed": Power.OFF}
+"""The state of a machine that its owner does not know, by the status of its role. For a running role it is unknown."""
+
+CONTRADICTIONS = {Power.OFF: say("guest-off"), Power.UNKNOWN: say("guest-not-known")}
+"""Explains the status of a role that differs from what the cluster reports."""
+
+
+@dataclass(frozen=True, slots=True)
+class Host:
+    """The report of one host: its machines, the migrations from it, its load, and what its machines have transferred
+    by which wall time (None if they are unknown).
+
+    `at` is the wall time of the query.
+    """
+
+    machines: Mapping[str, Stats]
+    jobs: Mapping[str, Job]
+    at: datetime
+    load: Load | None = None
+    # Definitions of running machines, by name; some are from earlier observations
+    running: Mapping[str, Domain] = field(default_factory=dict)
+    blackouts: Mapping[str, int] = field(default_factory=dict)  # in milliseconds, by name, after live migrations
+    transferred: tuple[datetime, Mapping[str, Transferred]] | None = None
+    addresses: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # by name, if the guest was asked
+
+
+@dataclass(frozen=True, slots=True)
+class Subject:
+    """A role with its virtual machine, as far as the cluster and its storage know them."""
+
+    role: Role
+    definition: Definition | None
+    domain: Domain | None
+    saved: bool | None = False  # its memory is saved on shared storage; None if that is unknown
+    started: datetime | None = None  # when the cluster started it on its present owner
+    against_saving: Message = NOTHING  # why its agent shuts it down instead of saving it
+
+    @property
+    def domain_name(self) -> str:
+        """Return the name in libvirt. Until the configuration was read, this is the id of the resource."""
+        configured = self.domain.name if self.domain else ""
+        return configured or (self.definition.id if self.definition else self.role.id)
+
+
+def start_time(definition: Definition | None, owner: str, view: View) -> datetime | None:
+    """Return when the cluster started the machine on its owner, if that was the last operation there.
+
+    After a live migration or a clean-up, the cluster has no such record.
+    """
+    node = find_node(owner, view)
+    done = view.cib.operations.get(definition.id, ()) if definition and node else ()
+    here = [operation for operation in done if node and operation.node == node.name]
+    operations = [operation for operation in here if operation.task != "monitor" and operation.at]
+    last = max(operations, key=lambda operation: (operation.at, operation.call or 0), default=None)
+    return last.at if last and last.task == "start" and last.rc == 0 else None
+
+
+def machine(subject: Subject, hosts: Mapping[str, Host], before: VirtualMachine | None) -> VirtualMachine:
+    """Return the machine. `hosts` contains the hosts that responded, by node id."""
+    role, domain, name = subject.role, subject.domain, subject.domain_name
+    host = hosts.get(role.owner)
+    stats = _stats(subject, host, hosts)
+    vm = VirtualMachine(
+        id=role.id,
+        name=role.name,
+        role=role.id,
+        uuid=domain.uuid if domain else (before.uuid if before else ""),
+        power=_power(subject, host, stats, before),
+        owner=role.owner,
+        memory_mb=_memory_mb(stats, domain),
+        cpus=_known(stats.cpus if stats else None, domain.cpus if domain else None),
+        offline_action=_offline_action(subject),
+        monitor_heartbeat=False,
+        monitor_applications=False,
+        guest_shutdown=domain.acpi if domain else True,
+        blackout_ms=host.blackouts.get(name, _blackout(before)) if host else _blackout(before),
+        started_at=_started(subject, host, stats, before),
+        guest_os=domain.guest_os if domain else "",
+        drift=drift(domain, stats, host.running.get(name) if host else None),
+    )
+    if vm.power in UP:  # after a migration, the new host has not asked the guest yet
+        former = before.ip_addresses if before else ()
+        vm = replace(vm, ip_addresses=host.addresses.get(name, former) if host else former)
+    job = host.jobs.get(name) if host else None
+    return _with_migration(vm, job, before) if role.status == MIGRATING else vm
+
+
+def _offline_action(subject: Subject) -> OfflineAction:
+    """Return what the agent will really do: it may be unable to save the machine."""
+    action = offline_action(subject.definition)
+    return OfflineAction.SHUT_DOWN if action is OfflineAction.SAVE and subject.against_saving else action
+
+
+def _stats(subject: Subject, host: Host | None, hosts: Mapping[str, Host]) -> Stats | None:
+    """Return the report of the owner, or of another host at the end of a live migration, when the owner changes."""
+    name = subject.domain_name
+    if host is not None and name not in host.machines and subject.role.status == MIGRATING:
+        return next((target.machines[name] for target in hosts.values() if name in target.machines), None)
+    return host.machines.get(name) if host else None
+
+
+def _blackout(before: VirtualMachine | None) -> int | None:
+    return before.blackout_ms if before else None
+
+
+def _started(
+    subject: Subject, host: Host | None, stats: Stats | None, before: VirtualMachine | None
+) -> datetime | None:
+    """Return when the guest was started.
+
+    libvirt does not report it, but the cluster does if it started the guest on this host. After a live migration or a
+    pause, only earlier observations have this time.
+    """
+    former = before.started_at if before else None
+    if stats is None:
+        return former if host is None or subject.role.status == MIGRATING else None
+    if stats.booted and subject.started:
+        return subject.started
+    is_same_run = before is not None and before.owner == subject.role.owner and stats.power in UP
+    return former if stats.migrated or is_same_run else None
+
+
+def _memory_mb(stats: Stats | None, domain: Domain | None) -> int:
+    """Return the present memory of the guest, or the configured one if it is off."""
+    running = (stats.assigned_mb, stats.memory_mb) if stats else ()
+    return _known(*running, domain.memory_mb if domain else None)
+
+
+def _known(*readings: int | None) -> int:
+    return next((reading for reading in readings if reading), 0)
+
+
+def _power(subject: Subject, host: Host | None, stats: Stats | None, before: VirtualMachine | None) -> Power:
+    """Return the state of the machine. It is unknown if the state of the role is."""
+    role = subject.role
+    if subject.saved:
+        return Power.SAVED
+    if role.state is RoleState.UNKNOWN or subject.saved is None:
+        return Power.UNKNOWN
+    if not role.owner:
+        return DEFAULT_POWER.get(role.status, Power.UNKNOWN)
+    if host is None:
+        return before.power if before and before.owner == role.owner else Power.UNKNOWN
+    if stats is not None:
+        # During the blackout of a live migration, libvirt reports the machine as paused.
+        return Power.RUNNING if stats.moving and role.status == MIGRATING else stats.power
+    return DEFAULT_POWER.get(role.status, Power.UNKNOWN)
+
+
+def _with_migration(vm: VirtualMachine, job: Job | None, before: VirtualMachine | None) -> VirtualMachine:
+    if job is None:
+        progress = before.migration_progress if before else None
+        state = MigrationState.SETUP if progress is None else MigrationState.MOVE
+        return replace(vm, migration=state, migration_progress=progress)
+    return replace(
+        vm,
+        migration=MigrationState.TRANSFER,
+        migration_progress=job.percent,
+        migration_round=job.round,
+        migration_left_mb=job.left // 1024**2,
+    )
+
+
+def contradiction(subject: Subject, hosts: Mapping[str, Host], vm: VirtualMachine) -> Power | None:
+    """Return the state that the hypervisor reports, if the cluster wrongly reports the role as online or offline.
+
+    The cluster notices the difference only at its next check, and in maintenance never. During starts and stops,
+    differences are normal.
+    """
+    role, host = subject.role, hosts.get(subject.role.owner)
+    if vm.power in HYPERVISOR_STATES:
+        return vm.power if role.state in (RoleState.ONLINE, RoleState.OFFLINE) else None
+    if role.state is not RoleState.ONLINE or host is None:
+        return None
+    # Until the configuration was read, the machine may have another name in libvirt.
+    if subject.domain_name not in host.machines:
+        return Power.UNKNOWN if subject.domain else None
+    return None if vm.power is Power.RUNNING else vm.power
+
+
+def with_machines(
+    state: State,
+    machines: Mapping[str, VirtualMachine],
+    sizes: Mapping[str, tuple[int, int]],
+    correct: Callable[[Role], Role] = lambda role: role,
+) -> State:
+    """Return the state with the machines, and with their memory in roles and nodes. `correct` changes a role if the
+    hypervisors contradict the cluster."""
+    items = dict(state)
+    used: dict[str, int] = {}
+    for role in state.all(Role):
+        if vm := machines.get(role.id):
+            progress = vm.migration_progress if role.status == MIGRATING else None
+            items[Key("role", role.id)] = replace(
+                correct(role), memory_mb=vm.memory_mb, progress=progress, drift=changes(vm), tags=vm.tags,
+                ip_addresses=vm.ip_addresses,
+            )  # fmt: skip
+            items[Key("vm", role.id)] = vm
+            if vm.power not in (Power.OFF, Power.SAVED):
+                used[role.owner] = used.get(role.owner, 0) + vm.known_memory_mb
+    for node in state.all(Node):
+        cpus, memory_mb = sizes.get(node.id, (0, 0))
+        items[Key("node", node.id)] = replace(node, cpus=cpus, memory_mb=memory_mb, memory_used_mb=used.get(node.id, 0))
+    return State(items)
+
+
+def with_errors(state: State, *errors: Mapping[str, Message]) -> State:
+    """Return the nodes with the reasons why they or their hypervisors do not respond. `errors` are by node name."""
+    items = dict(state)
+    for node in state.all(Node):
+        if reasons := dict.fromkeys(error[node.name] for error in errors if node.name in error):
+            items[Key("node", node.id)] = replace(node, remarks=(*node.remarks, *reasons))
+    return State(items)
+
+
+def with_host_state(role: Role, power: Power) -> Role:
+    """Return the role with the state that its host reports."""
+    # A guest that is off is normally no problem. Here the cluster believes that it is running, and does not start it.
+    severity = WARNING if power is Power.OFF else role_severity(power.value)
+    information = role.information or CONTRADICTIONS.get(power, NOTHING)
+    return replace(role, status=power.value, severity=max(role.severity, severity), information=information)
+
+
+def forecast_machines(state: State, machines: Mapping[str, VirtualMachine]) -> dict[str, VirtualMachine]:
+    """Return the machines for a forecast state, in which the roles determine their owner and state."""
+    forecast = {}
+    for role in state.all(Role):
+        if vm := machines.get(role.id):
+            power = Power.RUNNING if role.state is RoleState.ONLINE else DEFAULT_POWER.get(role.status, Power.UNKNOWN)
+            forecast[role.id] = replace(vm, owner=role.owner, power=power)
+    return forecast
+
+
+def with_progress(
+    tasks: Mapping[str, Task], moving: Mapping[str, str], machines: Mapping[str, VirtualMachine]
+) -> dict[str, Task]:
+    """Return the tasks with the progress of live migrations. `moving` maps keys of operations to roles."""
+    updated = dict(tasks)
+    for key, role in moving.items():
+        percent = machines[role].migration_progress if role in machines else None
+        if key in updated and updated[key].phase is Phase.RUNNING and percent is not None:
+            updated[key] = replace(updated[key], progress=percent / 100)
+    return updated
+
+
+def blackouts_of(subjects: Iterable[Subject], hosts: Mapping[str, Host]) -> dict[str, int]:
+    """Return the blackouts of the last live migrations in milliseconds, by role."""
+    blackouts = ((subject, hosts[subject.role.owner].blackouts) for subject in subjects if subject.role.owner in hosts)
+    return {subject.role.id: times[subject.domain_name] for subject, times in blackouts if subject.domain_name in times}
+
+
+def with_blackouts(
+    tasks: Mapping[str, Task], moving: Mapping[str, str], blackouts: Mapping[str, int]
+) -> dict[str, Task]:
+    """Return the tasks with the blackouts of completed live migrations."""
+    updated = dict(tasks)
+    for key, role in moving.items():
+        if role in blackouts and key in updated and updated[key].phase is Phase.SUCCEEDED and not updated[key].message:
+            updated[key] = replace(updated[key], message=say("paused-by-move", blackout_ms=blackouts[role]))
+    return updated
+
+
+def migrating_away(subjects: Iterable[Subject], state: State) -> dict[str, list[str]]:
+    """Return the machines that are being live migrated, by the name of their present node."""
+    names = {node.id: node.name for node in state.all(Node)}
+    migrating: dict[str, list[str]] = {}
+    for subject in subjects:
+        if subject.role.status == MIGRATING and subject.role.owner in names:
+            migrating.setdefault(names[subject.role.owner], []).append(subject.domain_name)
+    return migrating

@@ -1,0 +1,62 @@
+"""Finds reasons why a machine cannot be added to the cluster without loss, before anything is changed.
+
+The resource agent runs a machine as a transient domain, so its host has to delete its own definition. libvirt refuses
+that for a machine with saved memory, snapshots or checkpoints, and may delete the state of an emulated TPM.
+"""
+
+import asyncio
+from collections.abc import Mapping, Sequence
+
+from clustermgr.backends.pacemaker.libvirt import hosts
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.messages import NOTHING, Message, say
+
+STATE_OPTIONS = {
+    "--with-managed-save": "machine-has-saved-memory",
+    "--with-snapshot": "machine-has-snapshots",
+    "--with-checkpoint": "machine-has-checkpoints",
+}
+"""Options of `virsh list` that find machines with such state, and the messages about it."""
+SHARED_FILE_SYSTEMS = frozenset({
+    "nfs", "nfs4", "cifs", "smb3", "gfs2", "ocfs2", "ceph", "lustre", "gpfs", "beegfs", "9p", "virtiofs",
+    "fuse.ceph", "fuse.ceph-fuse", "fuse.glusterfs",
+})  # fmt: skip
+"""File systems that several nodes can use at the same time. The agent has the same list."""
+
+
+async def against_forgetting(name: str, nodes: Mapping[str, Transport]) -> Message:
+    """Return why a host cannot delete its definition of the machine, or NOTHING. Raises Unreachable."""
+    queries = [(node, option) for node in nodes for option in STATE_OPTIONS]
+    results = await asyncio.gather(*(_listed(nodes[node], option) for node, option in queries))
+    for (node, option), names in zip(queries, results, strict=True):
+        if name in names:
+            return say(STATE_OPTIONS[option], name=name, node=node)
+    return NOTHING
+
+
+async def against_old_memory(name: str, file: str, nodes: Mapping[str, Transport]) -> Message:
+    """Return an error if there is saved memory from an earlier time in the cluster, or NOTHING.
+
+    The first start would restore it, although the disks may have changed since. Raises Unreachable.
+    """
+    found = await hosts.nodes_where(nodes.values(), ("test", "-e", file))
+    return say("old-memory-there", name=name, file=file, nodes=", ".join(found)) if found else NOTHING
+
+
+async def against_losing_tpm(domain: Domain, nodes: Mapping[str, Transport]) -> Message:
+    """Return why the state of an emulated TPM would be lost, or NOTHING. Raises Unreachable."""
+    if domain.tpm is None:
+        return NOTHING
+    if not domain.tpm.persistent:
+        return say("tpm-not-persistent", name=domain.name)
+    argv = ("df", "--output=fstype", "--", domain.tpm.folder)
+    results = await asyncio.gather(*(hosts.run(node, argv) for node in nodes.values()))
+    kinds = ((name, set(result.out.split())) for name, result in zip(nodes, results, strict=True))
+    local = ", ".join(name for name, types in kinds if not SHARED_FILE_SYSTEMS & types)
+    return say("tpm-not-shared", name=domain.name, folder=domain.tpm.folder, nodes=local) if local else NOTHING
+
+
+async def _listed(host: Transport, option: str) -> Sequence[str]:
+    """Return the names of the machines with that state. An old virsh without this option returns none."""
+    return (await hosts.run(host, (*hosts.VIRSH_READ, "list", "--all", "--name", option))).out.splitlines()

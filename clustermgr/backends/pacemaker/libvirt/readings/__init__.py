@@ -1,0 +1,1 @@
+"""Measures hosts and guests: processor, memory, traffic and addresses."""

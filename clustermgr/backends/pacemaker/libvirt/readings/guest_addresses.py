@@ -1,0 +1,88 @@
+"""Asks the guest agents for the IP addresses of their machines.
+
+Observations never wait for an agent: they use the last answers. Each host asks one agent at a time, and only those
+that libvirt reports as connected.
+"""
+
+import asyncio
+import re
+from collections.abc import Callable, Container, Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
+from clusters.contract.ssh.errors import TransportError
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.text.ip_addresses import usable_addresses
+
+# libvirt does not let read-only connections talk to agents.
+QUERY = (*VIRSH, "domifaddr", "--source", "agent", "--full", "--domain")
+DEADLINE_S = 3.0
+FIRST_WAIT = timedelta(seconds=20)  # a guest that has just started gets its addresses late
+LONGEST_WAIT = timedelta(minutes=5)
+AFTER_TIMEOUT = timedelta(minutes=15)
+MAX_OUTPUT = 256 * 1024
+ROW = re.compile(r" (\S{1,64}) +ipv[46] +(\S{2,64})/[0-9]{1,3} *$", re.MULTILINE)
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The addresses that an agent has reported, the time of the next query, and the pause after that one."""
+
+    addresses: tuple[str, ...]
+    due: datetime
+    next_wait: timedelta
+
+
+class GuestAgents:
+    """The last answers of the agents on all hosts. `now` is wall time."""
+
+    def __init__(self, now: Callable[[], datetime]) -> None:
+        self._now = now
+        self._answers: dict[str, dict[str, Answer]] = {}  # by node and name
+        self._tasks: dict[str, asyncio.Task[None]] = {}
+
+    def read(
+        self, transport: Transport, domains: Mapping[str, Domain], steady: Container[str]
+    ) -> dict[str, tuple[str, ...]]:
+        """Return the addresses of a host's machines, without those that were not asked yet, and ask for those that are
+        due. Only `steady` machines can answer: they run, and do not migrate."""
+        before = self._answers.get(transport.node, {})
+        connected = {name: domain for name, domain in domains.items() if domain.has_agent}
+        answers = self._answers[transport.node] = {name: before[name] for name in connected if name in before}
+        now = self._now()
+        due = [name for name in connected if name in steady and (name not in answers or answers[name].due <= now)]
+        task = self._tasks.get(transport.node)
+        if due and (task is None or task.done()):
+            self._tasks[transport.node] = asyncio.create_task(self._ask_all(transport, {n: connected[n] for n in due}))
+        without_agent = {name: () for name in domains if name not in connected and name in steady}
+        return without_agent | {name: answer.addresses for name, answer in answers.items()}
+
+    async def close(self) -> None:
+        for task in self._tasks.values():
+            task.cancel()
+        await asyncio.gather(*self._tasks.values(), return_exceptions=True)
+
+    async def _ask_all(self, transport: Transport, domains: Mapping[str, Domain]) -> None:
+        for name, domain in domains.items():
+            answer = await self._ask(transport, name, domain)
+            self._answers[transport.node][name] = answer
+
+    async def _ask(self, transport: Transport, name: str, domain: Domain) -> Answer:
+        before = self._answers[transport.node].get(name)
+        wait = before.next_wait if before else FIRST_WAIT
+        try:
+            finished = await transport.run((*QUERY, name), DEADLINE_S)
+        except TransportError:
+            return Answer((), self._now() + AFTER_TIMEOUT, LONGEST_WAIT)
+        macs = {adapter.mac.lower() for adapter in domain.hardware.adapters}
+        addresses = read_addresses(finished.out, macs) if finished.code == 0 else ()
+        return Answer(addresses, self._now() + wait, min(2 * wait, LONGEST_WAIT))
+
+
+def read_addresses(text: str, macs: Container[str]) -> tuple[str, ...]:
+    """Read the table of `domifaddr`. The addresses of the adapters with these MAC addresses come before those of
+    networks inside the guest, such as the bridge of its containers."""
+    rows = sorted(ROW.findall(text[:MAX_OUTPUT]), key=lambda row: row[0].lower() not in macs)
+    return usable_addresses(address for _mac, address in rows)

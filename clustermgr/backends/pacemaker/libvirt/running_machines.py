@@ -1,0 +1,88 @@
+"""Asks a node which virtual machines run there now, and which of them need a folder. Nothing is remembered."""
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from pathlib import PurePosixPath
+
+from clustermgr.backends.pacemaker.libvirt.hosts import DEADLINE_S, VIRSH_READ
+from clustermgr.backends.pacemaker.parsing.document import Element, Unreadable, parse_xml
+from clusters.contract.ssh.errors import TransportError
+from clusters.contract.ssh.transport import Transport
+
+RUNNING = (*VIRSH_READ, "list", "--name")
+PROCESSES = ("ps", "-e", "-o", "pid=,comm=")
+EMULATORS = ("qemu-system", "qemu-kvm", "kvm")
+
+
+class RunningMachines:
+    """The `Hypervisor` of a Pacemaker cluster. `names` returns the name in libvirt of each role."""
+
+    def __init__(self, names: Callable[[], Mapping[str, str]]) -> None:
+        self._names = names
+
+    async def running(self, node: Transport) -> frozenset[str] | None:
+        machines = await self._machines(node)
+        return None if machines is None else frozenset(machines)
+
+    async def using(self, node: Transport, folders: Collection[str], ignored: Collection[str]) -> frozenset[str] | None:
+        machines = await self._machines(node)
+        if machines is None:
+            return None
+        examined = {machine: name for machine, name in machines.items() if machine not in ignored}
+        return frozenset([machine for machine, name in examined.items() if await _may_use(node, name, folders)])
+
+    async def _machines(self, node: Transport) -> dict[str, str] | None:
+        """Return the names in libvirt, by role or, outside the cluster, by name."""
+        listed = await _output(node, RUNNING)
+        if listed is None:
+            return {} if await _has_no_emulator(node) else None
+        roles = {name: role for role, name in self._names().items()}
+        return {roles.get(name, name): name for name in listed.splitlines() if name}
+
+
+async def _has_no_emulator(node: Transport) -> bool:
+    """Return whether the list of all processes has no QEMU. libvirt may be stopped, or not installed."""
+    processes = [line.split(maxsplit=1) for line in (await _output(node, PROCESSES) or "").splitlines()]
+    is_complete = any(process[:1] == ["1"] for process in processes)  # with `hidepid`, accounts see only their own
+    return is_complete and not any(_is_emulator(process[-1]) for process in processes if process)
+
+
+def _is_emulator(program: str) -> bool:
+    return program in EMULATORS or program.startswith(EMULATORS[0])
+
+
+async def _may_use(node: Transport, name: str, folders: Collection[str]) -> bool:
+    """Return False only if every file of the machine is known, and lies outside the folders."""
+    try:
+        definition = parse_xml(await _output(node, (*VIRSH_READ, "dumpxml", "--domain", name)) or "", "domain")
+    except Unreadable:
+        return True
+    if definition.find(".//source[@pool]") is not None:
+        return True
+    paths = sorted({*_paths(definition)})
+    resolved = await _output(node, ("realpath", "--canonicalize-missing", "--zero", "--", *folders, *paths))
+    real = (resolved or "").split("\0")[:-1]
+    if len(real) != len(folders) + len(paths):
+        return True
+    places = (*folders, *real[: len(folders)])
+    return any(
+        PurePosixPath(path).is_relative_to(place) for path in (*paths, *real[len(folders) :]) for place in places
+    )
+
+
+def _paths(definition: Element) -> Iterator[str]:
+    """Return the disks with their bases, media, logs and firmware. Each host has its own terminals and random data."""
+    for element in definition.iter():
+        values = (*element.attrib.values(), (element.text or "").strip())
+        yield from (path for path in values if path.startswith("/") and not _is_character_device(path))
+
+
+def _is_character_device(path: str) -> bool:
+    return path.startswith("/dev/pts/") or path in ("/dev/null", "/dev/random", "/dev/urandom", "/dev/net/tun")
+
+
+async def _output(node: Transport, argv: tuple[str, ...]) -> str | None:
+    try:
+        finished = await node.run(argv, DEADLINE_S)
+    except TransportError:
+        return None
+    return finished.out if finished.code == 0 else None

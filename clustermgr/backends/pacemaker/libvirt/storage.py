@@ -1,0 +1,226 @@
+"""Reads the shared storage: the configurations of the machines, and which machines are saved.
+
+A file system that hangs blocks every program that reads it, although the cluster may be healthy. It is therefore read
+in the background: observations wait only a moment for it and otherwise use the previous values. After an error, another
+host reads the storage for a while.
+
+A file is read on a host that has its volume mounted. A file that cannot be read keeps its last value.
+"""
+
+import asyncio
+from collections import Counter
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
+from datetime import UTC, datetime, timedelta
+from functools import partial
+from pathlib import PurePosixPath
+
+from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
+from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clusters.contract.backend import Source
+from clusters.contract.ssh.errors import TimedOut, TransportError
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.messages import say
+
+DEADLINE_S = 8.0
+WAIT_S = 2.0  # how long an observation waits for the storage
+SHORT_WAIT_S = 0.2  # while an earlier read has not ended yet
+RETRY_AFTER = timedelta(seconds=30)  # for a host that could not read the storage
+MAX_READERS = 2  # more would probably hang, too
+MAX_CONFIGURATIONS = 16
+CONFIGURATION_AGE = timedelta(seconds=60)
+UNREAD_AGE = timedelta(seconds=5)  # for a configuration that could not be read
+FOLDER_AGE = timedelta(minutes=10)
+LONG_AGO = datetime.min.replace(tzinfo=UTC)
+SAVED = ""  # stands for the list of saved machines among the paths
+
+Files = Callable[[], Collection[str]]
+"""Returns the names of the memory files, which depend on the configurations."""
+Mounts = Mapping[str, Container[str]]
+"""The names of the nodes that have each shared volume mounted, by its folder."""
+
+
+class Storage:
+    """The shared storage of one cluster. `now` is wall time."""
+
+    def __init__(self, transports: Mapping[str, Transport], now: Callable[[], datetime]) -> None:
+        self._transports = transports
+        self._now = now
+        self._domains: dict[str, tuple[datetime, Domain | None]] = {}  # by path: when it is due, and its value
+        self._mounts: Mounts = {}
+        self._changed: dict[str, datetime] = {}  # earlier results are invalid
+        self._saved: dict[str, bool] = {}
+        self._missing: set[str] = set()  # files that do not exist in their folder, which was readable
+        self._listed: dict[str, datetime] = {}  # by memory file
+        self._local: dict[str, tuple[datetime, bool]] = {}  # by folder
+        self._failures: Counter[str] = Counter()  # by path, since the last success
+        self._reading: dict[str, asyncio.Task[None]] = {}  # by host; late reads continue
+        self._troubles: dict[str, tuple[datetime, TransportError]] = {}  # by host
+        self._answered: dict[str, datetime] = {}
+
+    def configuration(self, path: str) -> Domain | None:
+        """Return the configuration as it was last read, or None if it is unknown."""
+        return self._domains.get(path, (LONG_AGO, None))[1]
+
+    def is_saved(self, file: str) -> bool | None:
+        """Return whether the memory is saved in that file; None if that is unknown since the machine stopped."""
+        return self._saved.get(file)
+
+    def is_missing(self, file: str) -> bool:
+        """Return whether a host could read the folder but the file was missing.
+
+        Otherwise the storage may not be mounted, or the console's account may have no permission.
+        """
+        return file in self._missing
+
+    def is_local(self, folder: str) -> bool:
+        """Return whether the folder is known to be on a disk of the node itself."""
+        return self._local.get(folder, (LONG_AGO, False))[1]
+
+    def forget(self, path: str, text: str = "") -> None:
+        """Read that configuration again, because it was replaced. Until then it is `text`, or unknown."""
+        self._domains[path] = LONG_AGO, domain_in(text)
+        self._changed[path] = self._now()
+
+    async def read(
+        self, paths: Collection[str], memory_files: Files, hosts: Sequence[str], mounts: Mounts | None = None
+    ) -> None:
+        """Read the configurations that are due, and which memory files exist.
+
+        This uses the first of the hosts that has the volume of a file mounted, unless its storage has errors.
+        """
+        files, self._mounts = memory_files(), mounts or {}
+        self._discard_old(files, hosts)
+        oldest_first = sorted(dict.fromkeys(paths), key=self._due_at)
+        due = [path for path in oldest_first if self._now() >= self._due_at(path)][:MAX_CONFIGURATIONS]
+        late = bool(self._reading)
+        free = [host for host in hosts if host not in self._reading and host not in self._troubles]
+        free.sort(key=lambda host: sum(host not in nodes for nodes in self._mounts.values()))
+        for reader in dict.fromkeys(self._reader(path, free) for path in (*due, *files) if free):
+            if len(self._reading) < MAX_READERS:
+                own_files = partial(self._share, reader, free, memory_files)
+                self._begin(reader, self._share(reader, free, lambda: due), own_files, hosts)
+        # A host that had an error is tried again later, in addition: it may work again, or be the only one.
+        rested = (host for host, (until, _) in self._troubles.items() if self._now() >= until)
+        probed = next(rested, None) if not self._reading.keys() & self._troubles.keys() else None
+        if probed and (due or files or paths):
+            self._begin(probed, due or list(paths)[:1], memory_files, hosts)
+        if self._reading:
+            await asyncio.wait(self._reading.values(), timeout=SHORT_WAIT_S if late or probed else WAIT_S)
+
+    def sources(self) -> Iterator[Source]:
+        """Return the hosts that cannot read the storage, with the reasons."""
+        for host, (_, error) in self._troubles.items():
+            hangs = isinstance(error, TimedOut)
+            reason = say("storage-hangs", node=host) if hangs else error.message
+            yield Source(f"storage {host}", self._answered.get(host), reason)
+
+    async def close(self) -> None:
+        """Cancel all reads."""
+        for task in self._reading.values():
+            task.cancel()
+        await asyncio.gather(*self._reading.values(), return_exceptions=True)
+        self._reading.clear()
+
+    def _discard_old(self, files: Collection[str], hosts: Collection[str]) -> None:
+        """Forget hosts that do not respond at all, and the saved memory of machines that have run since."""
+        self._saved = {file: exists for file, exists in self._saved.items() if file in files}
+        self._listed = {file: at for file, at in self._listed.items() if file in files}
+        self._missing.intersection_update(files)
+        self._troubles = {host: trouble for host, trouble in self._troubles.items() if host in hosts}
+        for host in [host for host, task in self._reading.items() if task.done()]:
+            self._reading.pop(host).result()
+
+    def _due_at(self, path: str) -> datetime:
+        return self._domains.get(path, (LONG_AGO, None))[0]
+
+    def _has_volume(self, host: str, path: str) -> bool:
+        """Return whether the volume of the file is mounted on the host. Every host can have other files."""
+        return all(host in nodes for folder, nodes in self._mounts.items() if path.startswith(f"{folder}/"))
+
+    def _reader(self, path: str, hosts: Sequence[str]) -> str:
+        return next((host for host in hosts if self._has_volume(host, path)), hosts[0])
+
+    def _share(self, host: str, hosts: Sequence[str], paths: Files) -> list[str]:
+        """Return the files that this one of the hosts reads."""
+        return [path for path in paths() if self._reader(path, hosts) == host]
+
+    def _begin(self, host: str, due: Sequence[str], files: Files, hosts: Sequence[str]) -> None:
+        work = self._read_all(self._transports[host], due, files, host == hosts[0] or bool(self._mounts))
+        self._reading[host] = asyncio.create_task(work)
+
+    async def _read_all(self, host: Transport, due: Sequence[str], files: Files, is_trusted: bool) -> None:
+        """Read the files one after the other until one fails. That one comes last the next time."""
+        started_at = self._now()
+        for path in sorted([*due, SAVED], key=lambda path: self._failures[path]):
+            try:
+                if path == SAVED:
+                    await self._list(host, tuple(files()), is_trusted)
+                else:
+                    await self._read(host, path)
+            except TransportError as error:
+                self._failures[path] += 1
+                self._troubles[host.node] = self._now() + RETRY_AFTER, error
+                return
+            del self._failures[path]
+        self._troubles.pop(host.node, None)
+        self._answered[host.node] = started_at
+
+    async def _read(self, host: Transport, path: str) -> None:
+        started_at = self._now()
+        finished = await host.run(("cat", "--", path), DEADLINE_S)
+        if started_at >= self._changed.get(path, started_at):
+            if finished.code == 0:
+                self._domains[path] = started_at + CONFIGURATION_AGE, domain_in(finished.out)
+            else:
+                self._domains[path] = started_at + UNREAD_AGE, self.configuration(path)
+            self._changed[path] = started_at
+        if finished.code == 0:
+            await self._locate(host, str(PurePosixPath(path).parent))
+
+    async def _locate(self, host: Transport, folder: str) -> None:
+        """Find out from time to time on which file system the folder is."""
+        if self._now() - self._local.get(folder, (LONG_AGO, False))[0] > FOLDER_AGE:
+            result = await host.run(("df", "--output=fstype", "--", folder), DEADLINE_S)
+            kinds = result.out.split()[1:] if result.code == 0 else []
+            self._local[folder] = self._now(), bool(kinds) and not SHARED_FILE_SYSTEMS & set(kinds)
+
+    async def _list(self, host: Transport, files: Sequence[str], is_trusted: bool) -> None:
+        if not files:
+            return
+        started_at = self._now()
+        # List the folders too: a missing file means nothing if its folder is not mounted.
+        folders = {file: str(PurePosixPath(file).parent) for file in files}
+        result = await host.run(("ls", "-d", "--", *dict.fromkeys(folders.values()), *files), DEADLINE_S)
+        existing = frozenset(result.out.splitlines())
+        for file in [file for file in files if started_at >= self._listed.get(file, LONG_AGO)]:
+            self._listed[file] = started_at
+            has_volume = self._has_volume(host.node, file)
+            is_readable = has_volume and folders[file] in existing and not _is_refused(folders[file], result.err)
+            self._missing.discard(file)
+            if file in existing:
+                self._saved[file] = True
+            elif is_readable:
+                self._saved[file] = False
+                self._missing.add(file)
+            elif has_volume and is_trusted:  # the agent creates the folder when it saves the first machine
+                self._saved.setdefault(file, False)
+
+
+def _is_refused(folder: str, errors: str) -> bool:
+    """Return whether `ls` had no permission for that folder."""
+    return any(folder in line and "Permission denied" in line for line in errors.splitlines())
+
+
+async def read_machine(host: Transport, argv: Iterable[str]) -> Domain | None:
+    """Return the definition that a program prints, or None if it is not readable. Raises TransportError."""
+    finished = await host.run(tuple(argv), DEADLINE_S)
+    return domain_in(finished.out) if finished.code == 0 else None
+
+
+def domain_in(text: str) -> Domain | None:
+    """Return the definition in a text, or None if it is none."""
+    try:
+        return read_domain(text)
+    except Unreadable:
+        return None

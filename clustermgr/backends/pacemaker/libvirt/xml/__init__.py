@@ -1,0 +1,1 @@
+"""Reads and changes the XML definitions of virtual machines."""

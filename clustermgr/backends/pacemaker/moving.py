@@ -1,0 +1,131 @@
+"""The moves of a Pacemaker cluster. They are stored in its configuration (see `state.moves`), or wait in a queue."""
+
+import contextlib
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from datetime import datetime
+from functools import partial
+from types import MappingProxyType
+
+from clustermgr.backends.pacemaker.acting import commands, move_cancellation, move_results, targets
+from clustermgr.backends.pacemaker.acting.migration_queue import ANY, MigrationQueue, PlannedMove, QueuedRequest
+from clustermgr.backends.pacemaker.acting.operation_tracker import OperationTracker
+from clustermgr.backends.pacemaker.cluster import ObservedCluster
+from clustermgr.backends.pacemaker.forecasting.forecasting import MOVE_CHECK_S
+from clustermgr.backends.pacemaker.observing.queries import EXISTS, query_node
+from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
+from clustermgr.backends.pacemaker.state import overrides
+from clustermgr.backends.pacemaker.state.moves import Move, MoveKind, read_moves
+from clusters.contract.backend import Refused
+from clusters.contract.ssh.errors import TransportError
+from clusters.contract.ssh.transport import Transport
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.operations import Phase, Task
+
+
+class MovingCluster(ObservedCluster):
+    """Keys of this console's operations begin with `own`."""
+
+    def __init__(self, transports: Iterable[Transport], name: str, own: str, now: Callable[[], datetime]) -> None:
+        super().__init__(transports, name, now)
+        self._queue, self._operations = MigrationQueue(), OperationTracker(own)
+        self._cancelled_moves: set[str] = set()
+
+    def against_moving(self, role: str, live: bool = True) -> Message:
+        """Return why a role cannot be moved now, or NOTHING."""
+        if not self._is_observed:
+            return NOTHING
+        return self.why_untrusted() or commands.against_moving(role, self._trusted_view(), live)
+
+    async def move_role(
+        self, key: str, role: str, target: str, kind: MoveKind, stopping: Mapping[str, str] = MappingProxyType({})
+    ) -> None:
+        """Move a role to a node, or with "" to the node that Pacemaker chooses. Continues a move that is in progress.
+        `stopping` are parameters for the stop of its virtual machines, instead of the usual ones."""
+        if key in self._operations or key in self._queue.queued:
+            return
+        plan = partial(self._plan_move, key, role, target, kind, stopping)
+        wanted = plan()
+        if wanted and not self._has_to_wait(QueuedRequest(key, ANY, move=wanted[0], plan=plan), self._trusted_view()):
+            await self._write_moves([wanted])
+
+    def _plan_move(
+        self, key: str, role: str, target: str, kind: MoveKind, stopping: Mapping[str, str]
+    ) -> PlannedMove | None:
+        """Return the move to write; None if it is written already or the role is there."""
+        view = self._trusted_view()
+        if any(move.key == key for move in read_moves(view.cib)):
+            return None
+        unit = move_results.find_unit(view, role)
+        target_node = find_node(target, view)
+        if unit and target_node and move_results.has_arrived(unit, target_node.name, False, view):
+            message = say("already-on-node", node=target_node.name)
+            self._operations.end(key, Task(Phase.SUCCEEDED, progress=1.0, message=message))
+            return None
+        reason = commands.against_moving(role, view, kind is MoveKind.LIVE)
+        if reason or unit is None:
+            raise Refused(reason)
+        if reason := targets.against_target(unit, target, self._operations.ended_keys(), view):
+            raise Refused(reason)
+        return targets.plan_move(key, unit, target, kind, view, self._cluster_time(view)), stopping
+
+    async def _write_moves(self, planned_moves: Sequence[PlannedMove]) -> None:
+        """Write moves in one change. Moves that Pacemaker would not carry out fail."""
+        view = self._trusted_view()
+        planned, ended = [move for move, _ in planned_moves], self._operations.ended_keys()
+        self._queue.record_planned(planned, MOVE_CHECK_S)
+        refusals = await self.harm_checks.against_moves(planned, ended, view, self._cluster_time(view))
+        self._operations.refuse(refusals)
+        changes = []
+        for move, stopping in [move for move in planned_moves if move[0].key not in refusals]:
+            self._queue.record_sent(move.key, move.role)
+            await self._clear_ended((move.role,), view)
+            unit = move_results.find_unit(view, move.role)
+            changes.append((move, overrides.of_move(move, unit, view.cib, stopping) if unit else ()))
+        if changes:
+            await self._executor.change_or_raise(commands.create_moves(changes, view.cib), accepted_codes=(EXISTS,))
+
+    async def _clear_ended(self, roles: Container[str], view: View) -> None:
+        """Remove the constraints and stops of ended operations. Leave them if nothing can be changed without quorum."""
+        keys = self._operations.ended_keys()
+        ended = [move for move in read_moves(view.cib) if move.role in roles and move.key in keys]
+        stops = overrides.ended_stops(view.cib, self._operations.open_keys, self._operations.is_own)
+        for label in () if self.why_untrusted() else (*(move.id for move in ended), *stops):
+            await self._executor.change_or_raise(overrides.delete(label))
+
+    def confirm_live_migrations(self, roles: Container[str]) -> dict[str, Task]:
+        """Correct the result of moves that Pacemaker recorded as a restart, although the hosts report a live migration
+        (docs/pacemaker.md). Return the corrected tasks."""
+        return self._operations.confirm_live_migrations(roles, read_moves(self.chosen.view.cib) if self.chosen else ())
+
+    def against_cancelling(self, role: str) -> Message:
+        """Return why the move of a role cannot be cancelled, or NOTHING."""
+        if self.chosen is None or not self.chosen.trusted:
+            return self.why_untrusted()
+        if self._queue.queued_move(role):
+            return NOTHING
+        return move_cancellation.against(role, self._open_move(role), self.chosen.view)
+
+    def migrations_to_abort(self) -> dict[str, str]:
+        """Return the live migrations that the hypervisor has to abort: their roles by operation key."""
+        if self.chosen is None or not self.chosen.trusted:
+            return {}
+        migrations = move_cancellation.migrations_to_abort(self.chosen.view)
+        return {key: role for key, role in migrations.items() if self._operations.is_own(key)}
+
+    def _open_move(self, role: str) -> Move | None:
+        moves = read_moves(self.chosen.view.cib) if self.chosen else ()
+        own = (move for move in moves if self._operations.is_own(move.key) and move.key not in self._operations.ended)
+        return next((move for move in own if move.role == role), None)
+
+    async def _continue_cancelling(self, move: Move, view: View, at: datetime) -> None:
+        """Take the next step to cancel a move. Query the node again first: the move may have started meanwhile."""
+        requested = move.key in self._cancelled_moves
+        if self._operations.is_own(move.key) and (program := move_cancellation.next_step(move, requested, view, at)):
+            with contextlib.suppress(TransportError, Refused):
+                newest = await query_node(self.transports[view.node])
+                if move_cancellation.next_step(move, requested, newest, at) == program:
+                    await self._executor.change(program)
+
+    def _has_to_wait(self, request: QueuedRequest | None, view: View) -> bool:
+        at, ended = self._cluster_time(view), self._operations.ended
+        return request is not None and self._queue.add_if_blocked(request, view, at, ended)

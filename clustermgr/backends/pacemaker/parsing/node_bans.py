@@ -1,0 +1,49 @@
+"""Reads the constraints with which a console lets all roles leave a node. Pure."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+
+from clustermgr.backends.pacemaker.parsing.document import Element, children_with_id
+from clustermgr.backends.pacemaker.parsing.lifetimes import rule_expiry
+
+LABEL = re.compile(r"console-(pause|stop)-from-([A-Za-z0-9_.-]{1,100})")
+
+
+class Purpose(StrEnum):
+    """What happens to the node when it is empty."""
+
+    PAUSE = "pause"
+    STOP = "stop"  # its Cluster service stops
+
+
+@dataclass(frozen=True, slots=True)
+class NodeBan:
+    """Keeps roles away from a node (by name). `key` is that of the operation, `pattern` selects the roles."""
+
+    key: str
+    node: str
+    purpose: Purpose
+    pattern: str
+    until: datetime | None = None
+
+    @property
+    def id(self) -> str:
+        return f"console-{self.purpose}-from-{self.key}"
+
+
+def is_node_ban(constraint: str) -> bool:
+    """Return whether the constraint with that id keeps all roles away from a node."""
+    return LABEL.fullmatch(constraint) is not None
+
+
+def read_node_bans(constraints: Element | None) -> Iterator[NodeBan]:
+    """Return these constraints."""
+    for location in () if constraints is None else children_with_id(constraints, "rsc_location"):
+        label, rule = LABEL.fullmatch(location.get("id", "")), location.find("rule")
+        expression = None if rule is None else rule.find("expression")
+        if label and rule is not None and expression is not None:
+            node, pattern = expression.get("value", ""), location.get("rsc-pattern", "")
+            yield NodeBan(label[2], node, Purpose(label[1]), pattern, rule_expiry(rule))

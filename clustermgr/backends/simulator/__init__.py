@@ -1,0 +1,1 @@
+"""The simulated cluster. Its virtual machines are in `machines`."""

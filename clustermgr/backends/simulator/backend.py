@@ -1,0 +1,278 @@
+"""The backend of simulated clusters. Cluster time advances with the wall clock, multiplied by the cluster's speed.
+
+The time at which a command takes effect is stored before the command is applied. A checkpoint and the later commands
+therefore restore the same cluster, whenever the process was killed.
+"""
+
+import asyncio
+import time
+from collections import deque
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta, tzinfo
+from typing import Any, Protocol, TypeVar
+
+from clustermgr.backends.simulator import gate
+from clustermgr.backends.simulator.cluster.older_clusters import complete_older
+from clustermgr.backends.simulator.engine import checkpoint, readings
+from clustermgr.backends.simulator.engine.engine import Engine, Tables
+from clustermgr.backends.simulator.forecast import FORECAST_THREADS, forecast
+from clusters.contract.backend import MAIN_SOURCE, Answer, Observation, Question, Refused, Source, Stream, Unreachable
+from clusters.domain.actions import registry
+from clusters.domain.commands import Command
+from clusters.domain.items import Limits
+from clusters.domain.limits import ANY, name_of
+from clusters.domain.messages import say
+from clusters.domain.state import State
+
+T = TypeVar("T")
+
+CHECKPOINT_S = 600.0  # between checkpoints, in wall time; a restart repeats what happened since, but much faster
+MIN_CHECKPOINT_S = 30.0
+MAX_REPEATED = 10_000  # changes and timers after which a checkpoint is saved earlier: about two seconds of work
+SLOW_RECOVERY_S = 2.0
+MAX_STEP_S = 60.0  # maximum time that one observation adds, for example after the computer was suspended
+# Between observations. Changes are never late, because the next timer is known. Pages show that the state is less than
+# 20 seconds old, and they learn its age every 10 seconds.
+MIN_INTERVAL_S, MAX_INTERVAL_S = 0.25, 8.0
+
+
+@dataclass(frozen=True, slots=True)
+class Input:
+    """A command, or a cancellation if `command` is None. `at` is the cluster time at which it took effect, or None."""
+
+    at: datetime | None
+    key: str
+    command: Command | None
+
+
+@dataclass(frozen=True, slots=True)
+class Saved:
+    """What is stored of a simulated cluster. `at` is the cluster time of the last observation, None for a new cluster;
+    `inputs` are the commands since the checkpoint (all, if there is none), in the order in which they take effect."""
+
+    checkpoint: bytes | None = None
+    at: datetime | None = None
+    inputs: Sequence[Input] = ()
+
+
+class Store(Protocol):
+    """Stores simulated clusters."""
+
+    async def load(self) -> Saved: ...
+    async def save(self, checkpoint: bytes, at: datetime) -> None: ...
+    async def record_arrivals(self, at: datetime, requests: Sequence[tuple[str, bool]]) -> None: ...
+
+
+class Simulator:
+    """One simulated cluster. `build` creates it in its first state; `clock` is the wall clock in seconds, `zone` the
+    time zone of the hours that administrators set (P13). Checkpoints are `checkpoint_s` apart. `complete` adds to
+    each observed state what the engine does not simulate."""
+
+    def __init__(
+        self,
+        build: Callable[[], Engine],
+        tables: Tables,
+        store: Store,
+        clock: Callable[[], float] = time.monotonic,
+        zone: tzinfo = UTC,
+        checkpoint_s: float = CHECKPOINT_S,
+        complete: Callable[[State], State] = lambda state: state,
+    ) -> None:
+        self._build = build
+        self._tables = tables
+        self._store = store
+        self._clock = clock
+        self._zone = zone
+        self._checkpoint_s = checkpoint_s
+        self._complete = complete
+        self._engine: Engine | None = None
+        self._recovery: asyncio.Task[Engine] | None = None
+        self._thread_work: asyncio.Future[Any] | None = None
+        self._inbox: deque[tuple[str, Command | None]] = deque()
+        self._lock = asyncio.Lock()
+        self._observed_at = 0.0
+        self._fraction_ms = 0.0
+        self._saved_at = 0.0
+        self._saved_count = -1
+        self._wake: Callable[[], None] = lambda: None
+
+    async def observe(self, cursor: str) -> Observation:
+        """Advance the cluster by the time that has passed, and return its state. Raises Unreachable if the stored data
+        cannot be read."""
+        async with self._lock:
+            engine = await self._ready()
+            position = int(cursor or 0)
+            # Before time advances, so that it contains only what is stored or will be reported again.
+            engine.journal.forget(position)
+            if self._is_checkpoint_due(engine):
+                await self._store.save(await self._in_thread(checkpoint.save, engine), engine.moment())
+            batch = tuple(self._inbox)
+            if batch:  # stays in the inbox until it has taken effect, because this observation may be cancelled
+                await self._store.record_arrivals(engine.moment(), [(key, command is None) for key, command in batch])
+            if batch or self._is_timer_due(engine):
+                return await self._in_thread(self._observe, engine, position, len(batch))
+            # Nothing to calculate: starting a thread would take longer.
+            return self._observe(engine, position, 0)
+
+    async def submit(self, key: str, command: Command) -> None:
+        """Carry out the command at the next observation; a known key has no effect."""
+        self._inbox.append((key, command))
+        self._wake()
+
+    async def cancel(self, key: str) -> None:
+        """Cancel the command at the next observation."""
+        self._inbox.append((key, None))
+        self._wake()
+
+    async def ask(self, question: Question) -> Answer:
+        """Return a forecast; other questions are not supported. The lock is only needed for the copy."""
+        if question.kind != "forecast" or question.command is None:
+            return Answer((say("request-not-supported", kind=question.kind),))
+        async with self._lock:
+            ahead = await self._in_thread(checkpoint.fork, await self._ready())
+        commands = (question.command, *question.also)
+        return await asyncio.get_running_loop().run_in_executor(FORECAST_THREADS, forecast, ahead, commands)
+
+    async def open_screen(self, role: str, state: State) -> Stream:
+        """Refuse it: pages draw the screens of simulated machines."""
+        raise Refused(say("screen-simulated"))
+
+    def watch(self, wake: Callable[[], None]) -> None:
+        """Call `wake` after each command, because its effect can be observed immediately."""
+        self._wake = wake
+
+    async def close(self) -> None:
+        """Save a checkpoint, so that the next start is quick."""
+        async with self._lock:
+            await self._wait_for_thread()
+            if self._engine is not None and not self._inbox:
+                body = await self._in_thread(checkpoint.save, self._engine)
+                await self._store.save(body, self._engine.moment())
+
+    async def _in_thread(self, function: Callable[..., T], *arguments: object) -> T:
+        """Call a function that uses the engine. It continues if the caller is cancelled, such as after a timeout."""
+        work = self._thread_work = asyncio.ensure_future(asyncio.to_thread(function, *arguments))
+        return await asyncio.shield(work)
+
+    async def _wait_for_thread(self) -> None:
+        """Wait for the work of a cancelled caller, because only one thread may use the engine."""
+        if self._thread_work is not None:
+            await asyncio.wait([self._thread_work])
+
+    async def _ready(self) -> Engine:
+        await self._wait_for_thread()
+        if self._engine is None:
+            # An observation that takes too long is cancelled. The next one waits for the same recovery: if each began a
+            # new one on a busy computer, none would ever end.
+            if self._recovery is None:
+                self._recovery = asyncio.create_task(self._recover())
+            recovery = self._recovery
+            try:
+                self._engine = await asyncio.shield(recovery)
+            finally:
+                if recovery.done():
+                    self._recovery = None
+        return self._engine
+
+    async def _recover(self) -> Engine:
+        """Return the cluster as it was stored. Raises Unreachable."""
+        began = self._clock()
+        try:
+            saved = await self._store.load()
+            engine = await asyncio.to_thread(recover, saved, self._build, self._tables, self._zone)
+        except checkpoint.Unreadable as unreadable:
+            # Creating the cluster again would delete data that an administrator may still want to rescue.
+            raise Unreachable(unreadable.message) from unreadable
+        _set_limits(engine)
+        engine.nodes_changed()
+        unapplied = [(entry.key, entry.command) for entry in saved.inputs if entry.at is None]
+        self._inbox.extendleft(reversed(unapplied))  # a repeated key has no effect
+        self._observed_at = self._saved_at = self._clock()
+        # After a slow recovery, a checkpoint is due soon, because another crash would repeat it.
+        unsaved = MAX_REPEATED + 1 if self._observed_at - began > SLOW_RECOVERY_S else 1
+        self._saved_count = engine.journal.count + engine.timeline.count - unsaved
+        return engine
+
+    def _observe(self, engine: Engine, cursor: int, arrived: int) -> Observation:
+        for _ in range(arrived):
+            key, command = self._inbox.popleft()
+            _apply(engine, key, command)
+        engine.run_until(engine.now + self._passed_ms(engine))
+        transitions, log = engine.journal.since(cursor)
+        at, state = engine.moment(), engine.state()
+        copying = tuple(copying for of in engine.tables.copying for copying in of(engine))
+        return Observation(
+            at=at, state=self._complete(state), tasks=dict(engine.tasks), transitions=transitions, log=log,
+            cursor=str(engine.journal.count), sources=(Source(MAIN_SOURCE, datetime.now(UTC)),),
+            interval_s=self._interval_s(engine), readings=readings.Readings(engine.tables.usage, state, at, copying),
+        )  # fmt: skip
+
+    def _is_timer_due(self, engine: Engine) -> bool:
+        """Return whether a timer has expired since the last observation."""
+        at = engine.timeline.next_at()
+        passed_ms = (self._clock() - self._observed_at) * 1000 * engine.facts.cluster.speed
+        return at is not None and at <= engine.now + passed_ms + 1  # and a fraction of a millisecond from before
+
+    def _passed_ms(self, engine: Engine) -> int:
+        """Return the cluster time since the last observation, and keep the fraction of a millisecond."""
+        now = self._clock()
+        passed = min(now - self._observed_at, MAX_STEP_S)
+        self._observed_at = now
+        self._fraction_ms += passed * 1000 * engine.facts.cluster.speed
+        whole = int(self._fraction_ms)
+        self._fraction_ms -= whole
+        return whole
+
+    def _interval_s(self, engine: Engine) -> float:
+        """Return the time until the next timer expires, within limits."""
+        speed, at = engine.facts.cluster.speed, engine.timeline.next_at()
+        # Idle clusters are observed together, at full seconds: waking the process takes longer than an observation.
+        longest = MAX_INTERVAL_S - self._clock() % 1
+        if not speed or at is None:
+            return longest
+        return min(max((at - engine.now) / 1000 / speed, MIN_INTERVAL_S), longest)
+
+    def _is_checkpoint_due(self, engine: Engine) -> bool:
+        now, count = self._clock(), engine.journal.count + engine.timeline.count
+        # A restart repeats everything since the last checkpoint. After a storm of failures, that would take minutes.
+        has_much_to_repeat = count - self._saved_count > MAX_REPEATED
+        wait_s = min(MIN_CHECKPOINT_S, self._checkpoint_s) if has_much_to_repeat else self._checkpoint_s
+        if now - self._saved_at < wait_s or count == self._saved_count:
+            return False
+        self._saved_at, self._saved_count = now, count
+        return True
+
+
+def recover(saved: Saved, build: Callable[[], Engine], tables: Tables, zone: tzinfo) -> Engine:
+    """Return the cluster as it was at the last observation: from a checkpoint or its first state, with the later
+    commands."""
+    engine = checkpoint.restore(saved.checkpoint, tables) if saved.checkpoint else build()
+    complete_older(engine)
+    engine.zone = zone  # first, because it decides when roles fail back
+    for entry in saved.inputs:
+        if entry.at is not None:
+            engine.run_until(_ms(engine, entry.at))
+            _apply(engine, entry.key, entry.command)
+    if saved.at is not None:
+        engine.run_until(_ms(engine, saved.at))
+    engine.state()  # here, because this runs in a thread: the first snapshot contains every object
+    return engine
+
+
+def _set_limits(engine: Engine) -> None:
+    """Refuse the commands that have no handler, for every object."""
+    handlers = engine.tables.commands
+    missing = dict.fromkeys(name_of(command) for command, _ in registry.commands() if command not in handlers)
+    engine.facts.put(Limits(ANY, refuses=tuple((name, say("not-supported", command=name)) for name in missing)))
+
+
+def _apply(engine: Engine, key: str, command: Command | None) -> None:
+    if command is None:
+        engine.cancel(key)
+    else:
+        gate.submit(engine, key, command)
+
+
+def _ms(engine: Engine, at: datetime) -> int:
+    return (at - engine.origin) // timedelta(milliseconds=1)

@@ -1,0 +1,78 @@
+"""The tables of a simulated cluster with virtual machines."""
+
+from clustermgr.backends.simulator.cluster.faults import no_immediate_effect
+from clustermgr.backends.simulator.engine import journal
+from clustermgr.backends.simulator.engine.engine import Tables
+from clustermgr.backends.simulator.engine.handlers import handlers
+from clustermgr.backends.simulator.machines import (
+    balancer,
+    checkpoints,
+    creation,
+    demo_events,
+    evacuation,
+    guests,
+    health,
+    host_power,
+    machine_commands,
+    machine_settings,
+    membership,
+    migration,
+    offers,
+    old_checkpoints,  # noqa: F401 (converts them when imported)
+    power_commands,
+    readings,
+    storage,
+    storage_migration,
+)
+from clustermgr.backends.simulator.machines.copies import from_state as copies
+from clustermgr.backends.simulator.machines.lookup import MACHINE
+from clustermgr.backends.simulator.machines.machine import CONFIGURATION, Configuration, Machine
+from clustermgr.backends.simulator.tables import CLUSTER
+from clusters.domain.faults import FaultType
+from clusters.domain.states import RoleType
+from vms.domain import settings
+
+journal.RECORDED_FIELDS["vm"] = ("power", "owner", *settings.RECORDED)
+WITH_COMMANDS = (
+    checkpoints, creation, evacuation, machine_commands, machine_settings, membership, power_commands,
+    storage_migration,
+)  # fmt: skip
+MACHINES = Tables(
+    resource_types={MACHINE: Machine(), CONFIGURATION: Configuration()},
+    migrations={RoleType.VIRTUAL_MACHINE: migration.MachineMigration()},
+    commands=handlers(*WITH_COMMANDS),
+    timers={
+        "guest-crashed": health.crashed,
+        "guest-silent": health.not_responding,
+        "guest-service-fails": health.service_fails,
+        "guest-cluster": guests.check_service,
+        "guest-service-online": guests.online,
+        "storage-given-up": storage.storage_lost,
+        "guest-booted": power_commands.booted,
+        "creation": creation.advance,
+        "storage-move": storage_migration.advance,
+        "evacuation": evacuation.advance,
+        "balance": balancer.check_regularly,
+        "balance-after-join": balancer.balance,
+        "checkpoint-grows": checkpoints.grow,
+    },
+    faults={
+        FaultType.GUEST_HANG: health.stop_heartbeats,
+        FaultType.GUEST_CRASH: health.crash,
+        FaultType.GUEST_SERVICE: health.fail_service,
+        FaultType.GUEST_DEAF: no_immediate_effect,
+        FaultType.GUEST_SLOW: no_immediate_effect,
+    },
+    on_cancel=(creation.cancel, evacuation.cancel, storage_migration.cancel),
+    on_role_end=(creation.role_ended, evacuation.role_ended),
+    on_storage=(storage.access_changed,),
+    on_power=(host_power.node_switched,),
+    on_nodes=(offers.update, balancer.start),
+    on_join=(balancer.node_joined,),
+    on_network=(storage.link_changed,),
+    on_life=(demo_events.fail_service,),
+    on_copy=(copies.adopt,),
+    usage=(readings.uses,),
+    copying=(storage_migration.copying,),
+)
+VIRTUAL_MACHINES = CLUSTER.extended_by(MACHINES)

@@ -1,0 +1,1 @@
+"""Virtual machines in the copy of an observed cluster."""

@@ -1,0 +1,127 @@
+"""Changes the settings, disks and adapters of virtual machines in simulated clusters."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import Any
+
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.engine.handlers import handles
+from clustermgr.backends.simulator.machines import files
+from clustermgr.backends.simulator.machines.lookup import machine_of, not_a_machine
+from clustermgr.backends.simulator.roles import free_memory, placing
+from clustermgr.backends.simulator.roles.role_commands import by_user
+from clusters.domain.bookings import INACTIVE
+from clusters.domain.items import Role
+from clusters.domain.messages import NOTHING, Message, say
+from vms.domain import settings
+from vms.domain.commands import SetMachine
+from vms.domain.drift import changes
+from vms.domain.hardware import VirtualDisk
+from vms.domain.items import StoredFile, VirtualMachine
+from vms.domain.live_changes import waits_for_start
+from vms.domain.settings import READERS, pending_after
+
+
+@handles(SetMachine)
+def set_machine(engine: Engine, key: str, command: SetMachine) -> None:
+    """Change settings through the cluster, which needs no refresh (F22). Some wait for the next start."""
+    reason = (
+        not_a_machine(engine, command.role) or settings.refusal(engine.facts, command) or _too_large(engine, command)
+    )
+    if reason:
+        engine.finish(key, reason)
+        return
+    machine = machine_of(engine, command.role)
+    now = {
+        name: READERS[name](text)
+        for name, text in command.values
+        if not waits_for_start(engine.facts, machine, name, text)
+    }
+    now["pending"] = pending_after(engine.facts, machine, command.values)
+    with engine.caused_by(by_user(key)):
+        if (priority := now.pop("priority", None)) is not None:
+            engine.change(engine.facts.role(command.role), priority=priority)
+        configure(engine, command.role, now)
+        _change_hardware(engine, command)
+    engine.finish(key)
+    # Another role may be waiting for the memory that is free now.
+    placing.reconsider(engine)
+
+
+def configure(engine: Engine, role_id: str, values: dict[str, Any]) -> VirtualMachine:
+    """Change fields of a machine, and what its role shows of them."""
+    machine = engine.change(machine_of(engine, role_id), **values)
+    role = engine.facts.role(role_id)
+    if machine.name != role.name:
+        _rename_resources(engine, role, machine.name)
+    engine.put(replace(role, memory_mb=machine.memory_mb, name=machine.name, drift=changes(machine), tags=machine.tags))
+    return machine
+
+
+def _rename_resources(engine: Engine, role: Role, name: str) -> None:
+    """Let the resources of a machine have its new name. Those that were renamed themselves keep their names."""
+    for resource in engine.facts.resources_of(role.id):
+        if resource.name.endswith(f" {role.name}"):
+            engine.change(resource, name=f"{resource.name.removesuffix(role.name)}{name}")
+
+
+def apply_pending(engine: Engine, machine: VirtualMachine) -> VirtualMachine:
+    """Apply the settings that were stored for this start. They stay pending while their memory does not fit."""
+    if not machine.pending:
+        return machine
+    values = {name: READERS[name](text) for name, text in machine.pending}
+    role = engine.facts.role(machine.role)
+    host, needed_mb = engine.facts.node(role.owner), values.get("memory_mb", 0)
+    others_mb = (host.memory_used_mb or 0) - (0 if role.state in INACTIVE else role.known_memory_mb)
+    if needed_mb > role.known_memory_mb and host.memory_mb is not None and others_mb + needed_mb > host.memory_mb:
+        return machine
+    return configure(engine, machine.role, values | {"pending": ()})
+
+
+def _change_hardware(engine: Engine, command: SetMachine) -> None:
+    machine = machine_of(engine, command.role)
+    disks = _changed_disks(engine, machine, command)
+    switches, vlans = dict(command.switches), dict(command.vlans)
+    kept = [adapter for adapter in machine.adapters if adapter.id not in command.removed_adapters]
+    adapters = [
+        replace(adapter, switch=switches.get(adapter.id, adapter.switch), vlan=int(vlans.get(adapter.id, adapter.vlan)))
+        for adapter in kept
+    ]
+    present = {adapter.id for adapter in kept}
+    adapters += [adapter for adapter in command.new_adapters if adapter.id not in present]
+    volume = disks[0].volume if disks else machine.disk
+    engine.change(machine, disks=tuple(disks), adapters=tuple(adapters), disk=volume)
+
+
+def _changed_disks(engine: Engine, machine: VirtualMachine, command: SetMachine) -> list[VirtualDisk]:
+    sizes = dict(command.sizes_mb)
+    disks = []
+    for disk in machine.disks:
+        if disk.id in command.detached_disks:
+            files.keep_file(engine, machine.id, disk)
+        else:
+            disks.append(replace(disk, size_mb=int(sizes.get(disk.id, disk.size_mb))))
+    for new in settings.new_disks(machine, command):
+        file = engine.facts.find(StoredFile, new.path)
+        volume = (file.volume if file else new.volume) or machine.disk
+        size_mb = file.size_mb if file else new.size_mb
+        used_mb = size_mb if file else 0
+        disks.append(VirtualDisk(_free_id(disks), new.name, volume, size_mb, used_mb, new.path))
+        files.forget_file(engine, new.path)
+    return disks
+
+
+def _free_id(disks: Iterable[VirtualDisk]) -> str:
+    used = {disk.id for disk in disks}
+    return next(found for number in range(1, len(used) + 2) if (found := f"disk-{number}") not in used)
+
+
+def _too_large(engine: Engine, command: SetMachine) -> Message:
+    """Return why a running machine cannot get that much memory on its node, or NOTHING."""
+    memory_mb = int(dict(command.values).get("memory_mb", 0))
+    role = engine.facts.role(command.role)
+    node = engine.facts.node(role.owner)
+    kept_mb = free_memory.reserved_mb(engine, role, node.id)
+    more, free = memory_mb - role.known_memory_mb, (node.memory.free_mb if node.memory else 0) - kept_mb
+    runs = role.state not in INACTIVE
+    return say("not-enough-memory", needed_mb=more, free_mb=max(free, 0)) if runs and more > max(free, 0) else NOTHING

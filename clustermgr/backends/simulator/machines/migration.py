@@ -1,0 +1,115 @@
+"""Live migration of virtual machines: the rounds of `vms.domain.migration` as stages."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.engine.records import Stage
+from clustermgr.backends.simulator.machines.lookup import machine_of, resource_of, unusable_volumes
+from clusters.domain.items import Disk, Role
+from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.placement.recovery import MoveMethod, drain_method
+from clusters.domain.states import DiskUse, RoleState
+from vms.domain import migration
+from vms.domain.items import Heartbeat, MigrationState, Power
+
+SETUP_MS = round(migration.SETUP_S * 1000)
+STATES = {"setup": MigrationState.SETUP, "transfer": MigrationState.TRANSFER, "move": MigrationState.MOVE}
+NEEDED_ON_TARGET = frozenset({"switch", "network", "disk", "iso"})
+
+
+@dataclass(frozen=True, slots=True)
+class MachineMigration:
+    """How virtual machines move while they are running."""
+
+    def status(self, engine: Engine, role: Role) -> str:
+        """Return the machine's own state."""
+        vm = machine_of(engine, role.id)
+        if vm.heartbeat is Heartbeat.APPLICATION_CRITICAL:
+            return "application-critical"
+        is_pending = vm.power is Power.OFF and role.state is RoleState.PENDING
+        return "starting" if is_pending and engine.wanted.get(resource_of(engine, role.id).id) else vm.power.value
+
+    def information(self, engine: Engine, role: Role) -> Message:
+        """Return why the last live migration failed, until the machine moves or stops."""
+        failure = machine_of(engine, role.id).migration_failure
+        return say("live-migration-failed", why=to_parameter((failure,))) if failure else NOTHING
+
+    def method(self, engine: Engine, role: Role) -> MoveMethod:
+        """Return live migration for priorities from MoveTypeThreshold, otherwise quick migration (D05-D07)."""
+        if machine_of(engine, role.id).power is not Power.RUNNING:
+            return MoveMethod.MOVE
+        return drain_method(role.priority, engine.setting("MoveTypeThreshold", 2000))
+
+    def plan(
+        self, engine: Engine, role: Role, target: str, mb_s: int, at: Stage | None = None, elapsed_ms: int = 0
+    ) -> Sequence[Stage]:
+        """Return the preparation, one stage for each round of copying, and the final switch."""
+        vm = machine_of(engine, role.id)
+        disk = engine.facts.find(Disk, vm.disk)
+        shared = disk is None or disk.use is DiskUse.SHARED_VOLUME
+        if at is None or at.name == "setup":
+            plan = migration.plan(vm.known_memory_mb, vm.dirty_mb_s, mb_s, shared)
+            setup = Stage("setup", SETUP_MS - elapsed_ms, 10 * elapsed_ms // SETUP_MS, 10, 0, vm.known_memory_mb)
+            return [setup, *_copying(plan, 10)]
+        share = elapsed_ms / at.ms if at.ms else 1.0
+        written_mb = at.written_mb + round(vm.dirty_mb_s * elapsed_ms / 1000)
+        copied = migration.Copied(at.round - 1, round(at.left_mb * (1 - share)), written_mb)
+        plan = migration.plan(vm.known_memory_mb, vm.dirty_mb_s, mb_s, shared, copied)
+        return _copying(plan, round(at.begin + (at.end - at.begin) * share), copied)
+
+    def refusal(self, engine: Engine, role: Role, target: str) -> Message:
+        """Return which files cannot be read on the target node, or which settings that were changed outside the cluster
+        may be missing there (F21)."""
+        if disks := unusable_volumes(engine, machine_of(engine, role.id), target):
+            return say("volume-not-reached-there", disk=disks[0])
+        missing = [name for name, _ in machine_of(engine, role.id).drift if name in NEEDED_ON_TARGET]
+        return say("configuration-not-refreshed", what=",".join(missing)) if missing else NOTHING
+
+    def record_progress(self, engine: Engine, role: Role, stage: Stage, percent: int) -> None:
+        share = (percent - stage.begin) / (stage.end - stage.begin) if stage.end > stage.begin else 0
+        # Only during a round the remaining memory shrinks.
+        left = stage.left_mb if stage.name != "transfer" else int(stage.left_mb * (1 - share))
+        engine.change(
+            machine_of(engine, role.id), migration=STATES[stage.name], migration_progress=percent,
+            migration_round=stage.round, migration_left_mb=left, migration_failure=NOTHING,
+        )  # fmt: skip
+
+    def arrived(self, engine: Engine, role: Role, source: str, plan: Sequence[Stage]) -> None:
+        """Record the new owner and the length of the interruption (events 20415, 20418, 20417)."""
+        blackout = plan[-1].ms
+        vm = engine.change(
+            machine_of(engine, role.id), owner=role.owner, migration=MigrationState.NONE, migration_progress=None,
+            migration_round=0, migration_left_mb=0, blackout_ms=blackout,
+        )  # fmt: skip
+        subject = Key("role", role.id)
+        engine.log(20415, subject, role.owner, vm=vm.name, blackout_ms=blackout)
+        code = 20417 if blackout > migration.LONG_BLACKOUT_MS else 20418
+        engine.log(code, subject, role.owner, vm=vm.name, source=source)
+
+    def aborted(self, engine: Engine, role: Role, why: Message) -> None:
+        """Record that the machine continues on its node (D04)."""
+        vm = machine_of(engine, role.id)
+        state = MigrationState.FAILED if why else MigrationState.CANCELLED
+        engine.change(
+            vm, migration=state, migration_progress=None, migration_round=0, migration_left_mb=0, migration_failure=why
+        )
+
+    def changed(self, engine: Engine, role: Role) -> None:
+        """Update the owner of the machine."""
+        engine.change(machine_of(engine, role.id), owner=role.owner, migration_failure=NOTHING)
+
+
+def _copying(plan: migration.Plan, percent: int, copied: migration.Copied | None = None) -> list[Stage]:
+    """Return a stage for each remaining round, and the final switch; copying ends at 90 percent."""
+    ends = [round(moment * 1000) for moment in migration.phase_starts(plan)[:-1]]
+    percents = [percent + (90 - percent) * (end - ends[0]) // max(ends[-1] - ends[0], 1) for end in ends]
+    done, written_mb = (copied.rounds, copied.written_mb) if copied else (0, 0)
+    stages = [
+        Stage("transfer", ends[n + 1] - ends[n], percents[n], percents[n + 1], done + n + 1, part.sent_mb)
+        for n, part in enumerate(plan.rounds)
+    ]
+    stages[0] = replace(stages[0], written_mb=written_mb)
+    last = done + len(plan.rounds)
+    return [*stages, Stage("move", plan.blackout_ms, 90, 100, last, plan.left_mb, revocable=False)]

@@ -1,0 +1,1 @@
+"""The words of scenarios for virtual machines."""

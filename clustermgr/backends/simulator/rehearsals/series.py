@@ -1,0 +1,98 @@
+"""Runs all ready-made rehearsals of a cluster, within a limit of processor time."""
+
+import logging
+import time
+from collections.abc import Callable, Iterator, Sequence
+from datetime import datetime, tzinfo
+from functools import partial
+
+from clustermgr.backends.simulator.copies.from_state import engine_from_state
+from clustermgr.backends.simulator.engine import rest
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.rehearsals.changes import set_property
+from clustermgr.backends.simulator.rehearsals.findings import MAX_CHANGE_MS, Investigation
+from clustermgr.backends.simulator.rehearsals.interruptions import is_serving
+from clustermgr.backends.simulator.rehearsals.machines import Machines, groups_of
+from clustermgr.backends.simulator.rehearsals.trial import MAX_TIMERS, Subjects, Trial, rehearse
+from clustermgr.rehearsals.domain.cases import Case, Drill, cases_of, serving_nodes, witness_kind
+from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict, badness
+from clusters.domain.items import Role
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.balancing import Mode
+from clusters.domain.state import State
+from clusters.domain.states import WitnessKind
+from clusters.domain.unread import has_unread_owners
+from clusters.domain.versions.windows_versions import windows_version
+
+MAX_SECONDS = 540.0
+"""Of processor time. Rehearsals that have not ended by then have no result, and no further change is tried."""
+FAILURES_END, PATCHING_END = 45, 85  # percent of the progress
+
+log = logging.getLogger(__name__)
+
+
+def run_all(
+    state: State,
+    at: datetime,
+    zone: tzinfo,
+    machines: Machines,
+    progress: Callable[[int], None],
+    max_seconds: float = MAX_SECONDS,
+) -> Report:
+    """Return the report for a running cluster. `progress` receives percentages."""
+    began, deadline = time.monotonic(), time.process_time() + max_seconds
+
+    def may_continue(first: float, width: float, share: float) -> bool:
+        progress(int(first + width * share))
+        return time.process_time() < deadline
+
+    start = _copy(state, at, zone, machines)
+    running = frozenset(role.id for role in start.facts.all(Role) if is_serving(role))
+    subjects = Subjects(running, groups_of(start.facts, machines, running))
+    cases, trials = cases_of(start.facts), []
+    for number, case in enumerate(cases):
+        first = FAILURES_END * (number + 1) / len(cases)
+        trial = _rehearse(start, case, subjects, partial(may_continue, first, PATCHING_END - FAILURES_END))
+        doubt = _doubt(state, machines, trial.outcome)
+        trials.append(Trial(Outcome(case, Verdict.UNKNOWN, reason=doubt)) if doubt else trial)
+    findings = Investigation(start, subjects, machines, partial(may_continue, PATCHING_END, 0)).findings(trials)
+    return Report(
+        tuple(_rows([trial.outcome for trial in trials])), tuple(findings), len(running),
+        len(serving_nodes(start.facts)), round(time.monotonic() - began), witness_kind(state) is WitnessKind.DISK,
+        windows_version(state.cluster) is not None, any(has_unread_owners(state, role) for role in running),
+    )  # fmt: skip
+
+
+def _copy(state: State, at: datetime, zone: tzinfo, machines: Machines) -> Engine:
+    """Return a copy in which the changes in progress have ended, and no others begin by themselves."""
+    engine = engine_from_state(state, at, machines.tables, zone)
+    # The balancer moves other machines each time, so that the same cluster would get different results.
+    set_property(engine, "AutoBalancerMode", str(int(Mode.NEVER)))
+    engine.timeline.stop("balance")
+    rest.settle(engine, MAX_CHANGE_MS, MAX_TIMERS)
+    return engine
+
+
+def _rehearse(start: Engine, case: Case, subjects: Subjects, may_continue: Callable[[float], bool]) -> Trial:
+    try:
+        return rehearse(start, case, subjects, may_continue)
+    except Exception:
+        # A real cluster can be in a state that the simulator never reaches by itself.
+        log.exception("cluster %r: the rehearsal %r has failed", start.facts.cluster.name, case.key)
+        return Trial(Outcome(case, Verdict.UNKNOWN, reason=say("drill-simulator-failed")))
+
+
+def _doubt(observed: State, machines: Machines, outcome: Outcome) -> Message:
+    """Return what the copy does not know and the outcome depends on, or NOTHING."""
+    if outcome.case.drill is Drill.VOLUME:
+        return say("drill-disks-unread") if machines.has_unread_disks(observed) else NOTHING
+    if outcome.verdict is Verdict.STOPS and outcome.case.drill is Drill.NODE and observed.cluster.survives:
+        return say("drill-votes-differ")
+    is_unread = any(node.is_memory_unknown for node in serving_nodes(observed))
+    return say("drill-memory-unread") if is_unread and outcome.verdict is Verdict.SURVIVES else NOTHING
+
+
+def _rows(outcomes: Sequence[Outcome]) -> Iterator[Outcome]:
+    """Yield one outcome for each key: the worst."""
+    for key in dict.fromkeys(outcome.case.key for outcome in outcomes):
+        yield max((outcome for outcome in outcomes if outcome.case.key == key), key=badness)

@@ -1,0 +1,102 @@
+"""Runs one rehearsal on a copy of a copy, and reads what was lost and why."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+
+from clustermgr.backends.simulator.engine import checkpoint, rest
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.rehearsals.interruptions import Interruptions
+from clustermgr.backends.simulator.rehearsals.machines import needs_volume
+from clustermgr.backends.simulator.rehearsals.obstacles import obstacles_of, obstacles_to_leaving
+from clustermgr.backends.simulator.rehearsals.patching import patch_all
+from clustermgr.maintenance.domain.patching.run import NodeWork
+from clustermgr.rehearsals.domain.cases import Case, Drill, failing_nodes, faults_of
+from clustermgr.rehearsals.domain.results import Obstacle, Outcome, Verdict
+from clusters.domain.commands import InjectFault
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.requests.out_of_service import stranded_roles
+
+WAIT_MS = 65_000
+"""Longer than the timers that `rest` does not wait for: the failure of a volume, and the start of preempted roles."""
+MAX_SETTLE_MS = 3_600_000
+MAX_TIMERS = 400_000
+TOO_LONG = say("drill-takes-too-long")
+
+
+@dataclass(frozen=True, slots=True)
+class Trial:
+    """An outcome with its details: the obstacle of each role, and the groups that were lost as a whole."""
+
+    outcome: Outcome
+    obstacles: Mapping[str, Obstacle] = field(default_factory=dict)
+    groups: tuple[frozenset[str], ...] = ()
+    lacks_quorum: bool = False
+    other_reason: Message = NOTHING  # what the cluster says about a role with the obstacle OTHER
+
+
+@dataclass(frozen=True, slots=True)
+class Subjects:
+    """The roles that run before the rehearsals, and the names of their groups."""
+
+    running: frozenset[str]
+    groups: Mapping[frozenset[str], str]
+
+
+def rehearse(start: Engine, case: Case, subjects: Subjects, may_continue: Callable[[float], bool]) -> Trial:
+    """Return how the rehearsal ends. `start` stays unchanged. `may_continue` receives the share that is done."""
+    engine = checkpoint.fork(start)
+    interruptions = Interruptions(engine, subjects.running)
+    try:
+        if not may_continue(0):
+            raise TimeoutError
+        blocked = patch_all(engine, may_continue) if case.drill is Drill.PATCHING else None
+        duration_s = (engine.now - start.now) // 1000
+        _fail(engine, case, interruptions, subjects)
+    except TimeoutError:
+        return Trial(Outcome(case, Verdict.UNKNOWN, reason=TOO_LONG))
+    if not engine.facts.cluster.has_quorum:
+        return Trial(Outcome(case, Verdict.STOPS, lost=len(subjects.running)), lacks_quorum=True)
+    trial = _losses(engine, case, interruptions, subjects)
+    trial = replace(trial, outcome=replace(trial.outcome, duration_s=duration_s))
+    return _blocked(engine, trial, blocked) if blocked else trial
+
+
+def settle(engine: Engine) -> None:
+    """Run until the cluster is at rest. Raises TimeoutError."""
+    if not rest.settle(engine, MAX_SETTLE_MS, MAX_TIMERS):
+        raise TimeoutError
+
+
+def _fail(engine: Engine, case: Case, interruptions: Interruptions, subjects: Subjects) -> None:
+    # The roles stop with the power, although the cluster notices it later.
+    for node in failing_nodes(case, engine.facts):
+        interruptions.stopped |= dict.fromkeys(subjects.running & engine.facts.role_ids_on(node.id), engine.now)
+    for number, fault in enumerate(list(faults_of(case, engine.facts))):
+        engine.submit(f"drill-{number}", InjectFault(fault))
+    for _ in range(2):
+        engine.run_until(engine.now + WAIT_MS)
+        settle(engine)
+
+
+def _losses(engine: Engine, case: Case, interruptions: Interruptions, subjects: Subjects) -> Trial:
+    lost = set(interruptions.stopped)
+    if case.drill is Drill.VOLUME:
+        # The simulator stops only the machines whose first disk is there.
+        lost |= {role for role in subjects.running if needs_volume(engine.facts, role, case.target)}
+    returned = [ms for role, ms in interruptions.returned.items() if role not in lost]
+    verdict = Verdict.LOSES if lost else Verdict.SURVIVES
+    outcome = Outcome(case, verdict, len(returned), len(lost), -(-max(returned, default=0) // 1000))
+    if case.drill is not Drill.VOLUME:
+        obstacles = obstacles_of(engine, sorted(lost))
+        others = (engine.facts.role(role).information for role, found in obstacles.items() if found is Obstacle.OTHER)
+        return Trial(outcome, obstacles, other_reason=next(others, NOTHING))
+    groups = tuple(members for members in subjects.groups if members <= lost)
+    return Trial(replace(outcome, lost_groups=len(groups)), groups=groups)
+
+
+def _blocked(engine: Engine, trial: Trial, work: NodeWork) -> Trial:
+    """Return the trial of a patching run that has stopped at this node."""
+    outcome = replace(trial.outcome, verdict=Verdict.BLOCKED, reason=work.message)
+    stranded = obstacles_to_leaving(engine, stranded_roles(engine.facts, work.node), work.node)
+    lacks_quorum = work.message.code == "patching-costs-quorum"
+    return Trial(outcome, {**trial.obstacles, **stranded}, lacks_quorum=lacks_quorum, other_reason=work.message)

@@ -1,0 +1,176 @@
+"""Runs the procedures of one cluster in the background, and continues those that a restart has interrupted."""
+
+import asyncio
+import logging
+import time
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from itertools import groupby
+
+from clustermgr.backends.windows.acting.endings import Ended
+from clustermgr.backends.windows.acting.handlers import Handlers
+from clustermgr.backends.windows.acting.inspector import Inspector
+from clustermgr.backends.windows.acting.job import Abandoned, Job
+from clustermgr.backends.windows.acting.journal import Journal, Store
+from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.acting.sender import Sender
+from clustermgr.backends.windows.observing.observer import Observer
+from clustermgr.backends.windows.observing.timing import Timing
+from clustermgr.backends.windows.remoting.account import Account
+from clusters.domain.commands import Command, Replay
+from clusters.domain.events.attribution import with_operations
+from clusters.domain.log import Transition
+from clusters.domain.messages import NOTHING, say
+from clusters.domain.operations import Operation, Phase, Task
+from clusters.domain.state import State
+
+CLEAN_UP_S = 60.0
+FIRST_LOOK_S = 8.0
+CANCELLED_EARLY = say("cancelled-before-start")
+
+log = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True, slots=True)
+class Acting:
+    """What a backend needs to change its cluster. `commands` are all that the console has.
+
+    Without `may_send`, operations that began earlier only read their results.
+    """
+
+    handlers: Handlers
+    commands: Sequence[type[Command]]
+    store: Store
+    may_send: bool = True
+
+
+class Executor:
+    """`wake` is called when a task has changed."""
+
+    def __init__(
+        self, acting: Acting, account: Account, observer: Observer, timing: Timing, wake: Callable[[], None]
+    ) -> None:
+        self._handlers, self._store, self._may_send = acting.handlers, acting.store, acting.may_send
+        self._inspector = Inspector(observer, timing)
+        self._sender = Sender(account, timing.patience_s, observer.candidates)
+        self._timing = timing
+        self._wake = wake
+        self._jobs: dict[str, Job] = {}
+        self._running: dict[str, asyncio.Task[None]] = {}
+        self._loading = asyncio.Lock()
+        self._is_loaded = False
+        self._cleaned_at = time.monotonic()
+
+    def knows(self, key: str) -> bool:
+        return key in self._jobs
+
+    async def tasks(self) -> dict[str, Task]:
+        if self._jobs and time.monotonic() - self._cleaned_at > CLEAN_UP_S:
+            await self._forget_ended()
+        return {key: job.task for key, job in self._jobs.items()}
+
+    def attribute(self, transitions: Sequence[Transition], before: State) -> tuple[Transition, ...]:
+        """Return the transitions, with the operations that caused them. `before` is the last observed state."""
+        attributed: list[Transition] = []
+        for at, changes in groupby(transitions, key=lambda transition: transition.at):
+            operations = [Operation(key, job.command) for key, job in self._jobs.items() if job.was_at_work(at)]
+            attributed += with_operations(changes, before, operations)
+        return tuple(attributed)
+
+    async def load(self) -> None:
+        """Continue the stored commands, once. Those that have ended meanwhile get a moment to find their result: the
+        controller would report them as lost if their time is over."""
+        async with self._loading:
+            if not self._is_loaded:
+                await self._store.delete_ended()
+                for operation, body in await self._store.load():
+                    self._resume(operation, body)
+                self._is_loaded = True
+                await _first_looks(self._jobs.values())
+
+    def start(self, key: str, command: Command) -> None:
+        self._start(self._add(key, command, Journal()))
+
+    async def cancel(self, key: str) -> None:
+        """Stop a procedure that has sent nothing, also one that waits for its turn. Others get the request."""
+        if (running := self._running.get(key)) is None or (job := self._jobs[key]).journal.end:
+            return
+        if not job.has_begun:
+            running.cancel()
+            job.end(Phase.CANCELLED, CANCELLED_EARLY)
+        with suppress(Abandoned):
+            await job.request_cancel()
+
+    async def close(self) -> None:
+        running = list(self._running.values())
+        for task in running:
+            task.cancel()
+        await asyncio.gather(*running, return_exceptions=True)
+        await self._sender.close()
+
+    def _add(self, key: str, command: Command, journal: Journal) -> Job:
+        self._jobs[key] = Job(key, command, journal, self._store, self._wake)
+        return self._jobs[key]
+
+    def _start(self, job: Job) -> None:
+        self._running[job.key] = asyncio.create_task(self._carry_out(job))
+        self._running[job.key].add_done_callback(lambda _: self._running.pop(job.key))
+
+    def _resume(self, operation: Operation, body: bytes | None) -> None:
+        try:
+            job = self._add(operation.key, operation.command, Journal.parse(body) if body else Journal())
+        except (TypeError, ValueError):
+            self._add(operation.key, operation.command, Journal()).end(Phase.UNKNOWN, say("outcome-unknown"))
+            return
+        if operation.is_overdue or (operation.deadline is not None and operation.deadline <= datetime.now(UTC)):
+            job.against_calls = say("windows-interrupted-too-long")
+        job.against_calls = job.against_calls if self._may_send else say("windows-made-read-only")
+        if job.journal.end:
+            return
+        if operation.cancel_requested and not job.has_begun:
+            job.end(Phase.CANCELLED, CANCELLED_EARLY)
+        elif not job.has_begun and (operation.command.replay is Replay.ONCE or job.against_calls):
+            job.end(Phase.FAILED, say("windows-never-sent"))
+        elif body:
+            self._start(job)
+        else:
+            del self._jobs[job.key]  # the controller submits it again
+
+    async def _carry_out(self, job: Job) -> None:
+        try:
+            with suppress(Abandoned):
+                await self._follow_procedure(job)
+                await job.save()
+        except Exception:
+            log.exception("the result of %s could not be stored", job.key)
+
+    async def _follow_procedure(self, job: Job) -> None:
+        run = Run(job, self._jobs.values(), self._inspector, self._sender, self._timing)
+        try:
+            remark = await self._handlers[type(job.command)].procedure(run, job.command)
+        except Ended as ended:
+            job.end(ended.phase, ended.message)
+        except Abandoned:
+            raise
+        except Exception:
+            log.exception("%s (%s) failed in the console", job.key, job.command.name)
+            job.end(Phase.UNKNOWN if job.has_begun else Phase.FAILED, say("windows-procedure-failed"))
+        else:
+            job.end(Phase.SUCCEEDED, remark or NOTHING)
+
+    async def _forget_ended(self) -> None:
+        """Forget the operations whose end the controller has stored, also those that it has given up."""
+        self._cleaned_at, known = time.monotonic(), set(self._jobs)
+        for key in known.difference(await self._store.delete_ended()):
+            self._jobs.pop(key, None)
+            if task := self._running.get(key):
+                task.cancel()
+
+
+async def _first_looks(jobs: Iterable[Job]) -> None:
+    with suppress(TimeoutError):
+        async with asyncio.timeout(FIRST_LOOK_S):
+            for job in [job for job in jobs if not job.journal.end]:
+                await job.has_looked.wait()

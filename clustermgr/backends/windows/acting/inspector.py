@@ -1,0 +1,94 @@
+"""Reads the cluster for procedures. The observer does the reads, so the state shows what a procedure has seen."""
+
+import asyncio
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Any
+
+from clustermgr.backends.windows.acting.checks import Check
+from clustermgr.backends.windows.acting.endings import Unread
+from clustermgr.backends.windows.acting.own_moves import OwnMoves
+from clustermgr.backends.windows.history.records import Record, parse_records
+from clustermgr.backends.windows.observing.observer import Observer
+from clustermgr.backends.windows.observing.timing import Timing
+from clustermgr.backends.windows.outage import Errors
+from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingError
+from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.tables import Malformed
+from clusters.domain.messages import say
+from clusters.domain.state import State
+
+MAX_RETRY_S = 5.0
+MAX_FAILURES = 8  # in a row; with the pauses between them, half a minute
+
+
+class Inspector:
+    def __init__(self, observer: Observer, timing: Timing) -> None:
+        self.own_moves = OwnMoves(observer.interpreter)
+        self.updating = observer.updating
+        self._observer = observer
+        self._timing = timing
+
+    @property
+    def state(self) -> State:
+        return self._observer.state
+
+    async def search(self) -> Errors:
+        return await self._observer.search()
+
+    async def group_name(self, group: str) -> str:
+        return await self._observer.interpreter.group_name(group)
+
+    async def answers(self, check: Check[Any]) -> list[Answer]:
+        """Return the answers to the reads of a check. While the cluster does not respond, this waits for it. Raises
+        Unread if one node does not return what only it knows."""
+        while self._observer.interpreter.snapshot is None:  # the stored state says nothing about a call
+            await self._observer.interpreter.next_change()
+        failures = 0
+        while True:
+            reads: Sequence[Read] = ()
+            try:
+                of_roles = await self._read_groups(check.roles)
+                reads = tuple(check.reads(self.state) if callable(check.reads) else check.reads)
+                return of_roles + await self._read(reads)
+            except RemotingError as error:
+                failures += 1
+                # After a refusal it is asked once more: the machine may have moved to another node.
+                is_final = failures >= (2 if isinstance(error, CallRefused) else MAX_FAILURES)
+                if is_final and any(read.node for read in reads):
+                    raise Unread(error.message) from error
+            await self.pause_after(failures)
+
+    async def log_reads(self, node: str) -> Sequence[Read]:
+        """Return a read for each log of the node with this name, after the last event that the console knows."""
+        return await self._observer.interpreter.log_reads(node)
+
+    async def read_log(self, read: Read) -> list[Record]:
+        """Return events, which the console also stores; none if the node does not return them."""
+        try:
+            replies = await self._observer.read_now([read])
+            return [record for reply in replies for record in parse_records(reply.tables)]
+        except (Malformed, RemotingError):
+            return []
+
+    async def pause_after(self, failures: int) -> None:
+        await asyncio.sleep(self._timing.retry_after_s(failures, MAX_RETRY_S))
+
+    async def wait_for_change(self, seconds: float) -> None:
+        with suppress(TimeoutError):
+            async with asyncio.timeout(seconds):
+                await self._observer.interpreter.next_change()
+
+    async def _read_groups(self, groups: Sequence[str]) -> list[Answer]:
+        names = tuple(filter(None, [await self.group_name(group) for group in groups]))
+        return await self._read([Read(Part.GROUPS, groups=names)] if names else [])
+
+    async def _read(self, reads: Sequence[Read]) -> list[Answer]:
+        replies = await self._observer.read_now(reads)
+        try:
+            return [Answer(reply) for reply in replies]
+        except Malformed as error:
+            reason = say("windows-reply-unreadable", node=self._observer.node, reason=shortened(error))
+            raise RemotingError(reason) from error

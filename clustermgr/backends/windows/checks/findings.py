@@ -1,0 +1,45 @@
+"""The tests of a node in their order, and the test to which a failure belongs."""
+
+from collections.abc import Iterable
+from datetime import UTC, datetime, timedelta
+
+from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.member_checks import Certificate
+from clusters.domain.messages import Message, say
+
+REACH, CERTIFICATE, LOGON, POWERSHELL = "check-reach", "check-certificate", "check-logon", "check-powershell"
+CLUSTER, IDENTITY, MACHINES = "check-cluster", "check-identity", "check-hyper-v"
+LOGS, CLOCK, ROLE = "check-logs", "check-clock", "check-role"
+ORDER = (REACH, CERTIFICATE, LOGON, POWERSHELL, CLUSTER, IDENTITY, MACHINES, LOGS, CLOCK, ROLE)
+WORDS = {
+    CERTIFICATE: ("certificate", "tls"),
+    LOGON: ("password", "kerberos", "access-denied", "method-not-offered", "too-many-sessions"),
+    POWERSHELL: ("powershell", "endpoint", "module"),
+}
+"""Words in the codes of the messages with which opening a session fails. All others are about the connection."""
+RENEW_BEFORE = timedelta(days=30)
+
+
+def up_to(failure: Message) -> list[Finding]:
+    """Return the results for a node on which no session could be opened: the tests before the failed one passed."""
+    check = next((check for check, words in WORDS.items() if any(word in failure.code for word in words)), REACH)
+    passed = [Finding(earlier, Verdict.WELL) for earlier in ORDER[: ORDER.index(check)]]
+    return [*passed, Finding(check, Verdict.FAILED, failure)]
+
+
+def of_certificate(certificate: Certificate | None, node: str) -> Finding:
+    """Return the result for a trusted certificate, or for HTTP."""
+    if certificate is None:
+        return Finding(CERTIFICATE, Verdict.SKIPPED, say("check-http"))
+    left, day = certificate.expires - datetime.now(UTC), certificate.expires.date()
+    if left < timedelta(0):
+        return Finding(CERTIFICATE, Verdict.WARNING, say("check-certificate-expired", node=node, day=day))
+    if left < RENEW_BEFORE:
+        return Finding(CERTIFICATE, Verdict.WARNING, say("check-certificate-expires", node=node, day=day))
+    return Finding(CERTIFICATE, Verdict.WELL)
+
+
+def complete(findings: Iterable[Finding]) -> tuple[Finding, ...]:
+    """Return one result for every test: the last one given, or that it was skipped."""
+    by_check = {finding.check: finding for finding in findings}
+    return tuple(by_check.get(check, Finding(check, Verdict.SKIPPED)) for check in ORDER)

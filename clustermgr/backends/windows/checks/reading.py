@@ -1,0 +1,128 @@
+"""The tests in a session on one node: whether the account may read cluster, machines and logs, and change them."""
+
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from datetime import UTC, datetime
+
+from clustermgr.backends.windows.acting.limits import OF_READERS
+from clustermgr.backends.windows.checks.findings import CLOCK, CLUSTER, IDENTITY, LOGS, MACHINES, POWERSHELL, ROLE
+from clustermgr.backends.windows.checks.membership import computer_name, core_group, is_same_computer, membership
+from clustermgr.backends.windows.options import Settings
+from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.remoting.errors import RemotingError
+from clustermgr.backends.windows.remoting.session import Session
+from clustermgr.backends.windows.rights import Rights, rights_in
+from clustermgr.backends.windows.tables import Tables, rows_of
+from clusters.contract.access_checks import Finding, Verdict
+from clusters.domain.messages import Message, say
+
+LIMIT_S = 60
+MAX_SKEW_S = 30
+EVENT_LOGS = ("System", "Microsoft-Windows-FailoverClustering/Operational")
+ROLES = {
+    Rights.READER: say("check-role-reader"),
+    Rights.OPERATOR: say("check-role-operator"),
+    Rights.OPERATOR_WITH_PROGRAMS: say("check-role-programs"),
+    Rights.READ_ACCESS: say("check-role-read-access"),
+    Rights.FULL_ACCESS: say("check-role-full-access"),
+    Rights.UNKNOWN: say("check-role-unknown"),
+}
+
+
+@dataclass(slots=True)
+class Reading:
+    """Tests one node after the other, or several. `snapshot` is the cluster as the first node described it."""
+
+    settings: Settings
+    snapshot: Tables | None = None
+
+    async def findings(self, session: Session) -> AsyncIterator[Finding]:
+        """Yield the results. They end early if the cluster cannot be read, or the session is lost."""
+        node, began = session.address.name, datetime.now(UTC)
+        try:
+            tables = await self._read_cluster(session)
+        except RemotingError as error:
+            is_old = error.message.code == "windows-module-old"
+            yield Finding(POWERSHELL if is_old else CLUSTER, Verdict.FAILED, self.cluster_failure(error, node))
+            return
+        yield Finding(CLUSTER, Verdict.WELL)
+        yield _clock(tables, node, began, datetime.now(UTC))
+        yield (identity := self._identity(tables, session))
+        if identity.verdict is Verdict.WELL:
+            self.snapshot = self.snapshot or tables
+        yield await self._machines(session)
+        if not session.is_lost:
+            yield await self._logs(session)
+        if not session.is_lost:
+            yield await self._role(session)
+
+    def cluster_failure(self, error: RemotingError, node: str) -> Message:
+        """Return why the cluster cannot be read."""
+        return self._explained(error, node, say("check-cluster-right-missing", node=node, user=self.settings.user))
+
+    async def _read_cluster(self, session: Session) -> Tables:
+        """Read the whole cluster once. That can take long, so the other nodes return only its core group."""
+        name = core_group(self.snapshot or {}).get("Name")
+        return await session.read(Read(Part.GROUPS, groups=(str(name),)) if name else Read(Part.CLUSTER), LIMIT_S)
+
+    def _identity(self, tables: Tables, session: Session) -> Finding:
+        node, host, own = session.address.name, session.address.host, computer_name(tables)
+        if not is_same_computer(node, own):
+            return Finding(IDENTITY, Verdict.FAILED, say("check-other-computer", node=node, host=host, own=own))
+        found = membership(tables)
+        if found.id and self.settings.cluster_id not in ("", found.id):
+            return Finding(IDENTITY, Verdict.FAILED, say("check-cluster-differs", node=node, cluster=found.name))
+        if self.snapshot and core_group(tables).get("Id") != core_group(self.snapshot).get("Id"):
+            return Finding(IDENTITY, Verdict.FAILED, say("check-other-cluster", node=node, host=host))
+        return Finding(IDENTITY, Verdict.WELL)
+
+    async def _machines(self, session: Session) -> Finding:
+        node = session.address.name
+        try:
+            await session.read(Read(Part.HOST), LIMIT_S)
+        except RemotingError as error:
+            if error.message.code == "windows-command-missing":
+                return Finding(MACHINES, Verdict.WARNING, say("check-hyper-v-missing", node=node))
+            missing = say("check-hyper-v-right-missing", node=node, user=self.settings.user)
+            return Finding(MACHINES, Verdict.FAILED, self._explained(error, node, missing))
+        return Finding(MACHINES, Verdict.WELL)
+
+    async def _logs(self, session: Session) -> Finding:
+        node = session.address.name
+        try:
+            for log in EVENT_LOGS:
+                await session.call(("Get-WsfcLog", {"Log": log, "Max": 1}), limit_s=LIMIT_S)
+        except RemotingError as error:
+            missing = say("check-logs-right-missing", node=node, user=self.settings.user)
+            return Finding(LOGS, Verdict.FAILED, self._explained(error, node, missing))
+        return Finding(LOGS, Verdict.WELL)
+
+    async def _role(self, session: Session) -> Finding:
+        """A reader's account is no fault, unless actions are allowed."""
+        try:
+            rights = await rights_in(session, bool(self.settings.endpoint))
+        except RemotingError as error:
+            return Finding(ROLE, Verdict.WARNING, error.message)
+        if rights in OF_READERS and self.settings.allows_actions:
+            return Finding(ROLE, Verdict.WARNING, OF_READERS[rights])
+        return Finding(ROLE, Verdict.SKIPPED if rights is Rights.UNKNOWN else Verdict.WELL, ROLES[rights])
+
+    def _explained(self, error: RemotingError, node: str, missing_right: Message) -> Message:
+        """Return the message of the error, or which right is missing. An endpoint has an account of its own."""
+        if error.message.code != "windows-right-missing":
+            return error.message
+        return say("check-endpoint-right-missing", node=node) if self.settings.endpoint else missing_right
+
+
+def _clock(tables: Tables, node: str, began: datetime, ended: datetime) -> Finding:
+    """Compare the time in the reply with the time during which the console waited for it."""
+    try:
+        at = datetime.fromisoformat(rows_of(tables, "begin")[0]["Time"])
+        ahead_s, slow_s = (at - ended).total_seconds(), (began - at).total_seconds()
+    except (LookupError, TypeError, ValueError):
+        return Finding(CLOCK, Verdict.SKIPPED)
+    if ahead_s > MAX_SKEW_S:
+        return Finding(CLOCK, Verdict.WARNING, say("check-clock-fast", node=node, seconds=round(ahead_s)))
+    if slow_s > MAX_SKEW_S:
+        return Finding(CLOCK, Verdict.WARNING, say("check-clock-slow", node=node, seconds=round(slow_s)))
+    return Finding(CLOCK, Verdict.WELL)

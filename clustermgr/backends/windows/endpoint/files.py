@@ -1,0 +1,80 @@
+"""Writes the folder that an administrator copies to each node."""
+
+from dataclasses import dataclass
+from pathlib import Path
+
+from clustermgr.backends.windows.endpoint.accounts import parse_group, parse_service_account
+from clustermgr.backends.windows.endpoint.roles import SCRIPTS, exported_functions, operator_role, quote, reader_role
+from clusters.contract.backend import Refused
+from clusters.domain.messages import say
+
+COPIES = ("install.ps1", "uninstall.ps1", "WsfcConsole/WsfcConsole.psm1", "WsfcConsole/Install-Updates.ps1")
+OPERATOR_FILE = "WsfcConsole/RoleCapabilities/WsfcOperator.psrc"
+MANIFEST = """@{
+    RootModule = 'WsfcConsole.psm1'
+    ModuleVersion = '1.0'
+    GUID = '5b3ad0b5-6b5b-4f0e-8d0f-2f2d4f6f8a31'
+    PowerShellVersion = '5.1'
+    FunctionsToExport = %s
+    CmdletsToExport = @()
+    VariablesToExport = @()
+    AliasesToExport = @()
+}
+"""
+SESSION = """@{
+    SchemaVersion = '2.0.0.0'
+    GUID = '0d6f0c0e-3a55-4c0b-9d43-7f0f6a9f2c52'
+    SessionType = 'RestrictedRemoteServer'
+    %s
+    RoleDefinitions = @{
+%s    }
+}
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class Endpoint:
+    """Groups and the account as they were typed. Without `operators`, the endpoint only reads. Without `account`,
+    commands run as a virtual account. `with_programs`: operators may create clustered applications and scripts."""
+
+    readers: str
+    operators: str | None = None
+    account: str | None = None
+    with_programs: bool = False
+
+
+def write_endpoint(folder: Path, endpoint: Endpoint) -> None:
+    """Write the files, and replace those of an earlier call. Raises Refused before it writes anything, and OSError."""
+    texts = _texts(endpoint)
+    (folder / OPERATOR_FILE).parent.mkdir(parents=True, exist_ok=True)
+    (folder / OPERATOR_FILE).unlink(missing_ok=True)
+    for name, text in texts.items():
+        # Without the byte order mark, Windows PowerShell reads names in the code page of the server.
+        (folder / name).write_text(text, encoding="utf-8-sig", newline="\r\n")
+
+
+def _texts(endpoint: Endpoint) -> dict[str, str]:
+    texts = {name: (SCRIPTS / Path(name).name).read_text(encoding="ascii") for name in COPIES}
+    texts["WsfcConsole.pssc"] = SESSION % (_identity(endpoint.account), _role_definitions(endpoint))
+    texts["WsfcConsole/WsfcConsole.psd1"] = MANIFEST % quote(*exported_functions())
+    texts["WsfcConsole/RoleCapabilities/WsfcReader.psrc"] = reader_role()
+    if endpoint.operators is not None:
+        texts[OPERATOR_FILE] = operator_role(endpoint.with_programs, endpoint.account is not None)
+    return texts
+
+
+def _identity(account: str | None) -> str:
+    if account is None:
+        return "RunAsVirtualAccount = $true"
+    return f"GroupManagedServiceAccount = {quote(parse_service_account(account))}"
+
+
+def _role_definitions(endpoint: Endpoint) -> str:
+    groups = {"WsfcReader": parse_group(endpoint.readers)}
+    if endpoint.operators is not None:
+        groups["WsfcOperator"] = parse_group(endpoint.operators)
+    elif endpoint.with_programs:
+        raise Refused(say("endpoint-programs-need-operators"))
+    if len({group.casefold() for group in groups.values()}) < len(groups):
+        raise Refused(say("endpoint-same-group"))
+    return "".join(f"        {quote(group)} = @{{ RoleCapabilities = '{role}' }}\n" for role, group in groups.items())

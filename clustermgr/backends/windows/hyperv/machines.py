@@ -1,0 +1,154 @@
+"""The virtual machines of roles, and what their roles show of them."""
+
+from clustermgr.backends.windows.hyperv.hardware import unknown_machine, with_hardware
+from clustermgr.backends.windows.hyperv.moves import Moves
+from clustermgr.backends.windows.hyperv.notes import Jobs, with_shielding, work_of
+from clustermgr.backends.windows.hyperv.power import STARTED, STOPPED, with_summary, without_summary
+from clustermgr.backends.windows.hyperv.replication import (
+    health_of,
+    mode_of,
+    with_replication,
+    with_unknown_replication,
+)
+from clustermgr.backends.windows.hyperv.settings import Settings
+from clustermgr.backends.windows.hyperv.summaries import Summaries, Summary
+from clustermgr.backends.windows.reads import Part
+from clustermgr.backends.windows.state.draft import Draft
+from clustermgr.backends.windows.state.facts import Facts
+from clustermgr.backends.windows.state.groups import Group, Member
+from clustermgr.backends.windows.state.resources import CONFIGURATION, state_of
+from clustermgr.backends.windows.state.roles import Guest
+from clustermgr.backends.windows.state.shares import Folders
+from clusters.domain.items import Node, Role
+from clusters.domain.messages import NOTHING, say, to_parameter
+from clusters.domain.states import NodeState, ResourceState, RoleState
+from clusters.domain.text.ip_addresses import usable_addresses
+from clusters.domain.values.item_copies import updated
+from vms.domain.items import Heartbeat, MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
+
+OFFLINE_ACTIONS = {action.value: action for action in OfflineAction}
+RECOVERS_APPLICATIONS = 2
+PENDING = 4
+
+
+class Machines:
+    """Builds machines from all that is known about them."""
+
+    def __init__(self, facts: Facts) -> None:
+        seen = facts.draft.all(VirtualMachine)
+        self.summaries = Summaries({machine.uuid: machine.started_at for machine in seen if machine.started_at})
+        self.settings = Settings()
+        self.moves = Moves(facts)
+        self.jobs = Jobs(facts)
+        self.waiting: set[str] = set()  # roles whose host has not described the machine since their last change
+        self._facts = facts
+
+    def update(self, group: Group, member: Member, folders: Folders) -> tuple[VirtualMachine, Guest]:
+        """Return the machine of a role, and what the role shows of it. `member` is the resource of the machine."""
+        facts, old = self._facts, self._facts.draft.find(VirtualMachine, group.id)
+        uuid = member.parameters.guid("VmID") or (old.uuid if old else "")
+        old = old if old and old.uuid == uuid else unknown_machine(group.id, group.row.text("Name"), uuid)
+        machine = _with_policy(old, member, facts.node_id(group.row.text("OwnerNode")))
+        summary = self._summary(group, machine)
+        if summary is not None:
+            machine = with_replication(with_summary(machine, summary), summary.row)
+        machine, moving = self.moves.update(group, member, machine, old.owner)
+        if moving and machine.power not in STARTED and old.power in STARTED:
+            machine = updated(machine, power=old.power, heartbeat=old.heartbeat)  # both hosts have it for a moment
+        elif summary is None and not moving:
+            machine = self._unobserved(machine, state_of(member))
+        if summary is None and not moving and not self._is_registered(group, machine):
+            machine = with_unknown_replication(machine)
+        machine = self.with_settings(machine, folders)
+        return machine, _guest(group, state_of(member), machine, moving)
+
+    def with_settings(self, machine: VirtualMachine, folders: Folders) -> VirtualMachine:
+        tables = self.settings.of(machine.uuid)
+        machine = self.jobs.with_jobs(with_hardware(machine, tables, folders))
+        for options in tables["options"].records[:1] if "options" in tables else ():
+            machine = with_shielding(machine, options)
+        return _with_addresses(machine)
+
+    def _summary(self, group: Group, machine: VirtualMachine) -> Summary | None:
+        """Return the row of the machine's owner, if it was read since the role last changed."""
+        facts = self._facts
+        summary = self.summaries.find(machine.uuid, facts.host_of(machine.owner))
+        if summary is not None and summary.order >= group.changed and facts.is_in_service(machine.owner):
+            self.waiting.discard(group.id)
+            return summary
+        self.waiting.add(group.id)
+        if group.changed and machine.uuid and group.changed == group.order:
+            facts.plan_on(machine.owner, Part.LOCAL_MACHINES)
+        return None
+
+    def _is_registered(self, group: Group, machine: VirtualMachine) -> bool:
+        """Return whether a host has the machine, and will describe it with the next read."""
+        is_configured = all(state_of(member) is ResourceState.ONLINE for member in group.of_type(CONFIGURATION))
+        return is_configured and self._facts.is_in_service(machine.owner)
+
+    def _unobserved(self, machine: VirtualMachine, resource: ResourceState) -> VirtualMachine:
+        machine = without_summary(machine, resource)
+        if self._facts.is_in_service(machine.owner) or machine.power in STOPPED:
+            return machine
+        # The machines of an isolated node keep running, but their heartbeats are not seen.
+        node = self._facts.draft.find(Node, machine.owner)
+        is_isolated = node is not None and node.state in (NodeState.ISOLATED, NodeState.QUARANTINED)
+        return updated(machine, power=machine.power if is_isolated else Power.UNKNOWN, heartbeat=Heartbeat.NONE)
+
+
+def stop_machines(draft: Draft) -> None:
+    """Show the machines of a cluster that has stopped. Whether they were saved, are off or still run is unknown."""
+    for machine in draft.all(VirtualMachine):
+        draft.put(unknown := _unknown(machine))
+        if role := draft.find(Role, machine.role):
+            draft.put(updated(role, replication_health=health_of(unknown)))
+    for outside in draft.all(UnclusteredMachine):
+        draft.put(updated(outside, machine=_unknown(outside.machine)))
+
+
+def _unknown(machine: VirtualMachine) -> VirtualMachine:
+    machine = with_unknown_replication(machine)
+    return updated(
+        machine, power=machine.power if machine.power in STOPPED else Power.UNKNOWN, heartbeat=Heartbeat.NONE,
+        migration=MigrationState.NONE, migration_progress=None, migration_failure=NOTHING,
+    )  # fmt: skip
+
+
+def _with_policy(machine: VirtualMachine, member: Member, owner: str) -> VirtualMachine:
+    parameters = member.parameters
+    action = member.row.number_or("EmbeddedFailureAction", RECOVERS_APPLICATIONS)
+    machine = updated(machine, owner=owner, monitor_applications=action == RECOVERS_APPLICATIONS)
+    if not parameters.values:
+        return machine
+    return updated(
+        machine, offline_action=OFFLINE_ACTIONS.get(parameters.code("OfflineAction"), OfflineAction.SAVE),
+        monitor_heartbeat=parameters.is_on("CheckHeartbeat") is not False,
+    )  # fmt: skip
+
+
+def _with_addresses(machine: VirtualMachine) -> VirtualMachine:
+    reported = (address for adapter in machine.adapters for address in adapter.addresses)
+    return updated(machine, ip_addresses=() if machine.power in STOPPED else usable_addresses(reported))
+
+
+def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, moving: str) -> Guest:
+    # While a machine migrates, its resource may be pending or offline, but it runs.
+    state = RoleState.ONLINE if moving and machine.power not in STOPPED else None
+    failure = machine.migration_failure
+    information = say("live-migration-failed", why=to_parameter((failure,))) if failure else work_of(machine)
+    status = moving or _status(machine, group, resource)
+    progress = 0 if moving == "queued" else machine.migration_progress
+    replication = mode_of(machine), health_of(machine)
+    return Guest(status, state, progress, machine.memory_mb, information, *replication, machine.ip_addresses)
+
+
+def _status(machine: VirtualMachine, group: Group, resource: ResourceState) -> str:
+    """Return the machine's own state, or "" if that of the role says more."""
+    if machine.heartbeat is Heartbeat.APPLICATION_CRITICAL:
+        return "application-critical"
+    if machine.power is Power.OFF and group.row.code("State") == PENDING and group.row.is_on("PersistentState"):
+        return "starting"  # its configuration comes online first
+    is_late = (resource is ResourceState.ONLINE_PENDING and machine.power in STOPPED) or (
+        resource is ResourceState.OFFLINE_PENDING and machine.power is Power.RUNNING
+    )
+    return "" if is_late or machine.power is Power.UNKNOWN else machine.power.value

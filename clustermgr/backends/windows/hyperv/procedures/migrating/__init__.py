@@ -1,0 +1,1 @@
+"""Live migration and quick migration."""

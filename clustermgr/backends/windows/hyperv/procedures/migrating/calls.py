@@ -1,0 +1,45 @@
+"""Sends `Move-ClusterVirtualMachineRole`. Some clusters accept it only in a session on the machine's owner node."""
+
+from dataclasses import replace
+from typing import Any
+
+from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.checks import Check
+from clustermgr.backends.windows.acting.endings import Declined
+from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.procedures.role_moves import Plan, has_left
+from clusters.domain.items import Node, Role
+
+CMDLET = "Move-ClusterVirtualMachineRole"
+OF_THE_CLUSTER = range(5001, 6000)
+"""The Win32 codes with which the Cluster service itself refuses, on whichever node it is asked."""
+NODE_PAUSED, WRONG_STATE = 70, 5023
+GONE = frozenset({"WsfcObjectNotFound", "ClusterObjectNotFound"})
+UNDER_WAY = frozenset({"live-migrating", "queued"})
+
+
+async def send_migration(run: Run, plan: Plan, kind: str) -> None:
+    """`kind`: "Live" or "Quick". Raises Declined."""
+    role, node = plan.before.id, run.original(Node, plan.target).name
+    steps = pipeline(Kind.GROUP, role, CMDLET, Node=node, MigrationType=kind, Wait=0)
+    await _send(run, "migrate", Call(steps, once=True), role, has_left(plan.before))
+
+
+async def send_cancellation(run: Run, role: str) -> None:
+    """Raises Declined, with WRONG_STATE if no migration can be cancelled."""
+    has_ended = Check(lambda view: view.item(Role, role).status not in UNDER_WAY, [role])
+    await _send(run, "cancel", Call(pipeline(Kind.GROUP, role, CMDLET, Cancel=True, Wait=0)), role, has_ended)
+
+
+def is_about_the_session(refusal: Declined) -> bool:
+    """Return whether another node, or another cmdlet, may do what was refused."""
+    return refusal.win32 not in OF_THE_CLUSTER and refusal.win32 != NODE_PAUSED and refusal.error_id not in GONE
+
+
+async def _send(run: Run, name: str, call: Call, role: str, begun: Check[Any]) -> None:
+    try:
+        await run.send(name, call, begun)
+    except Declined as refusal:
+        if not is_about_the_session(refusal):
+            raise
+        await run.send(f"{name} on the owner", replace(call, owner_of=role), begun)

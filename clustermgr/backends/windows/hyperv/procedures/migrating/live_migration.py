@@ -1,0 +1,124 @@
+"""Live migrates virtual machines (F01-F06). The cluster copies the memory, and queues what exceeds a node's limit."""
+
+from clustermgr.backends.windows.acting.checks import Check, View, existing
+from clustermgr.backends.windows.acting.endings import Declined
+from clustermgr.backends.windows.acting.handlers import handles
+from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.hyperv.procedures.migrating.calls import (
+    UNDER_WAY,
+    WRONG_STATE,
+    send_cancellation,
+    send_migration,
+)
+from clustermgr.backends.windows.hyperv.procedures.migrating.events import MigrationLogs
+from clustermgr.backends.windows.hyperv.procedures.migrating.results import confirm_no_restart, why_it_stayed
+from clustermgr.backends.windows.procedures.goals import refuse
+from clustermgr.backends.windows.procedures.role_moves import (
+    ARRIVED,
+    Plan,
+    choose_target,
+    move_group,
+    moving,
+    plan_move,
+)
+from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node
+from clustermgr.backends.windows.reads import Part, Read
+from clusters.domain.editing.networks import migration_refusal
+from clusters.domain.items import Role
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.state import State
+from clusters.domain.states import RoleState
+from vms.domain.commands import LiveMigrate
+from vms.domain.conditions import OWNER_ONLY
+from vms.domain.items import MigrationState, Power, VirtualMachine
+
+ARRIVED_THERE, LEFT_THE_QUEUE, STAYED = "arrived", "left the queue", "stayed"
+
+
+@handles(LiveMigrate)
+async def live_migrate(run: Run, command: LiveMigrate) -> Message:
+    plan = await plan_move(run, command.role, lambda role: _choose(run, role, command.target))
+    machine = run.original(VirtualMachine, command.role)
+    if machine.power in OWNER_ONLY:  # P25
+        await move_group(run, plan.before, plan.target)
+        return NOTHING
+    migration = Migration(run, plan, await run.group_name(machine.id))
+    async with moving(run, plan.before, plan.target):
+        logs = await MigrationLogs.opened(run, plan, machine)
+        await send_migration(run, plan, "Live")
+        async with run.cancellable(migration.cancel):
+            end = await run.wait("end", Check(migration.end, [machine.id], migration.reads))
+        is_cancelled = run.is_cancel_requested or machine.id in run.own_moves.cancelled
+    if end != ARRIVED_THERE:
+        raise await why_it_stayed(run, plan, logs, is_cancelled=is_cancelled, was_only_queued=end == LEFT_THE_QUEUE)
+    await confirm_no_restart(run, plan, logs)
+    return migration.not_cancelled if run.is_cancel_requested else NOTHING
+
+
+class Migration:
+    """Follows a live migration that the cluster has accepted. `not_cancelled` says why it went on after a request."""
+
+    def __init__(self, run: Run, plan: Plan, group_name: str) -> None:
+        self.not_cancelled = say("hyperv-cancelled-too-late")
+        self._run, self._before, self._target = run, plan.before, plan.target
+        self._of_stage = Read(Part.MOVES, groups=(group_name,))
+        self._standstill = Standstill()
+        self._statuses: set[str] = set()
+
+    def reads(self, state: State) -> list[Read]:
+        """Return the read for the stage, but not for the hundreds of migrations that may wait."""
+        return [self._of_stage] if existing(state, Role, self._before.id).status == "live-migrating" else []
+
+    def end(self, view: View) -> str:
+        """Report the progress, and return how the migration has ended, or ""."""
+        role = view.item(Role, self._before.id)
+        is_under_way, is_served = role.status in UNDER_WAY, not lost_node(view.state, role.owner)
+        is_online = role.state in ARRIVED.get(self._before.state, {RoleState.ONLINE})
+        if role.owner == self._target and role.status != "live-migrating" and is_online and is_served:
+            return ARRIVED_THERE
+        # The next migration, such as that of a drain, may have begun on another node.
+        is_ours = is_under_way and role.owner in (self._before.owner, self._target)
+        if is_ours:
+            self._statuses.add(role.status)
+            self._report(view, role)
+        is_working = is_served and (is_ours or role.state is RoleState.PENDING)
+        if not self._standstill.is_reached(view, is_working=is_working):
+            return ""
+        return LEFT_THE_QUEUE if self._statuses == {"queued"} else STAYED
+
+    async def cancel(self) -> None:
+        """Windows also answers "wrong state" before the migration has begun."""
+        role = self._before.id
+        await self._run.wait("begun", Check(lambda view: view.item(Role, role).status in UNDER_WAY, [role]))
+        try:
+            await send_cancellation(self._run, role)
+        except Declined as refusal:
+            self.not_cancelled = self.not_cancelled if refusal.win32 == WRONG_STATE else refusal.message
+
+    def _report(self, view: View, role: Role) -> None:
+        if role.status == "queued":
+            reason = self._run.own_moves.slots(view.state).limit_reached(role.owner, self._target)
+            self._run.report(reason or say("windows-move-queued"), is_waiting=True)
+            return
+        machine = view.item(VirtualMachine, role.id)
+        percent = machine.migration_progress
+        self._run.report(_stage(machine, self._target), None if percent is None else percent / 100)
+
+
+def _stage(machine: VirtualMachine, target: str) -> Message:
+    if machine.migration is MigrationState.MOVE:
+        return say("hyperv-migration-switching", target=target)
+    if machine.migration is MigrationState.SETUP or not machine.migration_progress:
+        return say("hyperv-migration-preparing", target=target)
+    return say("hyperv-migration-copying", target=target)
+
+
+def _choose(run: Run, role: Role, wanted: str) -> str:
+    machine = run.original(VirtualMachine, role.id)
+    if machine.power in OWNER_ONLY:
+        return choose_target(run, role, wanted)
+    if machine.power is not Power.RUNNING:
+        refuse(say("state-unknown") if machine.power is Power.UNKNOWN else say("invalid-state", power=machine.power))
+    target = choose_target(run, role, wanted)
+    refuse(migration_refusal(run.state, role.owner, target))
+    return target

@@ -1,0 +1,47 @@
+"""The settings of a machine that belong to its role: priority, offline action and monitoring."""
+
+from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline, properties, step
+from clustermgr.backends.windows.acting.checks import existing
+from clustermgr.backends.windows.acting.endings import Declined
+from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.hyperv.machines import RECOVERS_APPLICATIONS
+from clustermgr.backends.windows.hyperv.procedures.machine_reads import MACHINE, resources_of
+from clustermgr.backends.windows.hyperv.procedures.setting_calls import Calls, Wanted
+from clusters.domain.items import Role
+from clusters.domain.state import State
+from vms.domain.items import VirtualMachine
+
+PARAMETERS = {"offline_action": "OfflineAction", "monitor_heartbeat": "CheckHeartbeat"}
+ONLY_LOGS = 1  # EmbeddedFailureAction
+GUEST_S = 180.0  # the node connects to the guest
+
+
+def role_calls(state: State, machine: VirtualMachine, wanted: Wanted) -> Calls:
+    """Yield the calls for the values that differ."""
+    if wanted.get("priority") not in (None, existing(state, Role, machine.id).priority):
+        yield "priority", Call(properties(Kind.GROUP, machine.id, Priority=wanted["priority"]))
+    for resource in resources_of(state, machine.id, MACHINE)[:1]:
+        for field, name in PARAMETERS.items():
+            if wanted.get(field) not in (None, getattr(machine, field)):
+                value = int(wanted[field])
+                yield field, Call(pipeline(Kind.RESOURCE, resource.id, "Set-ClusterParameter", Name=name, Value=value))
+        if wanted.get("monitor_applications") not in (None, machine.monitor_applications):
+            action = RECOVERS_APPLICATIONS if wanted["monitor_applications"] else ONLY_LOGS
+            yield "applications", Call(properties(Kind.RESOURCE, resource.id, EmbeddedFailureAction=action))
+
+
+async def monitor(run: Run, machine: VirtualMachine, service: str, *, is_wanted: bool) -> None:
+    """Start or stop to monitor a service of the guest. Windows may refuse what is so already."""
+
+    async def is_monitored() -> bool:
+        steps = (step("Get-ClusterVMMonitoredItem", VMId=machine.uuid),)
+        items = await run.query(Call(steps, owner_of=machine.id, limit_s=GUEST_S))
+        return service.casefold() in {str(item.get("Name")).casefold() for item in items}
+
+    cmdlet = "Add-ClusterVMMonitoredItem" if is_wanted else "Remove-ClusterVMMonitoredItem"
+    steps = step(cmdlet, VMId=machine.uuid, Service=[service]), step("Out-Null")
+    try:
+        await run.send(f"monitor {service}", Call(steps, owner_of=machine.id, limit_s=GUEST_S))
+    except Declined:
+        if await run.step(f"monitored {service}", is_monitored) != is_wanted:
+            raise

@@ -1,0 +1,42 @@
+"""A cluster that no node returns, although the Cluster service is not known to be stopped on all of them.
+
+This is the usual loss of quorum: some nodes are off, and the others say that their service does not run. The quorum
+stays unknown, because nodes that do not respond may have it. The others can be started, also with forced quorum.
+"""
+
+from collections.abc import Mapping
+
+from clustermgr.backends.windows.remoting.errors import RemotingError, ServiceStopped
+from clusters.domain.commands import StartCluster, StartNode
+from clusters.domain.items import Item, Limits, Node, key_of
+from clusters.domain.limits import refuse_all
+from clusters.domain.messages import Message
+from clusters.domain.state import State
+from clusters.domain.states import NodeState
+from clusters.domain.values.item_copies import updated
+
+Errors = Mapping[str, RemotingError]
+"""Why each node has not returned the cluster, by its name in small letters."""
+
+
+def is_stopped(node: Node, errors: Errors) -> bool:
+    """Return whether the node responds, and is not a member of a running cluster."""
+    return isinstance(errors.get(node.name.casefold()), ServiceStopped)
+
+
+def can_start(state: State, errors: Errors) -> bool:
+    return any(is_stopped(node, errors) for node in state.nodes())
+
+
+def during_outage(state: State, errors: Errors, reason: Message) -> State:
+    """Return the last known state with what the errors say about nodes. All commands but the starts are refused."""
+    changes: list[Item] = [updated(state.cluster, has_quorum=None)]
+    for node in state.nodes():
+        if is_stopped(node, errors):
+            changes.append(updated(node, state=NodeState.DOWN))
+            continue
+        changes.append(node if node.state is NodeState.DOWN else updated(node, state=NodeState.UNKNOWN))
+        if error := errors.get(node.name.casefold()):
+            changes.append(Limits(str(key_of(node)), refuses=((StartNode.name, error.message),)))
+    starts = (StartNode, StartCluster) if can_start(state, errors) else ()
+    return refuse_all(state.with_changes((key_of(item), item) for item in changes), reason, but=starts)

@@ -1,0 +1,37 @@
+"""How each command is carried out on a Windows cluster. Those for virtual machines are in `clustermgr.backends.windows.hyperv`."""
+
+from importlib import import_module
+
+from clustermgr.backends.windows.acting.handlers import handlers_in
+
+MODULES = (
+    "role_moves",
+    "affinity_rules",
+    "dependencies",
+    "disk_assignment",
+    "disk_membership",
+    "disk_modes",
+    "disk_moves",
+    "new_resources",
+    "new_roles",
+    "resource_states",
+    "role_removal",
+    "role_settings",
+    "shares",
+    "start_sets",
+    "cluster_settings",
+    "drains",
+    "evictions",
+    "failbacks",
+    "networks",
+    "node_settings",
+    "node_shutdowns",
+    "node_starts",
+    "node_stops",
+    "node_updates",
+    "updating",
+    "validation_report",
+    "witnesses",
+    "role_states",
+)  # fmt: skip
+HANDLERS = handlers_in(*(import_module(f"{__name__}.{name}") for name in MODULES))

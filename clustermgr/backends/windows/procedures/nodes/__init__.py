@@ -1,0 +1,1 @@
+"""The commands for nodes: drain, resume, stop, start, update and evict."""

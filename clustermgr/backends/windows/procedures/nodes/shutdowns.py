@@ -1,0 +1,148 @@
+"""Shuts down or restarts the operating system of a node. The connection ends, so the result is that the node leaves."""
+
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+
+from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
+from clustermgr.backends.windows.acting.checks import View
+from clustermgr.backends.windows.acting.endings import Cancelled, Failed, Unknown
+from clustermgr.backends.windows.acting.handlers import handles
+from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.history.records import MAX_RECORDS, OPERATIONAL, parse_records
+from clustermgr.backends.windows.procedures.nodes.drains import pause
+from clustermgr.backends.windows.procedures.nodes.failbacks import resume
+from clustermgr.backends.windows.procedures.nodes.membership import has_left, is_member, is_running, searching
+from clustermgr.backends.windows.procedures.stop_gate import LEFT, gate_in_turn, require_only_roles
+from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.tables import Malformed, parse_tables
+from clusters.domain.commands import Failback, PauseNode, ShutDownNode
+from clusters.domain.items import Node
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.requests.announced_stops import machines_of, movable_roles
+from clusters.domain.states import DrainState
+from clusters.domain.values.node_states import IN_SERVICE
+
+JOINS = (1061, 1062)  # events: the node has formed the cluster, or joined it
+SLOWER = 10  # than other calls, a shutdown shows that it has begun: other services stop first
+Position = tuple[int, bool]
+"""The number of the newest event in a log, and whether the node has joined in the part that was read."""
+
+
+@handles(ShutDownNode)
+async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
+    node, gate = run.original(Node, command.node), await gate_in_turn(run, command)
+    others = run.remember("others", lambda: [n for n in run.state.nodes() if n.state in IN_SERVICE and n.id != node.id])
+    if not run.has_sent("call") and await run.step("needs drain", lambda: _needs_drain(run, command)):
+        await _drain(run, node)
+    position = await run.step("log", lambda: read_joins(run, node, 0))
+    is_accepted = await send_shutdown(run, "call", node, gate, restart=command.restart)
+    await run.step(LEFT, lambda: _wait_until_gone(run, node, others, position, is_accepted=is_accepted))
+    if not command.restart:
+        return NOTHING
+    run.report(say("node-restarts"))
+    left_at = time.monotonic()
+    await run.wait("returned", searching(lambda view: _has_returned(run, view, node, left_at)))
+    return NOTHING
+
+
+async def _needs_drain(run: Run, command: ShutDownNode) -> bool:
+    """Raises Failed if a drain would not be enough."""
+    await run.search()
+    roles = movable_roles(run.state, command)
+    if not any(machine.role in roles for machine in machines_of(run.state)):
+        return False
+    await require_only_roles(run, command)
+    return True
+
+
+async def _drain(run: Run, node: Node) -> None:
+    """Windows would drain the node itself, but then shut down also if a machine could not leave.
+
+    The node is paused afterwards only if it was before.
+    """
+
+    async def drain() -> tuple[bool, Message]:
+        """The result is stored: after a restart, the node may be resumed already."""
+        try:
+            await pause(run, PauseNode(node.id))
+        except (Cancelled, Failed) as ended:
+            return isinstance(ended, Cancelled), ended.message
+        return False, NOTHING
+
+    is_cancelled, failure = await run.step("drain before the shutdown", drain)
+    if run.remember("resumes", lambda: _is_paused_by_drain(run, node)):
+        await resume(run, node.id, Failback.NONE, "resume after the drain")
+    if is_cancelled or run.is_cancel_requested:
+        raise Cancelled(say("windows-shutdown-cancelled", node=node.id))
+    if failure:
+        raise Failed(say("windows-shutdown-needs-drain", node=node.id, why=to_parameter([failure])))
+
+
+def _is_paused_by_drain(run: Run, before: Node) -> bool:
+    node = run.state.find(Node, before.id)
+    return run.has_sent("drain") and not before.paused and bool(node and node.paused and node.state in IN_SERVICE)
+
+
+async def send_shutdown(run: Run, name: str, node: Node, gate: Gate, *, restart: bool) -> bool:
+    """Return whether Windows has answered. It often ends the connection before."""
+    steps = step("Restart-Computer" if restart else "Stop-Computer", Force=True, Confirm=False), NO_OUTPUT
+    try:
+        await run.send(name, Call(steps, node=node.id, once=True, gate=gate))
+    except Unknown:
+        if node.state not in IN_SERVICE:
+            raise
+        return False
+    return True
+
+
+async def _wait_until_gone(
+    run: Run, node: Node, others: Sequence[Node], position: Position | None, *, is_accepted: bool
+) -> None:
+    """Wait until the node has left. If the console has missed that, the node's log says that it has joined again.
+
+    The time limits begin again when the node has drained its roles, which can take hours.
+    """
+    drained_s, read_at = 0.0, time.monotonic()
+    while not _is_gone(view := await run.search(), node, others):
+        newer = await read_joins(run, node, position[0]) if position and is_running(view) else None
+        if newer and newer[1]:
+            return
+        position = newer or position
+        present, waited_s = view.item(Node, node.id), view.waited_s - drained_s
+        if present.drain is DrainState.DRAINING:
+            done, total, drained_s = present.drain_done, present.drain_total, view.waited_s
+            run.report(say("draining", done=done, total=total), done / total if total else None)
+        elif newer and not is_accepted and waited_s >= SLOWER * run.timing.unanswered_s:
+            raise Failed(say("windows-call-lost"))
+        elif is_running(view) and waited_s >= run.timing.restart_s:
+            raise Unknown(say("windows-node-still-running", node=node.id))
+        else:
+            run.report(say("node-shuts-down"))
+        await run.pause(max(run.timing.longest_check_s, time.monotonic() - read_at))  # large clusters read slowly
+        read_at = time.monotonic()
+
+
+def _is_gone(view: View, node: Node, others: Sequence[Node]) -> bool:
+    """If the others do not respond either, the console may only have lost its own connection."""
+    return has_left(view, node) or (not is_running(view) and all(has_left(view, other) for other in others))
+
+
+def _has_returned(run: Run, view: View, node: Node, left_at: float) -> bool:
+    if not is_member(view, node) and time.monotonic() - left_at >= run.timing.restart_s:
+        raise Failed(say("node-not-returned", node=node.id, minutes=round(run.timing.restart_s / 60)))
+    return is_member(view, node)
+
+
+async def read_joins(run: Run, node: Node, after: int) -> Position | None:
+    """Read the events after this number. Return None if the log cannot be read."""
+    has_joined = False
+    with suppress(Failed, Malformed):
+        while True:
+            outputs = await run.query(Call((Read(Part.LOG, log=OPERATIONAL, after=after).step,), node=node.id))
+            records = parse_records(parse_tables((str(output.get("Value")) for output in outputs), "log"))
+            has_joined |= any(record.code in JOINS for record in records)
+            after = records[-1].number if records else after
+            if len(records) < MAX_RECORDS:
+                return after, has_joined
+    return None

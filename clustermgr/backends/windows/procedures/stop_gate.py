@@ -1,0 +1,141 @@
+"""The gate before calls that can stop a machine as a side effect."""
+
+import time
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import replace
+from datetime import UTC, datetime
+from functools import partial
+
+from clustermgr.backends.windows.acting.calls import Call, Gate, Kind, found, step
+from clustermgr.backends.windows.acting.endings import Failed
+from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.procedures.goals import refuse
+from clustermgr.backends.windows.procedures.hypervisors import Inventory, inventories
+from clustermgr.backends.windows.state.records import NO_RECORD
+from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
+from clusters.domain.commands import Command
+from clusters.domain.editing.disk_changes import WORKING
+from clusters.domain.items import Disk, Item, key_of
+from clusters.domain.messages import say
+from clusters.domain.placement.leaving_nodes import is_serving, stops_cluster
+from clusters.domain.requests import announced_stops
+from clusters.domain.requests.announced_stops import LEAVING, Loss, Machine
+from clusters.domain.state import State
+from clusters.domain.states import DiskUse, RoleState
+
+STOPPED = frozenset({3, 6, 32769})  # values of EnabledState: off, and saved in two spellings
+UNKNOWN_ROLE = "?"
+TURN, LEFT = "turn", "left"
+"""Steps: the node may leave, and it has left. The end of the command also ends its turn."""
+UPDATING = "updating node"
+"""The step of a command whose node can restart without asking, until the command has ended."""
+
+
+def stop_gate(run: Run, command: Command) -> Gate:
+    """Return the gate of a command. Call this before the first read, while the state is that of the dialog."""
+    return partial(_pass, run, command, _announced(run, command))
+
+
+async def gate_in_turn(run: Run, command: Command) -> Gate:
+    """Like `stop_gate`, for a node that leaves. It waits until no other node is leaving."""
+    announced = _announced(run, command)
+    if run.remember("takes turns", lambda: not run.has_begun and announced_stops.takes_turns(run.state, command)):
+        announced = frozenset(await run.step(TURN, partial(_wait_for_turn, run, command.subject.id, announced)))
+    return partial(_pass, run, command, announced)
+
+
+def _announced(run: Run, command: Command) -> frozenset[str]:
+    return frozenset(run.remember("announced", lambda: sorted(announced_stops.announced_roles(run.state, command))))
+
+
+async def _wait_for_turn(run: Run, node: str, announced: frozenset[str]) -> list[str]:
+    """Return the announced roles, with those of the earlier nodes: they may have failed over to this one.
+
+    Hyper-V does not show a machine that is about to start, so this also waits for roles that are arriving.
+    """
+    until = 0.0
+    while (earlier := run.steps_of_others(TURN, until=LEFT)) or (time.monotonic() < until and _is_changing(run, node)):
+        if earlier:
+            announced = announced_stops.after_waiting(announced, earlier)
+            if not until:
+                await run.save()
+            until = time.monotonic() + run.timing.join_s
+        run.report(say("another-node-is-leaving"), is_waiting=True)
+        await run.pause(run.timing.longest_check_s)
+    run.report()
+    return sorted(announced)
+
+
+def _is_changing(run: Run, node: str) -> bool:
+    return any(role.state is RoleState.PENDING for role in run.state.roles_on(node))
+
+
+async def require_idle_service(run: Run, node: str) -> datetime:
+    """The gate before the service of a node outside the cluster stops: its machines can run on for some minutes."""
+    return _judge(run.state, Loss((node,)), await inventories(run, (node,), are_outside=True), ())
+
+
+async def require_only_roles(run: Run, command: Command) -> None:
+    """Raise Failed if a machine that no drain can move keeps the gate closed."""
+    await _require(run, command, announced_stops.movable_roles(run.state, command))
+
+
+async def _pass(run: Run, command: Command, announced: frozenset[str]) -> datetime:
+    await run.search()
+    refuse(announced_stops.against_leaving(run.state, command, run.steps_of_others(UPDATING, until=LEFT)))
+    state = await _with_possible_owners(run, command, announced)
+    return await _require(run, command, announced_stops.still_announced(state, command, announced))
+
+
+async def _require(run: Run, command: Command, announced: Collection[str]) -> datetime:
+    answers = await inventories(run, announced_stops.loss_by(run.state, command).nodes)
+    return _judge(run.state, announced_stops.loss_by(run.state, command), answers, announced)
+
+
+def _judge(state: State, loss: Loss, answers: Mapping[str, Inventory], announced: Collection[str]) -> datetime:
+    roles = {machine.uuid: machine.role for machine in announced_stops.machines_of(state)}
+    proofs = [
+        announced_stops.proof_of(node, _machines(state, node, answer, roles), answer.asked_at, loss, announced)
+        for node, answer in answers.items()
+    ]
+    now = datetime.now(UTC)
+    refuse(announced_stops.refusal(loss, proofs, now))
+    return min((proof.asked_at for proof in proofs), default=now)
+
+
+async def _with_possible_owners(run: Run, command: Command, announced: Collection[str]) -> State:
+    """Return the state with the possible owners of the machines that are to fail over, which no regular read has."""
+    state = run.state
+    if not isinstance(command, LEAVING) or not is_serving(state, command.node) or stops_cluster(state, command.node):
+        return state
+    ids = {node.name.casefold(): node.id for node in state.nodes()}
+    resources = (
+        r for role in state.roles_on(command.node) if role.id in announced for r in state.resources_of(role.id)
+    )
+    changed: list[Item] = []
+    for resource in (resource for resource in resources if resource.type == "virtual-machine"):
+        outputs = await run.query(Call((found(Kind.RESOURCE, resource.id), step("Get-ClusterOwnerNode"))))
+        if not outputs or not isinstance(names := outputs[0].get("OwnerNodes"), list):
+            raise Failed(say("windows-setting-unread"))
+        owners = tuple(ids[key] for name in names if (key := str(name).casefold()) in ids)
+        changed.append(replace(resource, possible_owners=owners if names else None))
+    return state.with_changes((key_of(item), item) for item in changed)
+
+
+def _machines(state: State, node: str, answer: Inventory, roles: Mapping[str, str]) -> Iterator[Machine]:
+    """A machine or a shared volume whose paths are unknown may have to do with every other."""
+    disks = [disk for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME or disk.owner == node]
+    unplaced = {d.id for d in disks if d.use is DiskUse.SHARED_VOLUME and d.state in WORKING and not d.path}
+    folders, hardware = Folders(disks), {row.guid("Id"): row for row in answer.hardware}
+    paths = defaultdict(list, {uuid: [row.text("Path", MAX_PATH)] for uuid, row in hardware.items()})
+    for row in answer.drives:
+        paths[row.guid("VMId")].append(row.text("Path", MAX_PATH))
+    for row in answer.machines:
+        uuid = row.guid("Name")
+        is_outside = hardware.get(uuid, NO_RECORD).is_on("IsClustered") is False
+        volumes = {folders.split(path)[0] for path in paths[uuid]} if uuid in hardware else {d.id for d in disks}
+        yield Machine(
+            uuid, row.text("ElementName") or uuid, node, "" if is_outside else roles.get(uuid) or UNKNOWN_ROLE,
+            frozenset(volumes - {""} | unplaced), row.code("EnabledState") in STOPPED,
+        )  # fmt: skip

@@ -1,0 +1,216 @@
+"""A session on one node, for asyncio. It has a thread of its own, because pypsrp blocks and is not thread-safe."""
+
+import asyncio
+import queue
+import threading
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from concurrent.futures import Future
+from contextlib import asynccontextmanager, suppress
+from functools import partial
+from typing import Any
+
+from clustermgr.backends.windows.options import Address
+from clustermgr.backends.windows.reads import Read, Step
+from clustermgr.backends.windows.remoting.account import Account
+from clustermgr.backends.windows.remoting.causes import failure, shortened, with_code_texts
+from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, ServiceStopped, Unexpected
+from clustermgr.backends.windows.remoting.logons import Logons
+from clustermgr.backends.windows.remoting.runspace import Received, Runspace
+from clustermgr.backends.windows.remoting.transport import POLL_S, RESPONSE_S
+from clustermgr.backends.windows.remoting.win32_codes import LIST_TEXTS, may_have_text_of_code
+from clustermgr.backends.windows.tables import Malformed, Tables, parse_tables, rows_of
+from clusters.domain.messages import say
+
+MODULE_VERSION = 1  # the oldest version of WsfcConsole.psm1 that the console can use
+SIGN_OF_LIFE: Step = ("Measure-Object", {"InputObject": 0})  # exists in every endpoint, and does nothing
+IDLE_S = 60  # Windows closes a connection that is idle for 120 seconds
+OPEN_S = 90
+CLOSE_S = 3  # the thread continues after this time, but the caller does not wait for it
+
+Job = tuple[Callable[[], Any], Future[Any]]
+
+
+class Session:
+    """Runs one call after the other. Its methods raise RemotingError. Once it `is_lost`, it must be closed."""
+
+    def __init__(self, address: Address, account: Account, logons: Logons) -> None:
+        self.address = address
+        self.is_lost = False
+        self.finishes_calls = False  # stopping a call that changes something is like Ctrl+C, and may undo it
+        self._settings = account.settings
+        self._runspace = Runspace(address, account.settings, logons)
+        self._code_texts: Mapping[int, str] = {}
+        self._jobs = queue.SimpleQueue[Job | None]()
+        self._closed = Future[None]()
+        self._closed.set_running_or_notify_cancel()
+        threading.Thread(target=self._work, name=f"windows {address.name}", daemon=True).start()
+
+    @property
+    def powershell(self) -> str:
+        """The version of PowerShell on the node."""
+        return self._runspace.powershell
+
+    @property
+    def is_open(self) -> bool:
+        return self._runspace.transport.is_open
+
+    @property
+    def waiting_s(self) -> float:
+        """For how long the node has not responded to the present request."""
+        return max(0.0, time.monotonic() - self._runspace.transport.owed_since)
+
+    @property
+    def last_response_s(self) -> float:
+        """How long the last request took."""
+        return self._runspace.transport.took_s
+
+    async def open(self) -> None:
+        await self._do(self._runspace.open, OPEN_S)
+
+    async def call(self, *steps: Step, limit_s: float = 60) -> list[Any]:
+        """Run a pipeline, and return its output."""
+        output: list[Any] = await self._request(partial(self._runspace.run, steps, limit_s), limit_s)
+        return output
+
+    async def read(self, read: Read, limit_s: float = 60) -> Tables:
+        """Return the complete tables of a read."""
+        tables: Tables = await self._request(partial(self._read, read, limit_s), limit_s)
+        return tables
+
+    async def follow(self, *steps: Step, received: Received, silence_s: float) -> None:
+        """Run an endless pipeline until it fails or the session is closed. `received` runs in the event loop."""
+        loop = asyncio.get_running_loop()
+
+        def forward(output: Any) -> None:
+            loop.call_soon_threadsafe(received, output)
+
+        await self._do(partial(self._runspace.run, steps, silence_s, forward), None)
+
+    async def stream(self, *steps: Step, received: Callable[[Any], Awaitable[None]], silence_s: float) -> None:
+        """Run a pipeline with much output. The node waits while `received` runs.
+
+        The session ends if `received` fails, or if this call is cancelled.
+        """
+        loop, taken, outputs = asyncio.get_running_loop(), threading.Semaphore(0), asyncio.Queue[list[Any]]()
+
+        def forward(output: Any) -> None:
+            loop.call_soon_threadsafe(outputs.put_nowait, [output])
+            while not self.is_lost and not taken.acquire(timeout=0.1):
+                self._runspace.keep_open(IDLE_S)
+
+        running = asyncio.create_task(self._request(partial(self._runspace.run, steps, silence_s, forward), None))
+        running.add_done_callback(lambda _: outputs.put_nowait([]))
+        try:
+            while output := await self._in_time(outputs.get(), silence_s + 2 * POLL_S):
+                await received(output[0])
+                taken.release()
+        except BaseException:
+            self.end()
+            running.cancel()
+            await asyncio.gather(running, return_exceptions=True)
+            raise
+        await running
+
+    def end(self) -> Future[None]:
+        """End the session on the node and the thread, without waiting for it. See `finishes_calls` for what runs."""
+        self.is_lost, self._runspace.is_closing = True, not self.finishes_calls
+        self._jobs.put(None)
+        return self._closed
+
+    async def close(self) -> None:
+        await wait_until_closed([self.end()])
+
+    async def _request(self, work: Callable[[], Any], limit_s: float | None) -> Any:
+        try:
+            return await self._do(work, None if limit_s is None else limit_s + 2 * POLL_S)
+        except CallRefused as error:
+            if error.win32 or not may_have_text_of_code(error.error_id):
+                raise
+            raise with_code_texts(error, await self._texts_of_codes(), self._settings.user) from None
+
+    async def _texts_of_codes(self) -> Mapping[int, str]:
+        """Return none if the node does not list them: the refusal is certain nevertheless."""
+        if not self._code_texts:
+            with suppress(RemotingError, Malformed):
+                output = await self._do(partial(self._runspace.run, [LIST_TEXTS], RESPONSE_S), RESPONSE_S + 2 * POLL_S)
+                rows = rows_of(parse_tables(output, "texts"), "texts")
+                self._code_texts = {row["Code"]: str(row.get("Text") or "") for row in rows if row.get("Code")}
+        return self._code_texts
+
+    async def _do(self, work: Callable[[], Any], limit_s: float | None) -> Any:
+        if self.is_lost:
+            raise self._closed_error()
+        future = Future[Any]()
+        self._jobs.put((work, future))
+        return await self._in_time(asyncio.wrap_future(future), limit_s)
+
+    async def _in_time(self, result: Awaitable[Any], limit_s: float | None) -> Any:
+        try:
+            async with asyncio.timeout(limit_s):  # also ends a response that arrives byte by byte
+                return await result
+        except TimeoutError:
+            self.end()
+            address = self.address
+            raise Lost(say("windows-no-response", node=address.name, host=address.host, port=address.port)) from None
+
+    def _read(self, read: Read, limit_s: float) -> Tables:
+        node = self.address.name
+        try:
+            tables = parse_tables(self._runspace.run([read.step], limit_s), read.last_table)
+        except Malformed as error:
+            raise Unexpected(say("windows-reply-unreadable", node=node, reason=shortened(error))) from error
+        versions = [row.get("Module") for row in rows_of(tables, "begin")]
+        if not all(isinstance(version, int) and version >= MODULE_VERSION for version in versions):
+            raise Lost(say("windows-module-old", node=node))
+        return tables
+
+    def _work(self) -> None:
+        while job := self._next_job():
+            work, future = job
+            if future.set_running_or_notify_cancel():
+                self._complete(future, work)
+        self._runspace.close()
+        self._closed.set_result(None)
+
+    def _next_job(self) -> Job | None:
+        try:
+            return self._jobs.get(timeout=IDLE_S)
+        except queue.Empty:
+            return partial(self._runspace.run, [SIGN_OF_LIFE], RESPONSE_S), Future()
+
+    def _complete(self, future: Future[Any], work: Callable[[], Any]) -> None:
+        try:
+            if self.is_lost:
+                raise self._closed_error()
+            future.set_result(work())
+        except RemotingError as error:
+            self.is_lost = self.is_lost or not isinstance(error, CallRefused | ServiceStopped)
+            future.set_exception(error)
+        except Exception as error:  # those of pypsrp, and of four libraries below it
+            self.is_lost = True
+            future.set_exception(failure(error, self.address, self._settings))
+
+    def _closed_error(self) -> Lost:
+        return Lost(say("windows-connection-lost", node=self.address.name, reason="the session has ended"))
+
+
+@asynccontextmanager
+async def short_session(address: Address, account: Account) -> AsyncIterator[Session]:
+    """Open a session with the functions of the module, and close it afterwards. Raises RemotingError."""
+    session = Session(address, account, await account.logons())
+    try:
+        await session.open()
+        yield session
+    finally:
+        closed = session.end()
+        await account.store_refusal()
+        await wait_until_closed([closed])
+
+
+async def wait_until_closed(sessions: list[Future[None]]) -> None:
+    """Wait for the results of `Session.end`, but not for nodes that hang."""
+    if sessions:
+        _, late = await asyncio.wait([asyncio.wrap_future(closed) for closed in sessions], timeout=CLOSE_S)
+        for closed in late:
+            closed.cancel()

@@ -1,0 +1,119 @@
+"""WS-Management with one node: pypsrp's, with our own checks of certificates, our own logons, and short waits."""
+
+import math
+import time
+from typing import Any
+from uuid import uuid4
+
+import requests
+from pypsrp.negotiate import HTTPNegotiateAuth
+from pypsrp.wsman import WSMan, WSManAction, _TransportHTTP
+from requests.adapters import HTTPAdapter
+from urllib3 import HTTPSConnectionPool
+
+from clustermgr.backends.windows.options import Address, Authentication, Settings
+from clustermgr.backends.windows.remoting.account import kerberos_name
+from clustermgr.backends.windows.remoting.causes import is_kerberos_refusal
+from clustermgr.backends.windows.remoting.certificates import CONNECT_S, unverified_context, verifying_context
+from clustermgr.backends.windows.remoting.errors import Lost
+from clustermgr.backends.windows.remoting.logons import Logons
+from clusters.domain.messages import say
+
+RESPONSE_S = 20  # for one request; a command that cannot be interrupted has this time to stop
+POLL_S = 1  # a node responds to a request for output after this time, also without output
+DEFAULTS = WSMan("localhost")
+"""Never connects. The constructor of WSMan removes and adds the XML namespaces of the whole process, so a request that
+another thread writes at that moment is invalid. It therefore runs only once, and each transport is a copy."""
+
+
+class Transport(WSMan):
+    """Knows since when the node owes a response, and how long the last one took."""
+
+    def __init__(self, address: Address, settings: Settings, logons: Logons) -> None:
+        vars(self).update(vars(DEFAULTS), session_id=str(uuid4()))
+        self.transport = _TransportHTTP(
+            address.host, port=address.port, ssl=settings.is_https, auth=settings.authentication.value,
+            connection_timeout=CONNECT_S, read_timeout=RESPONSE_S + 2,
+        )  # fmt: skip
+        self.max_payload_size = self._calc_envelope_size(self.max_envelope_size)
+        self.is_open = False
+        self.owed_since = math.inf
+        self.took_s = 0.0
+        self.transport.session = _http_session(address, settings, logons)
+
+    def invoke(self, action: str, *arguments: Any, retries_on_read_timeout: int = 0, **options: Any) -> Any:
+        """Send a request once. pypsrp would repeat those for output: five minutes for a node without power."""
+        is_poll, began = action == WSManAction.RECEIVE, time.monotonic()
+        self.operation_timeout = POLL_S if is_poll and self.is_open else RESPONSE_S
+        self.owed_since = began if self.is_open or not is_poll else math.inf  # a new session loads its modules
+        try:
+            return super().invoke(action, *arguments, **options)
+        finally:
+            self.owed_since, self.took_s = math.inf, time.monotonic() - began
+
+
+class GuardedLogon(HTTPNegotiateAuth):
+    """Every logon passes here, also that of an open session after its TCP connection was lost."""
+
+    def __init__(self, address: Address, settings: Settings, logons: Logons) -> None:
+        self._is_kerberos = settings.authentication is Authentication.KERBEROS
+        user = kerberos_name(settings.user) if self._is_kerberos else settings.user
+        super().__init__(user, logons.password, settings.authentication.value, wrap_required=not settings.is_https)
+        self._address = address
+        self._settings = settings
+        self._logons = logons
+
+    def handle_401(self, response: requests.Response, **options: Any) -> requests.Response:
+        try:
+            return self._log_on(response, **options)
+        except Exception:
+            response.close()  # its connection is not in the pool, so nothing else would close it
+            raise
+
+    def _log_on(self, response: requests.Response, **options: Any) -> requests.Response:
+        with self._logons.attempt(self._settings):
+            try:
+                response = super().handle_401(response, **options)  # type: ignore[no-untyped-call]
+            except Exception as error:
+                if is_kerberos_refusal(error):
+                    raise self._logons.refuse() from None
+                raise
+            if response.status_code == requests.codes.unauthorized:
+                response.close()
+                if self._is_kerberos:  # the domain has accepted the password, so another attempt locks nothing
+                    raise Lost(say("windows-kerberos-ticket-refused", node=self._address.name, host=self._address.host))
+                raise self._logons.refuse()
+            self._logons.accept()
+            return response
+
+
+class CheckedTls(HTTPAdapter):
+    """Accepts the certificate with the confirmed fingerprint, or without one a certificate that an authority signed."""
+
+    def __init__(self, address: Address, authority: str) -> None:
+        super().__init__()
+        context = unverified_context() if address.fingerprint else verifying_context(authority)
+        self._pool = HTTPSConnectionPool(
+            address.host, address.port, ssl_context=context, cert_reqs=context.verify_mode,
+            assert_fingerprint=address.fingerprint or None,
+        )  # fmt: skip
+
+    def get_connection_with_tls_context(self, *arguments: Any, **options: Any) -> HTTPSConnectionPool:
+        return self._pool
+
+    def cert_verify(self, *arguments: Any, **options: Any) -> None:
+        """Keep the checks of the pool."""
+
+    def close(self) -> None:
+        self._pool.close()
+
+
+def _http_session(address: Address, settings: Settings, logons: Logons) -> requests.Session:
+    session = requests.Session()
+    # No proxy from the environment and no redirection: the password is only for this address.
+    session.trust_env, session.max_redirects = False, 0
+    session.headers.update({"User-Agent": "Python PSRP Client", "Accept-Encoding": "identity"})
+    session.auth = GuardedLogon(address, settings, logons)
+    if settings.is_https:
+        session.mount("https://", CheckedTls(address, settings.authority))
+    return session

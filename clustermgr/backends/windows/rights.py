@@ -1,0 +1,108 @@
+"""Finds out what the console's account may do, with calls that change nothing."""
+
+import asyncio
+import time
+from collections.abc import Callable
+from enum import StrEnum
+
+from clustermgr.backends.windows.endpoint.roles import ACCOUNT_MARK, PROGRAMS_MARK
+from clustermgr.backends.windows.options import Address
+from clustermgr.backends.windows.remoting.account import Account
+from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingError
+from clustermgr.backends.windows.remoting.session import Session, short_session
+from clusters.domain.messages import NOTHING, Message, say
+
+LIMIT_S = 20
+REFRESH_S, RETRY_S = 300.0, 30.0
+
+
+class Rights(StrEnum):
+    """The first three are the roles of the endpoint, the next two the access to the cluster without it."""
+
+    READER = "reader"
+    OPERATOR = "operator"
+    OPERATOR_WITH_PROGRAMS = "operator-with-programs"
+    READ_ACCESS = "read-access"
+    FULL_ACCESS = "full-access"
+    UNKNOWN = "unknown"
+
+
+async def rights_in(session: Session, has_endpoint: bool) -> Rights:
+    """Raises RemotingError."""
+    if not has_endpoint:
+        return await _access(session)
+    if not await _has_command(session, "Set-WsfcProperty"):
+        return Rights.READER
+    return Rights.OPERATOR_WITH_PROGRAMS if await _has_command(session, PROGRAMS_MARK) else Rights.OPERATOR
+
+
+async def _against_hops(session: Session, rights: Rights) -> Message:
+    """Return why an operator's session in the endpoint cannot reach the other nodes, or NOTHING."""
+    is_operator = rights in (Rights.OPERATOR, Rights.OPERATOR_WITH_PROGRAMS)
+    return (
+        say("report-needs-service-account")
+        if is_operator and not await _has_command(session, ACCOUNT_MARK)
+        else NOTHING
+    )
+
+
+async def _has_command(session: Session, name: str) -> bool:
+    try:
+        return bool(await session.call(("Get-Command", {"Name": name}), limit_s=LIMIT_S))
+    except CallRefused as error:
+        if error.error_id != "CommandNotFoundException":
+            raise
+        return False
+
+
+async def _access(session: Session) -> Rights:
+    """No cmdlet tells an account its access, but this one needs full access. It needs a shared volume, too."""
+    try:
+        volumes = await session.call(("Get-ClusterSharedVolumeState", {}), limit_s=LIMIT_S)
+    except CallRefused as error:
+        return Rights.READ_ACCESS if error.message.code == "windows-right-missing" else Rights.UNKNOWN
+    return Rights.FULL_ACCESS if volumes else Rights.UNKNOWN
+
+
+class KnownRights:
+    """The rights as they were last found. A session keeps the role with which it began, so each test opens a new one.
+
+    `against_hops` says why a node cannot reach the others for the console. `changed` is called when one is different.
+    """
+
+    def __init__(self, account: Account, changed: Callable[[], None]) -> None:
+        self.rights = Rights.UNKNOWN
+        self.against_hops = NOTHING if account.settings.endpoint else say("report-needs-endpoint")
+        self._account, self._changed = account, changed
+        self._testing: asyncio.Task[None] | None = None
+        self._due = 0.0
+
+    def refresh(self, address: Address | None) -> None:
+        """Begin a test on this node if one is due."""
+        if address and time.monotonic() >= self._due and (self._testing is None or self._testing.done()):
+            self._testing = asyncio.create_task(self._test(address))
+
+    async def wait(self, seconds: float) -> None:
+        """Wait for a test in progress, if the rights are not known yet."""
+        if self._testing and self.rights is Rights.UNKNOWN:
+            await asyncio.wait([self._testing], timeout=seconds)
+
+    async def close(self) -> None:
+        testing, self._testing, self._due = self._testing, None, 0.0
+        if testing:
+            testing.cancel()
+            await asyncio.gather(testing, return_exceptions=True)
+
+    async def _test(self, address: Address) -> None:
+        self._due = time.monotonic() + RETRY_S
+        try:
+            async with short_session(address, self._account) as session:
+                has_endpoint = bool(self._account.settings.endpoint)
+                found = await rights_in(session, has_endpoint)
+                against_hops = await _against_hops(session, found) if has_endpoint else self.against_hops
+        except RemotingError:
+            return  # the reads of the cluster report why a node cannot be used
+        self._due = time.monotonic() + REFRESH_S
+        if (found, against_hops) != (self.rights, self.against_hops):
+            self.rights, self.against_hops = found, against_hops
+            self._changed()

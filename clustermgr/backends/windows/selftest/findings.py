@@ -1,0 +1,111 @@
+"""The results of a self-test: first for the cluster, then for each node."""
+
+from collections.abc import Iterator
+
+from clustermgr.backends.windows.options import Authentication, Settings
+from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.remoting.errors import WrongPassword
+from clustermgr.backends.windows.selftest.machine_findings import (
+    counter_finding,
+    machine_list_finding,
+    migration_finding,
+)
+from clustermgr.backends.windows.selftest.measurements import Measurements, Visit
+from clustermgr.backends.windows.selftest.read_findings import read_finding, rights_finding
+from clustermgr.backends.windows.tables import rows_of
+from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.self_tests import Section
+from clusters.domain.messages import Message, say
+from clusters.domain.versions.windows_versions import version_of_build
+
+
+def sections(measurements: Measurements) -> tuple[Section, ...]:
+    """Return all results. A refused password is the only one if it has prevented all others."""
+    errors = [visit.error for visit in measurements.visits if isinstance(visit.error, WrongPassword)]
+    if errors and measurements.main is None:
+        return (Section("", (Finding("logon", Verdict.FAILED, errors[0].message),)),)
+    nodes = (Section(visit.node, tuple(_of_node(measurements, visit))) for visit in measurements.visits)
+    return Section("", tuple(_of_cluster(measurements))), *nodes
+
+
+def _of_cluster(measurements: Measurements) -> Iterator[Finding]:
+    if (main := measurements.main) is None:
+        yield Finding("read-cluster", Verdict.FAILED, say("self-test-cluster-not-read"))
+        return
+    yield Finding("logon", Verdict.WELL, _logon(measurements.settings))
+    yield _members(measurements)
+    yield from _notifications(measurements, main.node)
+    has_machines = bool(measurements.machine_resources())
+    yield from (read_finding(call, has_machines) for call in main.calls if not call.read.node)
+    if measurements.last and measurements.last.error:
+        yield read_finding(measurements.last, has_machines)
+    yield machine_list_finding(measurements, main)
+    yield migration_finding(measurements)
+
+
+def _logon(settings: Settings) -> Message:
+    method = "Kerberos" if settings.authentication is Authentication.KERBEROS else "NTLM"
+    route = {"method": method, "transport": "HTTPS" if settings.is_https else "HTTP"}
+    if settings.endpoint:
+        return say("self-test-logon-to-endpoint", endpoint=settings.endpoint, **route)
+    return say("self-test-logon", **route)
+
+
+def _members(measurements: Measurements) -> Finding:
+    names = [str(row.get("Name")) for row in measurements.rows("nodes")]
+    if missing := [name for name in names if measurements.settings.address(name) is None]:
+        return Finding(
+            "members", Verdict.WARNING, say("self-test-members-missing", names=shortened(", ".join(missing)))
+        )
+    groups, machines = len(measurements.rows("groups")), len(measurements.machine_resources())
+    return Finding("members", Verdict.WELL, say("self-test-size", count=len(names), groups=groups, machines=machines))
+
+
+def _notifications(measurements: Measurements, node: str) -> Iterator[Finding]:
+    subscription = measurements.subscription
+    if subscription.error or subscription.first_beat_s is None:
+        error = subscription.error.message if subscription.error else say("self-test-subscription-ended", node=node)
+        yield Finding("subscription", Verdict.FAILED, error)
+        yield Finding("delivery", Verdict.SKIPPED, say("self-test-no-subscription"))
+        return
+    yield Finding(
+        "subscription", Verdict.WELL, say("self-test-subscribed", node=node, seconds=subscription.first_beat_s)
+    )
+    if missed := measurements.unannounced_roles():
+        yield Finding("delivery", Verdict.FAILED, say("self-test-changes-missed", count=len(missed)))
+    elif subscription.count:
+        count, others, seconds = subscription.count, subscription.of_other_nodes, subscription.listened_s
+        yield Finding("delivery", Verdict.WELL, say("self-test-delivered", count=count, others=others, seconds=seconds))
+    else:
+        yield Finding("delivery", Verdict.SKIPPED, say("self-test-no-notification", seconds=subscription.listened_s))
+
+
+def _of_node(measurements: Measurements, visit: Visit) -> Iterator[Finding]:
+    if visit.error:
+        yield Finding("session", Verdict.FAILED, visit.error.message)
+    else:
+        yield Finding("session", Verdict.WELL, say("self-test-session", seconds=visit.open_s))
+    if not visit.calls:
+        return
+    yield _versions(measurements, visit)
+    yield rights_finding(visit.calls, measurements.settings.user, bool(measurements.settings.endpoint))
+    has_machines = measurements.main is None or bool(measurements.machine_resources())
+    own = [call for call in visit.calls if call.read.node or visit is not measurements.main]
+    yield from (read_finding(call, has_machines) for call in own)
+    if has_machines:
+        yield counter_finding(visit)
+
+
+def _versions(measurements: Measurements, visit: Visit) -> Finding:
+    members = (row for row in measurements.rows("nodes") if str(row.get("Name")).casefold() == visit.node.casefold())
+    build = next((row.get("BuildNumber") for row in members), None)
+    begin = next((row for call in visit.calls for row in rows_of(call.tables, "begin")), None)
+    if begin is None or not isinstance(build, int):
+        return Finding(
+            "versions", Verdict.SKIPPED, say("self-test-version-unknown", powershell=visit.powershell or "?")
+        )
+    version, remark = version_of_build(build)
+    if remark:
+        return Finding("versions", Verdict.WARNING, remark)
+    numbers = {"build": build, "powershell": shortened(begin.get("PowerShell")), "module": begin.get("Module")}
+    return Finding("versions", Verdict.WELL, say("self-test-versions", version=version.replace("R2", " R2"), **numbers))

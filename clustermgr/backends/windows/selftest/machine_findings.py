@@ -1,0 +1,84 @@
+"""Whether the sources for virtual machines are complete. Microsoft does not document this."""
+
+from clustermgr.backends.windows.reads import Part
+from clustermgr.backends.windows.selftest.measurements import Measurements, Visit, plain_id
+from clustermgr.backends.windows.tables import Row
+from clusters.contract.access_checks import Finding, Verdict
+from clusters.domain.messages import say
+
+RUNNING = 2  # EnabledState
+VARYING = frozenset({"ProcessorLoad", "Heartbeat", "ApplicationHealth", "GuestOperatingSystem"})
+"""Columns that can be empty in one read of a running machine, and filled in the next."""
+
+
+def machine_list_finding(measurements: Measurements, main: Visit) -> Finding:
+    """Compare root/HyperVCluster/v2 of one node with the cluster, and with what each node says about its machines."""
+    call, check = main.call(Part.MACHINES), "machine-list"
+    expected = {plain_id(row["VmID"]) for row in measurements.rows("parameters") if row.get("VmID")}
+    if not expected:
+        return Finding(check, Verdict.SKIPPED, say("self-test-no-machines"))
+    if call is None or "machines" not in call.tables:
+        return Finding(check, Verdict.SKIPPED, say("self-test-nothing-read"))
+    if call.tables["machines"].values is None:
+        return Finding(check, Verdict.SKIPPED, say("self-test-machine-list-absent"))
+    listed = {plain_id(row.get("Name")): row for row in call.tables["machines"].rows()}
+    if missing := expected - listed.keys():
+        return Finding(
+            check, Verdict.WARNING, say("self-test-machines-missing", missing=len(missing), total=len(expected))
+        )
+    pairs = [
+        (listed[plain_id(row.get("Name"))], row)
+        for visit in measurements.visits
+        for row in visit.rows(Part.LOCAL_MACHINES, "machines")
+        if plain_id(row.get("Name")) in listed
+    ]
+    if columns := _unfilled_columns(pairs):
+        return Finding(check, Verdict.WARNING, say("self-test-machines-unfilled", columns=", ".join(columns)))
+    verdict = Verdict.WELL if pairs else Verdict.SKIPPED
+    return Finding(check, verdict, say("self-test-machines-complete", total=len(expected), compared=len(pairs)))
+
+
+def migration_finding(measurements: Measurements) -> Finding:
+    """Return whether the resources of machines have the number that says what Windows does with them."""
+    resources, check = measurements.machine_resources(), "migration-status"
+    if not resources:
+        return Finding(check, Verdict.SKIPPED, say("self-test-no-machines"))
+    if not any(str(row.get("ResourceSpecificData1")).isdecimal() for row in resources):
+        return Finding(check, Verdict.WARNING, say("self-test-migration-status-missing"))
+    if measurements.migrations or (measurements.main and measurements.main.rows(Part.MOVES, "moves")):
+        return Finding(check, Verdict.WELL, say("self-test-migration-seen"))
+    return Finding(check, Verdict.SKIPPED, say("self-test-no-migration"))
+
+
+def counter_finding(visit: Visit) -> Finding:
+    """Return whether the performance counters of a node have the names by which the console finds their machines."""
+    if not all((call := visit.call(part)) and not call.error for part in (Part.HOST, Part.LOAD)):
+        return Finding("counters", Verdict.SKIPPED, say("self-test-nothing-read"))
+    running = {
+        plain_id(row.get("Name")) for row in visit.rows(Part.HOST, "machines") if row.get("EnabledState") == RUNNING
+    }
+    drives, adapters = (
+        [row for row in visit.rows(Part.HOST, table) if plain_id(row.get("VMId")) in running]
+        for table in ("drives", "adapters")
+    )
+    wanted = [str(row["Path"]).replace("\\", "-") for row in drives if row.get("Path")]
+    wanted += ["_" + str(row.get("Id")).removeprefix("Microsoft:").replace("\\", "--") for row in adapters]
+    names = [
+        str(row.get("Name")).casefold() for table in ("diskload", "networkload") for row in visit.rows(Part.LOAD, table)
+    ]
+    found = sum(any(name.endswith(end) for name in names) for end in map(str.casefold, wanted))
+    if not wanted:
+        return Finding("counters", Verdict.SKIPPED, say("self-test-no-running-machine"))
+    if found < len(wanted):
+        return Finding("counters", Verdict.WARNING, say("self-test-counters-missing", found=found, total=len(wanted)))
+    return Finding("counters", Verdict.WELL, say("self-test-counters-found", total=len(wanted)))
+
+
+def _unfilled_columns(pairs: list[tuple[Row, Row]]) -> list[str]:
+    """Return the columns that are empty in the cluster's list, although the node of the machine has a value."""
+    same_state = [
+        (listed, own) for listed, own in pairs if listed.get("EnabledState") in (None, own.get("EnabledState"))
+    ]
+    empty = {column for listed, own in same_state for column in own if own[column] and listed.get(column) is None}
+    sometimes_filled = {column for listed, _own in pairs for column in VARYING if listed.get(column) is not None}
+    return sorted(empty - sometimes_filled)

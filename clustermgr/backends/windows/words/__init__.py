@@ -1,0 +1,1 @@
+"""The sentences for the messages of Windows clusters."""

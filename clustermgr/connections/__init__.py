@@ -1,0 +1,1 @@
+"""How a cluster is added and reached: the wizard, the page Connection, and self-tests."""

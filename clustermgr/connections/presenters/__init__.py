@@ -1,0 +1,1 @@
+"""What the pages Connection and Self-test show."""

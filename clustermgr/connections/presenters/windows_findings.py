@@ -1,0 +1,98 @@
+"""The results of the tests of Windows nodes: one row for each test, the worst first, with commands that help."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+from django.utils.translation import ngettext
+
+from clustermgr.connections.presenters.connection import MARKS
+from clusters.contract.access_checks import Finding, Verdict
+from clusters.domain.messages import Message
+from clusters.presenters.words.sentences import sentence
+
+CHECKS = {
+    "check-reach": lazy("Connection"),
+    "check-certificate": lazy("Certificate"),
+    "check-logon": lazy("Logon"),
+    "check-powershell": lazy("PowerShell and the console's commands"),
+    "check-cluster": lazy("Read the cluster"),
+    "check-identity": lazy("Name and cluster of the node"),
+    "check-hyper-v": lazy("Read virtual machines"),
+    "check-logs": lazy("Read the event logs"),
+    "check-clock": lazy("Clocks"),
+    "check-role": lazy("Rights for actions"),
+}
+COMMANDS = {
+    "check-winrm-stopped": "Start-Service WinRM; winrm enumerate winrm/config/listener",
+    "check-https-missing": "winrm quickconfig -transport:https",
+    "check-cluster-right-missing": "Grant-ClusterAccess -User {user} -ReadOnly",
+    # By their numbers, because the names of these groups depend on the language of Windows.
+    "check-hyper-v-right-missing": "Add-LocalGroupMember -SID S-1-5-32-578 -Member {user}",
+    "check-logs-right-missing": "Add-LocalGroupMember -SID S-1-5-32-573 -Member {user}",
+    "check-hyper-v-missing": "Install-WindowsFeature Hyper-V-PowerShell",
+    "check-clock-fast": "w32tm /resync",
+    "check-clock-slow": "w32tm /resync",
+}
+"""By message: the command that corrects the fault, in PowerShell on the node."""
+QUOTES = str.maketrans({quote: quote * 2 for quote in "'‘’‚‛"})  # PowerShell ends a text at each of them
+WORST_FIRST = (Verdict.FAILED, Verdict.WARNING, Verdict.WELL, Verdict.SKIPPED)
+MAX_OPEN = 3  # problems of one test that are shown without a click
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """Cause and remedy. `command` is "" if no single command helps."""
+
+    text: str
+    node: str
+    command: str
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """One test on all nodes."""
+
+    verdict: Verdict
+    title: str
+    shape: str
+    tone: str
+    word: str
+    figure: str
+    problems: tuple[Problem, ...]
+    more: tuple[Problem, ...]
+
+
+def problem(message: Message) -> Problem:
+    """Return the sentence of a message, with the command that helps."""
+    params = dict(message.params)
+    user = f"'{params.get('user', '').translate(QUOTES)}'"
+    return Problem(sentence(message), params.get("node", ""), COMMANDS.get(message.code, "").format(user=user))
+
+
+def results(by_node: Mapping[str, tuple[Finding, ...]]) -> tuple[Result, ...]:
+    """Return a row for each test."""
+    findings = [finding for of_node in by_node.values() for finding in of_node]
+    by_check = {check: [finding for finding in findings if finding.check == check] for check in CHECKS}
+    rows = (_result(check, found, len(by_node)) for check, found in by_check.items() if found)
+    return tuple(sorted(rows, key=lambda row: WORST_FIRST.index(row.verdict)))
+
+
+def tally(rows: Iterable[Result]) -> str:
+    """Return how many tests have each result: "Failed: 1, Passed: 8"."""
+    words = [row.word for row in rows]
+    return ", ".join(f"{word}: {words.count(word)}" for word in dict.fromkeys(words)) or _("Not tested")
+
+
+def _result(check: str, findings: list[Finding], nodes: int) -> Result:
+    findings = sorted(findings, key=lambda finding: WORST_FIRST.index(finding.verdict))
+    verdict, bad = findings[0].verdict, (Verdict.FAILED, Verdict.WARNING)
+    problems = tuple(dict.fromkeys(problem(finding.message) for finding in findings if finding.verdict in bad))
+    remarks = dict.fromkeys(sentence(finding.message) for finding in findings if finding.verdict not in bad)
+    passed = sum(finding.verdict is Verdict.WELL for finding in findings)
+    count = ngettext("passed on %(passed)s of %(count)s node", "passed on %(passed)s of %(count)s nodes", nodes)
+    figures = (*remarks, count % {"passed": passed, "count": nodes} if verdict is not Verdict.SKIPPED else "")
+    shape, tone, word = MARKS[verdict]
+    figure = ", ".join(filter(None, figures))
+    return Result(verdict, str(CHECKS[check]), shape, tone, str(word), figure, problems[:MAX_OPEN], problems[MAX_OPEN:])

@@ -1,0 +1,1 @@
+"""The wizard, and the pages Connection and Self-test."""

@@ -1,0 +1,1 @@
+"""The sentences for the results of connection tests and self-tests."""

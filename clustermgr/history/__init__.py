@@ -1,0 +1,1 @@
+"""The time bar, and the comparison of two moments of a cluster."""

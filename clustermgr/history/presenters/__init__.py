@@ -1,0 +1,1 @@
+"""What the time bar and a comparison show."""

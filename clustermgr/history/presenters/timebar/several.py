@@ -1,0 +1,116 @@
+"""Several clusters at an earlier moment: a lane for each of those with the worst incidents, and what was open then."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from django.urls import reverse
+from django.utils.translation import ngettext
+
+from clustermgr.history.presenters.timebar import bar, changes, drawing, episodes
+from clustermgr.history.presenters.timebar.drawing import Scene
+from clusters.domain.times.moments import end_of, parse_moment
+from clusters.domain.times.timebar.layout import Episode
+from clusters.domain.times.timebar.windows import LENGTHS, LONGEST, window_around
+from clusters.ledger import snapshots
+from clusters.ledger.change_counts import stored_tallies
+from clusters.ledger.past import states as past
+from clusters.models import Cluster
+from clusters.presenters.moment_addresses import Page
+from clusters.presenters.words.states import StateMark
+
+MAX_LANES = 5
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterThen:
+    """A cluster with the incidents that were open at the moment. Without `href`, its history has no such moment."""
+
+    name: str
+    href: str
+    incidents: Sequence[StateMark]
+
+
+@dataclass(frozen=True, slots=True)
+class ClustersThen:
+    """The content of `back/clusters.html`."""
+
+    bar: bar.Bar
+    lines: Sequence[ClusterThen]
+
+
+def present_clusters(clusters: Sequence[Cluster], text: str, address: str) -> ClustersThen | None:
+    """Return the moment of this text, or the latest one; None if no cluster has a history."""
+    periods = {
+        cluster: (first, now)
+        for cluster in clusters
+        if (first := past.first_moment(cluster.pk)) and (now := past.present_moment(cluster.pk))
+    }
+    if not periods:
+        return None
+    zones = {cluster.time_zone for cluster in periods}
+    zone = ZoneInfo(zones.pop() if len(zones) == 1 else "UTC")
+    first, now = min(period[0] for period in periods.values()), max(period[1] for period in periods.values())
+    scene = bar.scene_of(address, max(first, min(parse_moment(text, zone) or now, now)), first, now, zone)
+    incidents = {cluster: _incidents(cluster, scene, periods[cluster][1]) for cluster in periods}
+    ranked = sorted(periods, key=lambda cluster: -max((one.weight for one in incidents[cluster]), default=0))
+    lines = [_line(cluster, scene, periods[cluster]) for cluster in ranked]
+    return ClustersThen(bar.bar_of(scene, _content({one: incidents[one] for one in ranked}, scene)), lines)
+
+
+def _incidents(cluster: Cluster, scene: Scene, now: datetime) -> list[Episode]:
+    found = episodes.incidents(cluster, scene.window, now)
+    return [one for one in found if one.began < scene.window.end and one.ended >= scene.window.start]
+
+
+def _line(cluster: Cluster, scene: Scene, period: tuple[datetime, datetime]) -> ClusterThen:
+    if not period[0] <= scene.at <= period[1]:
+        return ClusterThen(cluster.name, "", ())
+    near = episodes.incidents(cluster, window_around(LENGTHS[-1], scene.at, period[1]), end_of(period[1]))
+    marks = [
+        StateMark(one.weight.name.lower(), one.weight.name.lower(), one.name or episodes.incidents_name(one.count))
+        for one in near
+        if one.moment < end_of(scene.at) <= one.ended
+    ]
+    return ClusterThen(cluster.name, _address(cluster, scene), marks)
+
+
+def _address(cluster: Cluster, scene: Scene) -> str:
+    return Page(reverse("roles", args=[cluster.slug]), ()).address(scene.at, scene.window)
+
+
+def _content(incidents: dict[Cluster, list[Episode]], scene: Scene) -> bar.Content:
+    clusters = list(incidents)
+    own, others = clusters[:MAX_LANES], clusters[MAX_LANES:]
+    lanes = [
+        replace(drawing.lane(one.name, incidents[one], scene, episodes.incidents_name), href=_address(one, scene))
+        for one in own
+    ]
+    if others:
+        label = ngettext("%(count)s more cluster", "%(count)s more clusters", len(others)) % {"count": len(others)}
+        rest = [episode for cluster in others for episode in _named(cluster, incidents[cluster])]
+        lanes.append(drawing.lane(label, rest, scene, episodes.incidents_name))
+    counts = [tally for cluster in clusters for tally in changes.read_counts(cluster, scene.window)]
+    named = [episode for cluster in clusters for episode in _named(cluster, incidents[cluster])]
+    return bar.Content(
+        lanes,
+        counts,
+        stored_tallies([cluster.pk for cluster in clusters], window_around(LONGEST, scene.at, scene.now)),
+        bar.entries(scene, changes.counted_stops(counts), named, ()),
+        _last_stop(clusters, scene),
+        bar.steps(clusters, scene),
+    )
+
+
+def _named(cluster: Cluster, incidents: Sequence[Episode]) -> list[Episode]:
+    return [replace(one, name=f"{cluster.name}: {one.name or episodes.incidents_name(one.count)}") for one in incidents]
+
+
+def _last_stop(clusters: Sequence[Cluster], scene: Scene) -> changes.Stop | None:
+    last = {cluster: at for cluster in clusters if (at := changes.change_before(cluster, end_of(scene.at)))}
+    if not last:
+        return None
+    cluster = max(last, key=last.__getitem__)
+    stop = changes.last_stop(cluster, scene.at, [snapshots.current(cluster.pk).state])
+    return stop and replace(stop, mark=replace(stop.mark, word=f"{cluster.name}: {stop.mark.word}"))

@@ -1,0 +1,1 @@
+"""The way into the past of a cluster, and the comparison of two moments."""

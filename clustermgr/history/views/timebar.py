@@ -1,0 +1,61 @@
+"""Leads from the time of a record to its moment, and shows all clusters at an earlier moment."""
+
+from datetime import datetime
+from urllib.parse import urlencode
+
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from clustermgr.history.presenters.timebar import recorded
+from clustermgr.history.presenters.timebar.several import present_clusters
+from clusters.access import permissions, selectors
+from clusters.domain.times.moments import PARAMETER, YEARS, with_moment
+from clusters.ledger.past import states as past
+from clusters.models.cluster import all_clusters
+from clusters.views.frame import Crumb, UserRequest, cluster_view, render_denial, themes
+from clusters.views.login_required import signed_in
+from clusters.views.visit import Visit
+
+LISTS = {"role": "roles", "vm": "roles", "node": "nodes", "disk": "storage", "network": "networks"}
+
+
+@require_safe
+@cluster_view
+def moment(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Open the moment of a record, which `time` names by the clock of the cluster, or `wall` by that of the console."""
+    cluster, is_wall = visit.cluster, "wall" in request.GET
+    time = _exact_time(request.GET.get("wall" if is_wall else "time", ""))
+    if time is None:
+        text = _("Copy the whole link and try again.")
+        return render_denial(request, _("The address contains no valid moment"), text, status=400)
+    found = (recorded.of_wall_time if is_wall else recorded.of_cluster_time)(cluster, time) or recorded.Found(time)
+    kind = found.subject.kind if found.subject else ""
+    address = reverse(LISTS.get(kind, "roles"), args=[cluster.slug])
+    if found.subject and kind in LISTS and found.subject in visit.state:
+        address = f"{address}?{urlencode({'sel': found.subject.id})}"
+    return redirect(with_moment(address, min(found.at, past.present_moment(cluster.pk) or found.at)))
+
+
+def _exact_time(text: str) -> datetime | None:
+    try:
+        time = datetime.fromisoformat(text.strip().upper())
+    except ValueError:
+        return None
+    return time if time.tzinfo and time.year in YEARS else None
+
+
+@signed_in
+@require_safe
+def of_all_clusters(request: UserRequest) -> HttpResponse:
+    """Show the clusters that the user may read at an earlier moment, without copies."""
+    readable = selectors.clusters(permissions.audience(request.user)).order_by("name", "pk")
+    clusters = all_clusters(readable)
+    context = {
+        "then": present_clusters(clusters, request.GET.get(PARAMETER, ""), request.get_full_path()),
+        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Look back"))),
+        "themes": themes(),
+    }
+    return render(request, "back/clusters.html", context)

@@ -1,0 +1,1 @@
+"""Maintenance of clusters: patching runs, validation, and the download of logs."""

@@ -1,0 +1,1 @@
+"""Patching, validation and logs for programs."""

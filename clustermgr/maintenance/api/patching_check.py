@@ -1,0 +1,44 @@
+"""Tells a program whether it may take a node out of service."""
+
+from django.http import HttpResponse
+from django.utils import timezone
+from pydantic import Field
+
+from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN
+from clustermgr.maintenance.services import node_checks
+from clusters.api.caller import ApiRequest
+from clusters.api.reading.finding import find
+from clusters.api.reading.moments import moment_of
+from clusters.api.routes import route
+from clusters.api.schemas import MessageOut, Output, json_response, message_json
+from clusters.domain.messages import say
+from clusters.domain.requests.scopes import Scope
+from clusters.presenters.words.names import names_of
+
+
+class PatchingCheck(Output):
+    id: str
+    name: str
+    is_ready: bool = Field(description="A patching run would drain and restart the node now.")
+    refusals: list[MessageOut] = Field(description="Why not.")
+    ask_again: bool = Field(description="The console is still reading Cluster-Aware Updating. Ask again in a second.")
+
+
+@route("GET", "clusters/{cluster}/patching-check/{node}", Scope.READ, response=PatchingCheck, tag="Patching")
+def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> HttpResponse:
+    """Make the checks of a patching run for one node.
+
+    The cluster must keep its quorum without the node, other nodes must be able to take its roles, and Cluster-Aware
+    Updating must not be in progress. Ask before the drain, and again before the restart.
+    """
+    found = request.caller.cluster(cluster)
+    moment = moment_of(found)
+    state = moment.snapshot.state
+    checked, names = find(state, "node", node), names_of(state)
+    if moment.stale:
+        reasons = [say("patching-without-current-data")]
+    else:
+        reasons = node_checks.refusals(found, moment.snapshot, checked.id, timezone.now())
+    refusals = [message_json(reason, names) for reason in reasons]
+    verdict = {"is_ready": not reasons, "refusals": refusals, "ask_again": any(one in ASK_AGAIN for one in reasons)}
+    return json_response({"id": checked.id, "name": checked.name, **verdict})

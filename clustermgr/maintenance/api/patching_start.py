@@ -1,0 +1,150 @@
+"""Plans and starts a patching run."""
+
+from datetime import datetime
+from typing import Annotated, Any
+
+from django.http import HttpResponse
+from django.utils import timezone
+from pydantic import Field
+
+from clustermgr.maintenance.api.patching_values import Method, PatchingRun, describe_run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.presenters.patching.plan import (
+    RETURN_MINUTES,
+    can_restart,
+    usual_order,
+    usual_return_minutes,
+)
+from clustermgr.maintenance.services import patching as runs
+from clustermgr.maintenance.services import requesters
+from clusters.api.acting.risk_values import RiskName
+from clusters.api.caller import ApiRequest
+from clusters.api.problems import Problem
+from clusters.api.reading.finding import Finder
+from clusters.api.routes import route
+from clusters.api.schemas import Input, MessageOut, Output, json_response
+from clusters.api.tasks.shared_fields import message_or_null
+from clusters.domain.actions.definition import Risk
+from clusters.domain.bookings import Bookings
+from clusters.domain.messages import say
+from clusters.domain.requests.out_of_service import against_start, refusal
+from clusters.domain.requests.scopes import Scope
+from clusters.domain.state import State
+from clusters.ledger import clocks
+from clusters.ledger.snapshots import Snapshot
+from clusters.models import Cluster
+from clusters.operations import approvals
+from clusters.operations.services import Refused
+from clusters.presenters.current_state import snapshot_of
+from clusters.presenters.words.names import names_of
+
+
+class NewPatchingRun(Input):
+    nodes: list[Annotated[str, Field(max_length=255)]] | None = Field(
+        None, min_length=1, max_length=1000, description="Ids or names, in their order. Without it: all nodes."
+    )
+    at: str | None = Field(
+        None,
+        max_length=50,
+        description="22:00 or 2027-01-12T22:00, in the cluster's time zone unless it has an offset. Without it: now.",
+    )
+    method: Method = Field(
+        "wait",
+        description="What happens to a drained node. wait: you patch it and confirm. restart: the console restarts it. "
+        "command: the console runs the patch command, or Windows Update.",
+    )
+    unattended: bool = Field(False, description="Continue after a failure, until a third of the nodes have failed.")
+    fail_back: bool = Field(True, description="Move the roles back to each patched node.")
+    at_once: int = Field(1, ge=1, le=2, description="How many nodes are patched at the same time.")
+    return_minutes: int | None = Field(
+        None,
+        ge=min(RETURN_MINUTES),
+        le=max(RETURN_MINUTES),
+        description="How long a node may need to return. Without it: 15, or 30 on Windows.",
+    )
+    reason: str = Field("", max_length=500)
+
+
+class PlannedNode(Output):
+    id: str
+    name: str
+    roles: int = Field(description="The number of its roles.")
+    refusal: MessageOut | None = Field(description="Why the node could not be drained now. The run would wait.")
+
+
+class PatchingPlan(Output):
+    begins_at: datetime
+    method: Method
+    nodes: list[PlannedNode]
+    risk: RiskName
+    needs_approval: bool = Field(description="The run would wait for the approval of a second person.")
+    warning: MessageOut | None = Field(description="What can pause the run although nothing is wrong with the cluster.")
+
+
+@route(
+    "POST",
+    "clusters/{cluster}/patching",
+    Scope.ACT,
+    response={200: PatchingPlan, 202: PatchingRun},
+    tag="Patching",
+    can_check=True,
+)
+def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, check: bool = False) -> HttpResponse:
+    """Patch the nodes one after another, now or at a later time."""
+    found, now = request.caller.cluster(cluster), timezone.now()
+    snapshot = snapshot_of(found)
+    run = _run(found, snapshot, body, now)
+    if not check:
+        row = runs.start(found, run, request.caller.user, body.reason.strip(), now)
+        return json_response(describe_run(found.slug, row, names_of(snapshot.state)), 202)
+    if reason := runs.start_refusal(found, run, now):
+        raise Problem(409, reason, names=names_of(snapshot.state))
+    plan = {"begins_at": run.begins_at, "method": body.method, "nodes": _planned(snapshot.state, run)}
+    risk = {"risk": Risk.INTERRUPTS.name.lower(), "needs_approval": approvals.is_needed(found, Risk.INTERRUPTS)}
+    return json_response(plan | risk | {"warning": message_or_null(requesters.warning(request.caller.user), {})})
+
+
+def _run(cluster: Cluster, snapshot: Snapshot, body: NewPatchingRun, now: datetime) -> Run:
+    """Return the requested run. Raises Problem."""
+    state = snapshot.state
+    if snapshot.at is None or not state.nodes():
+        raise Problem(409, say("found-never-observed"))
+    if body.method == "restart" and not can_restart(state):
+        raise Problem(409, say("patching-cannot-restart"), field="method")
+    begins_at = clocks.present_time(cluster.pk, snapshot, now)
+    try:
+        begins_at = begins_at if body.at is None else runs.beginning(cluster, body.at, begins_at)
+    except Refused as refused:
+        raise Problem(422, refused.message, field="at") from None
+    return Run(
+        tuple(map(NodeWork, _nodes(state, body.nodes))),
+        begins_at,
+        restarts=body.method == "restart",
+        runs_command=body.method == "command",
+        unattended=body.unattended,
+        fails_back=body.fail_back,
+        at_once=body.at_once,
+        return_minutes=body.return_minutes or usual_return_minutes(state),
+    )
+
+
+def _nodes(state: State, named: list[str] | None) -> list[str]:
+    """Return the ids of the named nodes, or of those that the page selects."""
+    if named is None:
+        nodes = [node.id for node in usual_order(state)]
+        return [node for node in nodes if not against_start(state, [node])] or nodes
+    finder = Finder(state)
+    return list(dict.fromkeys(finder.find("node", name, field="nodes").id for name in named))
+
+
+def _planned(state: State, run: Run) -> list[dict[str, Any]]:
+    names, bookings = names_of(state), Bookings.of(state)
+    return [
+        {
+            "id": work.node,
+            "name": names.get(work.node, work.node),
+            "roles": len(state.roles_on(work.node)),
+            "refusal": message_or_null(refusal(state, work.node, bookings=bookings), names),
+        }
+        for work in run.nodes
+    ]

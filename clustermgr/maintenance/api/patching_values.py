@@ -1,0 +1,137 @@
+"""A patching run as JSON."""
+
+from datetime import datetime
+from typing import Any, Literal
+
+from pydantic import Field
+
+from clustermgr.maintenance.domain.patching import choices
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.models import PatchingRun as Row
+from clustermgr.maintenance.presenters.patching.page import STEPS, run_summary, steps_done
+from clustermgr.maintenance.presenters.patching.report import times
+from clustermgr.maintenance.services.patching import run_of
+from clusters.api.schemas import MessageOut, Output
+from clusters.api.tasks.shared_fields import message_or_null
+from clusters.presenters.words.names import Names
+
+Decision = Literal["confirm", "skip", "retry", "go-on", "pause", "resume", "stop", "end"]
+Method = Literal["wait", "restart", "command"]
+Status = Literal["scheduled", "running", "waiting", "paused", "stopping", "succeeded", "incomplete"]
+
+
+class PatchingUpdate(Output):
+    title: str
+    outcome: Literal["open", "installed", "with-errors", "not-downloaded", "failed", "aborted"]
+    error: str | None = Field(description="The code of Windows Update, such as 0x800F0922.")
+
+
+class PatchingNode(Output):
+    id: str
+    name: str
+    stage: Literal["waiting", "draining", "drained", "patching", "restarting", "returning", "done", "failed", "skipped"]
+    is_patched: bool = Field(description="The node is back in service after it was patched.")
+    needs_decision: bool
+    decisions: list[Decision] = Field(description="What can be decided about this node now.")
+    message: MessageOut | None = Field(description="What the node waits for, or why it has failed.")
+    began_at: datetime | None
+    restarted_at: datetime | None
+    finished_at: datetime | None
+    updates: list[PatchingUpdate] = Field(description="As far as the node reports them.")
+
+
+class PatchingDecision(Output):
+    decision: str
+    node: str | None
+    decided_by: str
+    decided_at: datetime
+
+
+class PatchingRun(Output):
+    id: str
+    cluster: str
+    status: Status = Field(description="waiting: for a decision. succeeded: all nodes are patched.")
+    has_ended: bool
+    progress: int = Field(description="In percent.")
+    detail: str
+    message: MessageOut | None = Field(description="Why the console has paused the run.")
+    method: Method
+    unattended: bool
+    fail_back: bool
+    at_once: int
+    return_minutes: int
+    begins_at: datetime
+    requested_by: str
+    requested_at: datetime
+    ended_at: datetime | None
+    reason: str
+    decisions: list[Decision] = Field(description="What can be decided about the whole run now.")
+    decided: list[PatchingDecision]
+    nodes: list[PatchingNode]
+
+
+def describe_run(slug: str, row: Row, names: Names) -> dict[str, Any]:
+    """Return the values of `PatchingRun`."""
+    run, has_ended = run_of(row), row.ended_at is not None
+    return {
+        "id": str(row.pk),
+        "cluster": slug,
+        "status": status_of(run, has_ended),
+        "has_ended": has_ended,
+        "progress": 100 * steps_done(run) // (len(run.nodes) * STEPS or 1),
+        "detail": run_summary(run, names, has_ended),
+        "message": message_or_null(run.message, names),
+        "method": "command" if run.runs_command else "restart" if run.restarts else "wait",
+        "unattended": run.unattended,
+        "fail_back": run.fails_back,
+        "at_once": run.at_once,
+        "return_minutes": run.return_minutes,
+        "begins_at": run.begins_at,
+        "requested_by": row.requested_by_name,
+        "requested_at": row.requested_at,
+        "ended_at": row.ended_at,
+        "reason": row.reason,
+        "decisions": [] if has_ended else list(choices.for_run(run)),
+        "decided": [
+            {"decision": one.decision, "node": one.node or None, "decided_by": one.by, "decided_at": one.at}
+            for one in run.decisions
+        ],
+        "nodes": [_node(run, work, has_ended, names) for work in run.nodes],
+    }
+
+
+def status_of(run: Run, has_ended: bool) -> Status:
+    """Return the state of the run in one word."""
+    if has_ended:
+        return "succeeded" if run.nodes and all(work.was_patched for work in run.nodes) else "incomplete"
+    if any(map(_needs_decision, run.nodes)):
+        return "waiting"
+    if run.paused or run.stopping:
+        return "paused" if run.paused else "stopping"
+    has_begun = any(work.message or (work.reached and work.stage != "skipped") for work in run.nodes)
+    return "running" if has_begun else "scheduled"
+
+
+def _needs_decision(work: NodeWork) -> bool:
+    """A confirmed node stays drained until the next step of the run, but needs no second decision."""
+    return work.needs_person or (work.waits_for_person and not work.is_patched)
+
+
+def _node(run: Run, work: NodeWork, has_ended: bool, names: Names) -> dict[str, Any]:
+    began_at, restarted_at, _returned_at, finished_at = times(work)
+    return {
+        "id": work.node,
+        "name": names.get(work.node, work.node),
+        "stage": work.stage.value,
+        "is_patched": work.was_patched,
+        "needs_decision": not has_ended and _needs_decision(work),
+        "decisions": [] if has_ended else list(choices.for_node(run, work)),
+        "message": message_or_null(work.message, names),
+        "began_at": began_at,
+        "restarted_at": restarted_at,
+        "finished_at": finished_at,
+        "updates": [
+            {"title": update.title, "outcome": update.outcome.value, "error": update.error or None}
+            for update in work.updates
+        ],
+    }

@@ -1,0 +1,110 @@
+"""A validation run as JSON."""
+
+from datetime import datetime
+from typing import Any, Literal
+
+from pydantic import Field
+
+from clustermgr.maintenance.domain.validation.definition import Finding, Result
+from clustermgr.maintenance.domain.validation.run import Tested
+from clustermgr.maintenance.models import ValidationRun
+from clustermgr.maintenance.presenters.validation.lines import advice_for
+from clustermgr.maintenance.services.validation import run_of
+from clustermgr.maintenance.words.test_names import finding_text, name_of_test
+from clusters.api.schemas import MessageOut, Output
+from clusters.api.tasks.shared_fields import message_or_null
+
+ResultName = Literal["failed", "warning", "not-run", "passed"]
+
+
+class FoundObject(Output):
+    kind: str
+    id: str
+
+
+class ValidationFinding(Output):
+    result: ResultName
+    code: str
+    params: dict[str, str]
+    detail: str
+    effect: str | None
+    remedy: str | None
+    cause: MessageOut | None = Field(description="What the cluster has said about it.")
+    objects: list[FoundObject] = Field(description="At most 100.")
+
+
+class ValidationTest(Output):
+    name: str
+    title: str
+    category: str
+
+
+class ValidationResult(ValidationTest):
+    result: ResultName
+    findings: list[ValidationFinding]
+
+
+class ValidationCounts(Output):
+    failed: int
+    warning: int
+    not_run: int
+    passed: int
+
+
+class Validation(Output):
+    id: str
+    cluster: str
+    status: Literal["running", "ended", "cancelled"]
+    has_ended: bool
+    result: ResultName | None = Field(description="The worst result of a test. Null until the run has ended.")
+    progress: int = Field(description="In percent.")
+    counts: ValidationCounts = Field(description="The number of tests with each result.")
+    requested_by: str
+    requested_at: datetime
+    ended_at: datetime | None
+    left_out: list[str] = Field(description="The tests that were not chosen.")
+    tests: list[ValidationResult] = Field(description="The tests that have a result.")
+
+
+def describe_validation(slug: str, row: ValidationRun) -> dict[str, Any]:
+    """Return the values of `Validation`."""
+    run, has_ended = run_of(row), row.ended_at is not None
+    worst = next((result for result in Result if run.count(result)), Result.NOT_RUN)
+    return {
+        "id": str(row.pk),
+        "cluster": slug,
+        "status": "running" if not has_ended else "cancelled" if run.cancelled else "ended",
+        "has_ended": has_ended,
+        "result": worst.value if has_ended else None,
+        "progress": 100 if has_ended else 100 * len(run.tested) // (run.total or 1),
+        "counts": {result.name.lower(): run.count(result) for result in Result},
+        "requested_by": row.requested_by_name,
+        "requested_at": row.requested_at,
+        "ended_at": row.ended_at,
+        "left_out": list(run.left_out),
+        "tests": [_test(tested) for tested in run.tested],
+    }
+
+
+def _test(tested: Tested) -> dict[str, Any]:
+    return {
+        "name": tested.test,
+        "title": name_of_test(tested.test),
+        "category": tested.category.value,
+        "result": tested.result.value,
+        "findings": [_finding(finding) for finding in tested.findings],
+    }
+
+
+def _finding(finding: Finding) -> dict[str, Any]:
+    effect, remedy = advice_for(finding)
+    return {
+        "result": finding.result.value,
+        "code": finding.message.code,
+        "params": dict(finding.message.params),
+        "detail": finding_text(finding),
+        "effect": effect or None,
+        "remedy": remedy or None,
+        "cause": message_or_null(finding.cause, {}),
+        "objects": [{"kind": key.kind, "id": key.id} for key in finding.objects],
+    }

@@ -1,0 +1,1 @@
+"""The steps of patching runs, and the tests of the validation."""

@@ -1,0 +1,290 @@
+"""A patching run as a value: its nodes with their stages, and what its users decided.
+
+`steps` continues a run. Users' decisions are the functions at the end of this module.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from datetime import datetime
+from enum import StrEnum
+
+from clustermgr.maintenance.domain.patching.updates import Installation, Update, merged
+from clusters.domain.codec import register
+from clusters.domain.messages import NOTHING, Message, say
+
+
+class Stage(StrEnum):
+    """What happens to a node of a run, in this order."""
+
+    WAITING = "waiting"  # for its turn
+    DRAINING = "draining"
+    DRAINED = "drained"  # a person patches it and confirms that
+    PATCHING = "patching"  # the patch command is running on it
+    RESTARTING = "restarting"  # until it is back in service
+    RETURNING = "returning"  # it is resumed, and its roles move back
+    DONE = "done"
+    FAILED = "failed"
+    SKIPPED = "skipped"
+
+
+IN_WORK = frozenset({Stage.DRAINING, Stage.DRAINED, Stage.PATCHING, Stage.RESTARTING, Stage.RETURNING})
+ENDED = frozenset({Stage.DONE, Stage.FAILED, Stage.SKIPPED})
+
+
+@dataclass(frozen=True, slots=True)
+class Reached:
+    """When a node reached a stage, in cluster time."""
+
+    stage: Stage
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class NodeWork:
+    """One node of a run.
+
+    `attempt` numbers the requests of a stage. `has_left`: the node was out of service since it was drained, and
+    `left_at` is when this was seen. `message` says what the node waits for, or why it failed; `needs_person`: the run
+    waits for a decision about it. `installations`: what its patch commands have reported of their updates.
+    """
+
+    node: str
+    stage: Stage = Stage.WAITING
+    reached: tuple[Reached, ...] = ()
+    attempt: int = 0
+    has_left: bool = False
+    left_at: datetime | None = None
+    is_patched: bool = False
+    needs_person: bool = False
+    message: Message = NOTHING
+    installations: tuple[Installation, ...] = ()
+
+    @property
+    def updates(self) -> tuple[Update, ...]:
+        return merged(*(installation.updates for installation in self.installations))
+
+    @property
+    def restarts(self) -> tuple[datetime, ...]:
+        """When its patch commands began to restart the node."""
+        return tuple(at for installation in self.installations for at in installation.restarts)
+
+    @property
+    def installation(self) -> Installation | None:
+        """What the patch command of the present stage has reported."""
+        return next((found for found in self.installations if found.attempt == len(self.reached)), None)
+
+    @property
+    def was_patched(self) -> bool:
+        """Return whether the node is back in service after it was patched."""
+        before_return = {step.stage for step in self.reached[-3:-2]}
+        came_back_late = Stage.FAILED in before_return and self.has_left
+        return self.stage is Stage.DONE and (Stage.RESTARTING in before_return or came_back_late)
+
+    @property
+    def has_failed(self) -> bool:
+        """Return whether the node has failed, also if it is back in service without being patched."""
+        return any(step.stage is Stage.FAILED for step in self.reached) and not self.was_patched
+
+    @property
+    def waits_for_person(self) -> bool:
+        """Return whether a person has to patch the node, or to decide about it."""
+        return self.needs_person or self.stage is Stage.DRAINED
+
+    @property
+    def since(self) -> datetime | None:
+        """When the node reached its present stage."""
+        return self.reached[-1].at if self.reached else None
+
+    @property
+    def restarted_at(self) -> datetime | None:
+        """When the node restarted, or None if no restart was seen."""
+        requested = [step.at for step in self.reached if step.stage is Stage.RESTARTING]
+        seen = self.left_at or (requested[-1] if requested and self.has_left else None)
+        return seen or max(self.restarts, default=None)
+
+    def with_installation(self, installation: Installation) -> "NodeWork":
+        """Return the node with the latest report of its present patch command."""
+        earlier = (found for found in self.installations if found.attempt != len(self.reached))
+        return replace(self, installations=(*earlier, replace(installation, attempt=len(self.reached))))
+
+    def observed(self, is_up: bool, now: datetime) -> "NodeWork":
+        """Return the node after it was seen in or out of service."""
+        return self if is_up or self.left_at else replace(self, has_left=True, left_at=now)
+
+    def at(self, stage: Stage, now: datetime) -> "NodeWork":
+        """Return the node at the beginning of another stage."""
+        return replace(
+            self, stage=stage, reached=(*self.reached, Reached(stage, now)), attempt=0, needs_person=False,
+            message=NOTHING,
+        )  # fmt: skip
+
+
+@dataclass(frozen=True, slots=True)
+class Decided:
+    """What a user decided, by its name in `DECISIONS`. `node` is "" for the whole run."""
+
+    decision: str
+    node: str
+    by: str
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class Run:
+    """`restarts`: the console restarts each drained node, instead of waiting for a person. `runs_command`: it runs the
+    patch command there. `unattended`: the run continues after a failure until a third of the nodes have failed;
+    `accepted_failures` had failed when a user resumed it. `stopping`: no further node begins. `blocked_since`: none of
+    the waiting nodes can begin since then, and no other is in work. `is_held`: the run is paused, and requests nothing
+    even for the nodes in work. `active_at`: when it last followed an operation or a restart, or a user decided."""
+
+    nodes: tuple[NodeWork, ...]
+    begins_at: datetime
+    restarts: bool = False
+    unattended: bool = False
+    fails_back: bool = True
+    at_once: int = 1
+    return_minutes: int = 15
+    paused: bool = False
+    stopping: bool = False
+    message: Message = NOTHING  # why the run was paused
+    accepted_failures: int = 0
+    decisions: tuple[Decided, ...] = ()
+    runs_command: bool = False
+    blocked_since: datetime | None = None
+    has_warned_of_updating: bool = False  # it was paused once because Cluster-Aware Updating could not be read
+    is_held: bool = False
+    active_at: datetime | None = None
+
+    @property
+    def after_drain(self) -> Stage:
+        """The stage that follows when a node is drained."""
+        if self.runs_command:
+            return Stage.PATCHING
+        return Stage.RESTARTING if self.restarts else Stage.DRAINED
+
+    @property
+    def total(self) -> int:
+        """Return the number of nodes."""
+        return len(self.nodes)
+
+    @property
+    def has_ended(self) -> bool:
+        """Return whether all nodes have ended, or will not begin any more, and no decision about one is open."""
+        if self.stopping:
+            return all(node.stage in ENDED or node.stage is Stage.WAITING for node in self.nodes)
+        return all(node.stage in ENDED and not node.needs_person for node in self.nodes)
+
+    def with_node(self, changed: NodeWork) -> "Run":
+        """Return the run with this node replaced."""
+        return replace(self, nodes=tuple(changed if node.node == changed.node else node for node in self.nodes))
+
+    def with_decision(self, decided: Decided) -> "Run":
+        """Return the run with one more decision."""
+        return replace(self, decisions=(*self.decisions, decided))
+
+
+register(Run)
+
+
+def hold(run: Run, why: Message) -> Run:
+    """Return the run that does nothing more until a user resumes or stops it."""
+    return replace(run, paused=True, is_held=True, message=why)
+
+
+Decision = Callable[[Run, str, datetime], Run]
+"""What a user decides about a node of a run, or about the whole run (then the node is "")."""
+
+
+def _node(run: Run, node: str) -> NodeWork | None:
+    return next((work for work in run.nodes if work.node == node), None)
+
+
+def confirm(run: Run, node: str, now: datetime) -> Run:
+    """The node is patched, and restarts now if that is necessary."""
+    work = _node(run, node)
+    if work and work.stage is Stage.PATCHING and work.needs_person:  # the result of the patch command was unknown
+        return run.with_node(work.at(Stage.RESTARTING, now))
+    return run.with_node(replace(work, is_patched=True)) if work and work.stage is Stage.DRAINED else run
+
+
+def skip(run: Run, node: str, now: datetime) -> Run:
+    """Leave the node out. One that is drained already is put back into service."""
+    work = _node(run, node)
+    if work is None or work.stage in ENDED or work.stage in (Stage.PATCHING, Stage.RETURNING):
+        return run
+    return run.with_node(work.at(Stage.SKIPPED if work.stage is Stage.WAITING else Stage.RETURNING, now))
+
+
+def retry(run: Run, node: str, now: datetime) -> Run:
+    """Try the failed step again."""
+    work = _node(run, node)
+    if work is None or not work.needs_person:
+        return run
+    if work.stage is Stage.FAILED and work.has_left:  # it did not come back in time: wait again
+        return run.with_node(work.at(Stage.RESTARTING, now))
+    if work.stage is Stage.FAILED:  # roles may be running on it: begin with the drain
+        return run.with_node(replace(work.at(Stage.WAITING, now), is_patched=False))
+    if work.stage is Stage.PATCHING:
+        return run.with_node(work.at(Stage.PATCHING, now))
+    if work.stage is Stage.WAITING:
+        return replace(run.with_node(replace(work, needs_person=False)), blocked_since=None)
+    return run.with_node(replace(work, attempt=work.attempt + 1, needs_person=False, message=NOTHING))
+
+
+def go_on(run: Run, node: str, now: datetime) -> Run:
+    """Continue with the other nodes, although this one has failed. If only its drain has, it stays in service."""
+    work = _node(run, node)
+    if work is None or not work.needs_person:
+        return run
+    if work.stage is Stage.DRAINING:
+        return run.with_node(work.at(Stage.RETURNING, now))
+    failed = work if work.stage is Stage.FAILED else work.at(Stage.FAILED, now)
+    return run.with_node(replace(failed, needs_person=False, message=work.message))
+
+
+def pause(run: Run, node: str, now: datetime) -> Run:
+    """Begin no further node for now. Nodes in work finish."""
+    return run if run.is_held else replace(run, paused=True, message=NOTHING)
+
+
+def resume(run: Run, node: str, now: datetime) -> Run:
+    """Continue a paused run, also if it was paused because too many nodes have failed."""
+    failed = sum(work.stage is Stage.FAILED for work in run.nodes)
+    return replace(run, paused=False, is_held=False, message=NOTHING, accepted_failures=failed, blocked_since=None)
+
+
+def stop(run: Run, node: str, now: datetime) -> Run:
+    """Begin no further node, and end the run when the nodes in work are back in service."""
+    if run.is_held:  # it was too late for their restart
+        for work in run.nodes:
+            run = skip(run, work.node, now) if work.stage is Stage.DRAINING else run
+    return replace(run, stopping=True, paused=False, is_held=False, message=NOTHING)
+
+
+def end(run: Run, node: str, now: datetime) -> Run:
+    """End the run now. Nodes in work stay as they are."""
+    left = (
+        replace(work.at(Stage.FAILED, now), message=say("patching-ended-early", node=work.node))
+        if work.stage in IN_WORK
+        else work
+        for work in run.nodes
+    )
+    return replace(stop(run, node, now), nodes=tuple(left))
+
+
+def _as_activity(decision: Decision) -> Decision:
+    """After a decision, its user expects the run to continue, however long it has waited."""
+
+    def decide(run: Run, node: str, now: datetime) -> Run:
+        changed = decision(run, node, now)
+        return run if changed == run else replace(changed, active_at=now)
+
+    return decide
+
+
+_BY_NAME: dict[str, Decision] = {
+    "confirm": confirm, "skip": skip, "retry": retry, "go-on": go_on, "pause": pause, "resume": resume, "stop": stop,
+    "end": end,
+}  # fmt: skip
+DECISIONS = {name: _as_activity(decision) for name, decision in _BY_NAME.items()}
+"""By the name in addresses."""

@@ -1,0 +1,294 @@
+"""Continues a patching run: which node begins, what each one waits for, and what to request for it.
+
+The run stops no node if the cluster would lose its quorum, and drains none whose roles no other node could take. A run
+that is late waits for a person.
+"""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from fractions import Fraction
+
+from clustermgr.maintenance.domain.patching.lateness import held_for_delay, is_late, noted_as_active
+from clustermgr.maintenance.domain.patching.other_updating import held_back
+from clustermgr.maintenance.domain.patching.run import ENDED, IN_WORK, NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.updates import separated
+from clusters.domain.bookings import Bookings
+from clusters.domain.commands import Command, Failback, PatchNode, PauseNode, ResumeNode, ShutDownNode
+from clusters.domain.items import Node
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.requests.out_of_service import against_restart, is_emptied, refusal
+from clusters.domain.state import State
+from clusters.domain.states import DrainState
+from clusters.domain.values.node_states import IN_SERVICE
+
+LEAVES_WITHIN = timedelta(minutes=3)
+"""A node that a person or the patch command has patched and that is still in service after this time needs no
+restart."""
+ACCEPTED_WITHIN = timedelta(minutes=3)
+"""If the cluster refuses the patch command for longer, the run asks a person."""
+WITHOUT_RESULT = frozenset({"outcome-unknown", "deadline-passed"})
+"""Messages of operations that have ended without a result."""
+MAY_RESTART = WITHOUT_RESULT | {"windows-result-unread", "windows-node-still-running"}
+"""After these messages, a node that installs Windows updates may still restart at any moment."""
+NEVER_SENT = "windows-never-sent"
+"""The message of an operation that a restart of the console has ended before its first call."""
+BLOCKED_WITHIN = timedelta(minutes=15)
+"""If no waiting node can begin for longer, they count as failed, or the run asks a person."""
+MAX_FAILED_SHARE = Fraction(1, 3)
+"""An unattended run pauses when so many of its nodes have failed."""
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """A command for a node of the run. The same `token` always means the same request."""
+
+    node: str
+    command: Command
+    token: str
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """The state of a request: still open, or ended with or without success."""
+
+    is_open: bool
+    succeeded: bool = False
+    message: Message = NOTHING
+
+
+Results = Mapping[str, Result]
+"""By the token of the request. A request that is not stored yet is missing."""
+
+
+def continue_run(run: Run, state: State, results: Results, now: datetime) -> Run:
+    """Return the run after everything that has happened. `now` is cluster time."""
+    if now < run.begins_at:
+        return run
+    after = _advance(run, state, results, now)
+    does_nothing = after.has_ended or (_is_at_rest(run) and _is_at_rest(after))
+    if is_late(run, now, state.cluster.speed) and not does_nothing:
+        return _advance(held_for_delay(run), state, results, now)
+    return noted_as_active(after, now) if _is_at_work(after, results) else after
+
+
+def continue_unseen(run: Run, state: State, results: Results, now: datetime) -> Run:
+    """Return the run of a cluster that does not respond. `state` is the last known one."""
+    if is_late(run, now, state.cluster.speed) and not _is_at_rest(run):
+        run = held_for_delay(run)
+    return _without_pending_restarts(run, results, now)
+
+
+def _without_pending_restarts(run: Run, results: Results, now: datetime) -> Run:
+    """If the run is held, take back the restarts that are not requested yet. Their nodes pass all checks again."""
+    pending = {request.node for request in _needed_requests(run) if request.token not in results}
+    for work in run.nodes:
+        if run.is_held and work.node in pending and work.stage in (Stage.PATCHING, Stage.RESTARTING):
+            run = run.with_node(work.at(Stage.DRAINING, now))
+    return run
+
+
+def _is_at_rest(run: Run) -> bool:
+    """Return whether the run waits for a person, and does nothing meanwhile."""
+    is_busy = any(work.stage in IN_WORK and not work.waits_for_person for work in run.nodes)
+    return not is_busy and (run.paused or any(work.waits_for_person for work in run.nodes))
+
+
+def _is_at_work(run: Run, results: Results) -> bool:
+    is_open = any(results[request.token].is_open for request in requests(run) if request.token in results)
+    return is_open or any(work.stage is Stage.RESTARTING and not work.needs_person for work in run.nodes)
+
+
+def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
+    run = _without_pending_restarts(run, results, now)
+    for work in run.nodes:
+        run = run.with_node(_continue(run, work, state, results, now))
+    failed = [work for work in run.nodes if work.has_failed]
+    too_many = len(failed) >= len(run.nodes) * MAX_FAILED_SHARE and len(failed) > run.accepted_failures
+    if run.unattended and not run.paused and too_many:
+        run = replace(run, paused=True, message=say("patching-too-many-failed", count=len(failed)))
+    if run.paused or run.stopping or any(work.needs_person and work.stage is Stage.FAILED for work in run.nodes):
+        return run
+    run = _begin_next(run, state, now)
+    return run if run.paused else _check_progress(run, now)
+
+
+def requests(run: Run) -> Iterator[Request]:
+    """Yield what has to be requested now, also if it was requested already."""
+    return iter(()) if run.is_held else _needed_requests(run)
+
+
+def _needed_requests(run: Run) -> Iterator[Request]:
+    for number, work in enumerate(run.nodes):
+        command = _command(run, work)
+        if command and not work.needs_person:
+            yield Request(work.node, command, f"{number}-{work.stage}-{len(work.reached)}-{work.attempt}")
+
+
+def _command(run: Run, work: NodeWork) -> Command | None:
+    match work.stage:
+        case Stage.DRAINING:
+            return PauseNode(work.node)
+        case Stage.PATCHING:
+            return PatchNode(work.node, run.return_minutes)
+        case Stage.RESTARTING if run.restarts and not work.has_left:
+            return ShutDownNode(work.node, restart=True)
+        case Stage.RETURNING:
+            return ResumeNode(work.node, Failback.IMMEDIATE if run.fails_back else Failback.NONE)
+    return None
+
+
+def _continue(run: Run, work: NodeWork, state: State, results: Results, now: datetime) -> NodeWork:
+    node = state.find(Node, work.node)
+    if node is None:
+        has_ended = work.stage in ENDED
+        return work if has_ended else _failed(run, work, say("patching-node-removed", node=work.node), now)
+    token = next((request.token for request in _needed_requests(run) if request.node == work.node), "")
+    result, is_up = results.get(token), node.state in IN_SERVICE
+    match work.stage:
+        case Stage.DRAINING if not work.needs_person and not run.is_held:
+            return _drain(run, work, node, state, result, now)
+        case Stage.DRAINED:
+            work = work.observed(is_up, now)
+            return work.at(Stage.RESTARTING, now) if work.is_patched else work
+        case Stage.PATCHING if not work.needs_person:
+            return _patch(run, work, node, result, now)
+        case Stage.RESTARTING:
+            return _restart(run, work.observed(is_up, now), node, result, now)
+        case Stage.RETURNING if not work.needs_person:
+            return _return(run, work, node, result, now)
+        # It came back late, or its drain failed in an unattended run: roles may run there again.
+        case Stage.FAILED if is_up and node.paused and _may_return(run, work):
+            return work.at(Stage.RETURNING, now)
+    return work
+
+
+def _may_return(run: Run, work: NodeWork) -> bool:
+    was_draining = [step.stage for step in work.reached[-2:-1]] == [Stage.DRAINING]
+    return work.message.code == "patching-node-not-returned" if work.has_left else run.unattended and was_draining
+
+
+def _drain(run: Run, work: NodeWork, node: Node, state: State, result: Result | None, now: datetime) -> NodeWork:
+    others = _others_in_work(run, node.id)
+    if result is None:  # not accepted yet, and maybe never
+        reason = refusal(state, node.id, others)
+        return replace(work.at(Stage.WAITING, now), message=reason) if reason or _is_drained(node) else work
+    if result.is_open:
+        return work
+    if not result.succeeded:
+        return _ask(run, work, result.message, now)
+    if run.after_drain is Stage.DRAINED:  # after the run was stopped, nobody has to patch the node any more
+        return work.at(Stage.RETURNING if run.stopping else Stage.DRAINED, now)
+    if not node.paused:
+        return work.at(Stage.WAITING, now)  # a user has resumed it, so roles may be running on it
+    if reason := against_restart(state, node.id, others):
+        return replace(work, message=reason)
+    return work.at(run.after_drain, now)
+
+
+def _patch(run: Run, work: NodeWork, node: Node, result: Result | None, now: datetime) -> NodeWork:
+    """Follow the patch command. After a success, the node may be restarting already, or do so within minutes."""
+    is_up = node.state in IN_SERVICE
+    if result is None and is_up and not node.paused:
+        return work.at(Stage.WAITING, now)  # a user has resumed it, so roles may be running on it
+    if result is None:  # the message says why the request is refused
+        is_late = now - (work.since or now) >= ACCEPTED_WITHIN
+        return _ask(run, work, work.message, now) if work.message and is_late else work
+    message, installation = separated(result.message)
+    if installation:
+        work = replace(work.with_installation(installation), message=message)
+    if result.is_open:
+        return work
+    if result.succeeded:
+        restarting = work.at(Stage.RESTARTING, now).observed(is_up, now)
+        return restarting.at(Stage.RETURNING, now) if installation else restarting  # it has followed its restarts
+    if message.code == NEVER_SENT:
+        return replace(work, attempt=work.attempt + 1)
+    why = say("patch-command-unknown", node=node.id) if message.code in WITHOUT_RESULT else message
+    if work.installation and message.code in MAY_RESTART:  # it stays in work, also in an unattended run
+        return replace(work, needs_person=True, message=why)
+    return _ask(run, work, why, now)
+
+
+def _return(run: Run, work: NodeWork, node: Node, result: Result | None, now: datetime) -> NodeWork:
+    if result and not result.is_open:
+        return work.at(Stage.DONE, now) if result.succeeded else _ask(run, work, result.message, now)
+    if result:
+        return work
+    if node.state not in IN_SERVICE:
+        return _fail_if_late(run, work.observed(is_up=False, now=now), now)
+    return work if node.paused else work.at(Stage.DONE, now)  # a user has resumed it
+
+
+def _restart(run: Run, work: NodeWork, node: Node, result: Result | None, now: datetime) -> NodeWork:
+    waited, is_up = now - (work.since or now), node.state in IN_SERVICE
+    if work.needs_person and not work.has_left:
+        return work
+    if run.restarts and not result and not work.has_left and not node.paused:
+        return work.at(Stage.WAITING, now)  # a user has resumed it, so roles may be running on it
+    if run.restarts and result and result.succeeded:  # the restart may be too short to be seen
+        work = replace(work, has_left=True)
+    if result and not result.is_open and not result.succeeded and not work.has_left:
+        return _ask(run, work, result.message, now)
+    if is_up and (work.has_left or (not run.restarts and waited >= LEAVES_WITHIN)):
+        return work.at(Stage.RETURNING, now)
+    return _fail_if_late(run, work, now)
+
+
+def _fail_if_late(run: Run, work: NodeWork, now: datetime) -> NodeWork:
+    if now - (work.since or now) >= timedelta(minutes=run.return_minutes):
+        return _failed(run, work, say("patching-node-not-returned", node=work.node), now)
+    return work
+
+
+def _ask(run: Run, work: NodeWork, message: Message, now: datetime) -> NodeWork:
+    """Return the node with a question to a person. In an unattended run, it has failed."""
+    if run.unattended:
+        return replace(work.at(Stage.FAILED, now), message=message)
+    return replace(work, needs_person=True, message=message)
+
+
+def _failed(run: Run, work: NodeWork, message: Message, now: datetime) -> NodeWork:
+    return replace(work.at(Stage.FAILED, now), message=message, needs_person=not run.unattended)
+
+
+def _begin_next(run: Run, state: State, now: datetime) -> Run:
+    in_work, bookings = sum(work.stage in IN_WORK for work in run.nodes), None
+    for work in run.nodes:
+        if work.stage is not Stage.WAITING:
+            continue
+        if in_work >= run.at_once:
+            break
+        bookings = bookings or Bookings.of(state)
+        if reason := refusal(state, work.node, _others_in_work(run, work.node), bookings):
+            run = run.with_node(replace(work, message=reason))
+            continue
+        if held := held_back(run, work, state, now):
+            return held
+        node, first = state.find(Node, work.node), Stage.DRAINING
+        if node and (_is_drained(node) or is_emptied(state, node)):  # since before the run
+            first = run.after_drain
+        run, in_work = run.with_node(work.at(first, now)), in_work + 1
+    return run
+
+
+def _check_progress(run: Run, now: datetime) -> Run:
+    """Let nodes fail, or ask about them, if none of them could begin for a while."""
+    waiting = [work for work in run.nodes if work.stage is Stage.WAITING]
+    if not waiting or any(work.stage in IN_WORK for work in run.nodes):
+        for work in waiting:
+            run = run.with_node(replace(work, needs_person=False))
+        return replace(run, blocked_since=None)
+    run = replace(run, blocked_since=run.blocked_since or now)
+    if now - (run.blocked_since or now) >= BLOCKED_WITHIN:
+        for work in waiting:
+            run = run.with_node(_ask(run, work, work.message, now))
+    return run
+
+
+def _is_drained(node: Node) -> bool:
+    return node.paused and node.drain is DrainState.DRAINED
+
+
+def _others_in_work(run: Run, node: str) -> tuple[str, ...]:
+    return tuple(work.node for work in run.nodes if work.stage in IN_WORK and work.node != node)

@@ -1,0 +1,28 @@
+"""Finds patching runs that continue only when a person does something."""
+
+from collections.abc import Iterator
+
+from clustermgr.maintenance.domain.patching.run import Run
+from clusters.domain.incidents.incident import Problem
+from clusters.domain.incidents.rules import RULES, RuleCode
+from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING, Message, say
+
+
+def waiting_run(run: Run, number: int, cluster: str) -> Iterator[Problem]:
+    """Return the problem of a run that waits for a person. `number` is that of the run, `cluster` a name."""
+    if reason := _reason(run):
+        rule = RULES[RuleCode.PATCHING_WAITS]
+        yield Problem(rule.code.value, Key("patching", str(number)), cluster, rule.level, reason)
+
+
+def _reason(run: Run) -> Message:
+    """Return what the run waits for, or NOTHING."""
+    if run.has_ended:
+        return NOTHING
+    if run.paused and run.message:  # a user who paused the run knows that
+        return run.message
+    waiting = next((work for work in run.nodes if work.waits_for_person), None)
+    if waiting is None:
+        return NOTHING
+    return waiting.message or say("incident-patching-drained", node=waiting.node)

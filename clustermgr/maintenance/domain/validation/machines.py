@@ -1,0 +1,287 @@
+"""Validation tests that only virtual machines have: they can run on every node, and have no forgotten checkpoints."""
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable
+from datetime import datetime, timedelta
+
+from clustermgr.maintenance.domain.validation.definition import (
+    Category,
+    Findings,
+    ValidationTest,
+    failed,
+    full_nodes,
+    in_service,
+    on_real_windows,
+    unknown,
+    warning,
+)
+from clustermgr.maintenance.domain.validation.quorum import witness_server
+from clusters.domain.items import Disk, Node, Role
+from clusters.domain.messages import say
+from clusters.domain.state import State
+from clusters.domain.states import DiskUse
+from clusters.domain.text.name_lists import listed
+from clusters.domain.values.traits import Trait
+from vms.domain.items import Heartbeat, HostOffer, OfflineAction, Power, UnclusteredMachine, VirtualMachine
+
+NOT_ALLOWED = "not-allowed"
+"""Stands for the cause of a failed connection if the console's account may not test it."""
+OLD_CHECKPOINT = timedelta(days=30)
+SHUTDOWNS = frozenset({OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED})
+ON_DRIVE = re.compile(r"[a-z]:\\", re.IGNORECASE)  # not on a file share, and no physical disk
+SILENT = frozenset({Heartbeat.LOST, Heartbeat.NO_CONTACT})
+
+
+def equal_hosts(state: State, at: datetime) -> Findings:
+    """Find nodes that offer other switches, firmware or machine types than the others."""
+    offers = {offer.id: offer for offer in state.all(HostOffer)}
+    nodes = in_service(full_nodes(state))
+    yield from _unread_hosts(state)
+    reporting = [node for node in nodes if node.id in offers]
+    if found := _lacking(reporting, lambda node: offers[node.id].switches):
+        yield warning(say("found-other-switches", nodes=listed(found), count=len(found)), found)
+    if found := _lacking(reporting, lambda node: offers[node.id].firmware):
+        yield warning(say("found-other-firmware", nodes=listed(found), count=len(found)), found)
+    if found := _lacking(reporting, lambda node: offers[node.id].machine_types):
+        yield warning(say("found-other-machine-types", nodes=listed(found), count=len(found)), found)
+
+
+def _lacking(nodes: Iterable[Node], values_of: Callable[[Node], Iterable[str]]) -> list[Node]:
+    """Return the nodes that lack a value of another node."""
+    values = {node: set(values_of(node)) for node in nodes}
+    everything: set[str] = set().union(*values.values())
+    return [node for node, own in values.items() if everything - own]
+
+
+def connected_everywhere(state: State, at: datetime) -> Findings:
+    """Find virtual switches that machines use and that a node does not have."""
+    switches = {offer.id: set(offer.switches) for offer in state.all(HostOffer)}
+    nodes = [node for node in in_service(full_nodes(state)) if node.id in switches]
+    if not nodes:
+        yield unknown(say("found-no-switches"))
+        return
+    used = defaultdict(list)
+    for machine in state.all(VirtualMachine):
+        for switch in {adapter.switch for adapter in machine.adapters} - {""}:
+            used[switch].append(machine)
+    for switch, machines in sorted(used.items()):
+        if missing := [node for node in nodes if switch not in switches[node.id]]:
+            finding = say("found-switch-missing", switch=switch, nodes=listed(missing), roles=listed(machines))
+            yield failed(finding, (*missing, *_roles(state, machines)))
+    yield from _unread_hosts(state)
+    yield from _not_read(state, (vm for vm in state.all(VirtualMachine) if not vm.is_hardware_known))
+
+
+def equal_switch_types(state: State, at: datetime) -> Findings:
+    """Find virtual switches that are external on some nodes only."""
+    nodes = in_service(full_nodes(state))
+    offers = {node: offer for node in nodes if (offer := state.find(HostOffer, node.id))}
+    external = {name for offer in offers.values() for name in offer.switches if name not in offer.local_switches}
+    for switch in sorted(external):
+        if found := [node for node, offer in offers.items() if switch in offer.local_switches]:
+            yield warning(say("found-switch-not-external", switch=switch, nodes=listed(found)), found)
+    yield from _unread_hosts(state)
+
+
+def unique_macs(state: State, at: datetime) -> Findings:
+    """Find running machines that have the same MAC address in the same network."""
+    running = [vm for vm in state.all(VirtualMachine) if vm.power is Power.RUNNING]
+    by_address = defaultdict(list)
+    for machine in running:
+        for place in {(card.mac.lower(), card.switch, card.vlan) for card in machine.adapters}:
+            by_address[place].append(machine)
+    shared = (machines for (mac, switch, _vlan), machines in by_address.items() if mac and switch and machines[1:])
+    if found := list({machine.id: machine for machines in shared for machine in machines}.values()):
+        yield warning(say("found-mac-twice", roles=listed(found)), _roles(state, found))
+    unread = (vm for vm in state.all(VirtualMachine) if vm.power is Power.UNKNOWN or not vm.is_hardware_known)
+    yield from _not_read(state, unread)
+
+
+def enough_processors(state: State, at: datetime) -> Findings:
+    """Find machines with more processors than a node has. Hyper-V does not start them there."""
+    nodes, machines = in_service(full_nodes(state)), state.all(VirtualMachine)
+    for cpus in sorted({node.cpus for node in nodes if node.cpus}):
+        if found := [machine for machine in machines if (machine.cpus or 0) > cpus]:
+            small = [node for node in nodes if node.cpus == cpus]
+            message = say("found-too-many-processors", nodes=listed(small), cpus=cpus, roles=listed(found))
+            yield failed(message, _roles(state, found))
+    if missing := [node for node in nodes if not node.cpus]:
+        yield unknown(say("found-value-not-reported", nodes=listed(missing)), missing)
+    yield from _not_read(state, (machine for machine in machines if machine.cpus is None))
+
+
+def witness_outside(state: State, at: datetime) -> Findings:
+    """Find a file share witness in a virtual machine of the cluster itself."""
+    server, machines = witness_server(state), state.all(VirtualMachine)
+    if found := [machine for machine in machines if server in _names_in_network(machine)]:
+        yield warning(say("found-witness-inside", server=listed(found)), _roles(state, found))
+    else:
+        yield from _not_read(state, (machine for machine in machines if not machine.is_hardware_known))
+
+
+def _names_in_network(machine: VirtualMachine) -> set[str]:
+    name = (machine.computer_name or machine.name).partition(".")[0].casefold()
+    return {name, *(address for adapter in machine.adapters for address in adapter.addresses)}
+
+
+def migrations_connect(state: State, at: datetime) -> Findings:
+    """Find nodes from which live migrations cannot connect to others."""
+    nodes = {node.id: node for node in in_service(full_nodes(state))}
+    offers = [offer for offer in state.all(HostOffer) if offer.id in nodes]
+    by_cause = defaultdict(list)
+    for offer in offers:
+        for cause in {cause for other, cause in offer.connections if cause and other in nodes}:
+            by_cause[cause].append(nodes[offer.id])
+    missing = by_cause.pop(NOT_ALLOWED, []) + [nodes[offer.id] for offer in offers if not offer.connections]
+    if missing or not offers:
+        yield unknown(say("found-migration-not-tested", nodes=listed(missing)), missing)
+    for cause, found in sorted(by_cause.items()):
+        yield failed(say("found-migration-fails", nodes=listed(found), cause=cause), found)
+
+
+def tests_connections(state: State) -> bool:
+    """Return whether the hosts connect to each other with a transport that an administrator prepares."""
+    return has_machines(state) and Trait.MACHINE_FILES in state.cluster.traits and len(full_nodes(state)) > 1
+
+
+def configuration_current(state: State, at: datetime) -> Findings:
+    """Find machines whose settings were changed outside the cluster."""
+    if on_real_windows(state):
+        yield unknown(say("found-drift-unknown"))
+    if found := [role for role in state.all(Role) if role.drift]:
+        yield warning(say("found-drift", roles=listed(found), count=len(found)), found)
+
+
+def need_no_repair(state: State, at: datetime) -> Findings:
+    """Find machines that the console can correct."""
+    if found := [machine for machine in state.all(VirtualMachine) if machine.repairs]:
+        yield warning(say("found-repairs", roles=listed(found), count=len(found)), _roles(state, found))
+
+
+def files_shared(state: State, at: datetime) -> Findings:
+    """Find machines with files that are on no disk of the cluster."""
+    paths = tuple(disk.path.casefold() for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME and disk.path)
+    machines, is_local, has_paths = state.all(VirtualMachine), _local_files(state), paths or on_real_windows(state)
+    files = [(vm, disk.path) for vm in machines for disk in vm.disks if disk.path and not disk.volume]
+    media = [(vm, vm.dvd) for vm in machines if vm.dvd and has_paths and not vm.dvd.casefold().startswith(paths)]
+    if found := list({vm.id: vm for vm, path in files if is_local(path)}.values()):
+        yield warning(say("found-local-disks", roles=listed(found), count=len(found)), _roles(state, found))
+    if found := [vm for vm, path in media if is_local(path)]:
+        yield warning(say("found-local-media", roles=listed(found), count=len(found)), _roles(state, found))
+    if found := list({vm.id: vm for vm, path in (*files, *media) if not is_local(path)}.values()):
+        yield unknown(say("found-files-elsewhere", roles=listed(found)), _roles(state, found))
+    if not any(machine.disks for machine in machines):
+        yield unknown(say("found-no-disk-files"))
+        return
+    yield from _not_read(state, (vm for vm in machines if not vm.is_hardware_known))
+    if found := [vm for vm in machines if vm.is_hardware_known and vm.dvd is None]:
+        yield unknown(say("found-media-not-read", roles=listed(found)), _roles(state, found))
+
+
+def _local_files(state: State) -> Callable[[str], bool]:
+    """Return the test whether a file that is on no known disk of the cluster is certainly on a disk of its node."""
+    if not on_real_windows(state):
+        return lambda path: True
+    root = dict(state.cluster.properties).get("SharedVolumesRoot") or "C:\\ClusterStorage"
+    shared = (root.casefold() + "\\", *(disk.path.casefold() for disk in state.all(Disk) if disk.path))
+    # Windows does not report the drive letter of a disk that is offline. It is never that of the system.
+    lacks_letter = any(disk.use is DiskUse.ROLE and not disk.path for disk in state.all(Disk))
+
+    def is_local(path: str) -> bool:
+        may_be_shared = path.casefold().startswith(shared) or (lacks_letter and path[0].upper() != root[0].upper())
+        return bool(ON_DRIVE.match(path)) and not may_be_shared
+
+    return is_local
+
+
+def no_old_checkpoints(state: State, at: datetime) -> Findings:
+    """Find machines with a checkpoint that is older than 30 days."""
+    limit = at - OLD_CHECKPOINT
+    machines = state.all(VirtualMachine)
+    if old := [vm for vm in machines if any((checkpoint.created_at or at) < limit for checkpoint in vm.checkpoints)]:
+        figures = {"count": len(old), "days": OLD_CHECKPOINT.days}
+        yield warning(say("found-old-checkpoints", roles=listed(old), **figures), _roles(state, old))
+    yield from _not_read(state, (vm for vm in machines if not vm.is_hardware_known))
+
+
+def can_shut_down(state: State, at: datetime) -> Findings:
+    """Find running machines that cannot carry out their offline action."""
+    running = [vm for vm in state.all(VirtualMachine) if vm.power is Power.RUNNING]
+    shutting_down = [vm for vm in running if vm.offline_action in SHUTDOWNS]
+    if found := [vm for vm in shutting_down if vm.guest_shutdown is False]:
+        yield warning(say("found-no-shutdown", roles=listed(found), count=len(found)), _roles(state, found))
+    yield from _not_read(state, (vm for vm in shutting_down if vm.guest_shutdown is None))
+
+
+def guests_respond(state: State, at: datetime) -> Findings:
+    """Find monitored machines whose operating system or application does not respond."""
+    monitored = [vm for vm in state.all(VirtualMachine) if vm.monitor_heartbeat and vm.power is Power.RUNNING]
+    if found := [vm for vm in monitored if vm.heartbeat in SILENT]:
+        finding = say("found-guests-without-heartbeat", roles=listed(found), count=len(found))
+        yield warning(finding, _roles(state, found))
+    if found := [vm for vm in monitored if vm.heartbeat is Heartbeat.APPLICATION_CRITICAL]:
+        yield warning(say("found-critical-applications", roles=listed(found), count=len(found)), _roles(state, found))
+    if on_real_windows(state) and (found := [vm for vm in monitored if vm.heartbeat is Heartbeat.NONE]):
+        yield unknown(say("found-value-not-reported", nodes=listed(found)), _roles(state, found))
+    yield from _not_read(state, (vm for vm in state.all(VirtualMachine) if vm.power is Power.UNKNOWN))
+
+
+def all_clustered(state: State, at: datetime) -> Findings:
+    """Find machines on the nodes that are no roles, and stop with their node."""
+    if found := [machine for machine in state.all(UnclusteredMachine) if machine.config]:
+        yield warning(say("found-unclustered-machines", machines=listed(found), count=len(found)))
+    if on_real_windows(state):
+        yield from _unread_hosts(state)
+
+
+def _unread_hosts(state: State) -> Findings:
+    """Yield that the test has no result for the nodes that have not described themselves."""
+    if found := [node for node in in_service(full_nodes(state)) if state.find(HostOffer, node.id) is None]:
+        yield unknown(say("found-value-not-reported", nodes=listed(found)), found)
+
+
+def _not_read(state: State, machines: Iterable[VirtualMachine]) -> Findings:
+    """Yield that the test has no result for these machines."""
+    if found := list(machines):
+        yield unknown(say("found-machines-not-read", roles=listed(found)), _roles(state, found))
+
+
+def _roles(state: State, machines: Iterable[VirtualMachine]) -> list[Role]:
+    roles = (state.find(Role, machine.role) for machine in machines)
+    return [role for role in roles if role]
+
+
+def has_machines(state: State) -> bool:
+    return bool(state.all(VirtualMachine))
+
+
+def on_hyper_v(state: State) -> bool:
+    return has_machines(state) and on_real_windows(state)
+
+
+def may_need_repair(state: State) -> bool:
+    """Return whether the console wrote the definitions of the machines. Hyper-V writes its own."""
+    return has_machines(state) and not on_real_windows(state)
+
+
+def may_host_witness(state: State) -> bool:
+    return has_machines(state) and bool(witness_server(state))
+
+
+TESTS = (
+    ValidationTest("node-offers", Category.NODES, equal_hosts, has_machines),
+    ValidationTest("machine-configuration", Category.MACHINES, configuration_current, has_machines),
+    ValidationTest("machine-repairs", Category.MACHINES, need_no_repair, may_need_repair),
+    ValidationTest("machine-migrations", Category.MACHINES, migrations_connect, tests_connections),
+    ValidationTest("machine-switches", Category.MACHINES, connected_everywhere, has_machines),
+    ValidationTest("machine-switch-types", Category.MACHINES, equal_switch_types, on_hyper_v),
+    ValidationTest("machine-macs", Category.MACHINES, unique_macs, on_hyper_v),
+    ValidationTest("machine-processors", Category.MACHINES, enough_processors, on_hyper_v),
+    ValidationTest("machine-witness", Category.MACHINES, witness_outside, may_host_witness),
+    ValidationTest("machine-files", Category.MACHINES, files_shared, has_machines),
+    ValidationTest("machine-checkpoints", Category.MACHINES, no_old_checkpoints, has_machines),
+    ValidationTest("machine-offline-actions", Category.MACHINES, can_shut_down, has_machines),
+    ValidationTest("machine-heartbeats", Category.MACHINES, guests_respond, has_machines),
+    ValidationTest("machine-roles", Category.MACHINES, all_clustered),
+)

@@ -1,0 +1,1 @@
+"""What the pages for patching, validation and logs show."""

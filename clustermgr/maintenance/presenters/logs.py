@@ -1,0 +1,80 @@
+"""The page "Download cluster logs": its periods, and how far each node is."""
+
+from dataclasses import dataclass
+from zlib import crc32
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext, pgettext
+
+from clustermgr.maintenance.domain.log_downloads import ENDED, LogDownload, NodeLogs, Stage
+from clustermgr.maintenance.words import log_notes
+from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.states import StateMark
+
+HOUR, DAY = 60, 24 * 60
+PERIODS = (15, HOUR, 4 * HOUR, 12 * HOUR, DAY, 3 * DAY, 7 * DAY, 30 * DAY)  # in minutes
+MARKS = {
+    Stage.WAITING: ("queued", "calm"), Stage.PREPARING: ("moving", "work"), Stage.READY: ("queued", "calm"),
+    Stage.SENDING: ("moving", "work"), Stage.WHOLE: ("good", "calm"), Stage.INCOMPLETE: ("warn", "warn"),
+    Stage.MISSING: ("crit", "crit"),
+}  # fmt: skip
+
+
+@dataclass(frozen=True, slots=True)
+class NodeRow:
+    name: str
+    mark: StateMark
+    sent: str
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """`version` changes with everything that is shown. `tone` is that of the result, and "" before the end."""
+
+    download: LogDownload
+    version: str
+    period: str
+    status: str
+    tone: str
+    percent: int
+    rows: tuple[NodeRow, ...]
+
+
+def periods() -> tuple[tuple[int, str], ...]:
+    return tuple((minutes, period(minutes)) for minutes in PERIODS)
+
+
+def period(minutes: int) -> str:
+    if minutes == HOUR:
+        return _("Last hour")
+    if minutes % DAY == 0 and minutes > DAY:
+        return ngettext("Last %(count)s day", "Last %(count)s days", minutes // DAY) % {"count": minutes // DAY}
+    if minutes % HOUR == 0:
+        return ngettext("Last %(count)s hour", "Last %(count)s hours", minutes // HOUR) % {"count": minutes // HOUR}
+    return ngettext("Last %(count)s minute", "Last %(count)s minutes", minutes) % {"count": minutes}
+
+
+def present_progress(download: LogDownload) -> Progress:
+    shares = [1 if logs.stage in ENDED else logs.sent / logs.size if logs.size else 0 for logs in download.nodes]
+    rows = tuple(_row(logs, has_failed=bool(download.failure)) for logs in download.nodes)
+    version, percent = str(crc32(ascii(download).encode())), int(100 * sum(shares) / len(shares))
+    return Progress(download, version, period(download.minutes), *_status(download), percent, rows)
+
+
+def _status(download: LogDownload) -> tuple[str, str]:
+    if download.failure:
+        effect = _("The zip file is incomplete and cannot be used.")
+        return f"{sentence(download.failure)} {effect}", "crit"
+    if download.is_sent:
+        sent = _("The zip file was sent.")
+        return f"{sent} {log_notes.result(download)}", "warn" if download.lacking else "good"
+    done = sum(logs.stage in ENDED for logs in download.nodes)
+    return _("Nodes finished: %(done)s of %(total)s.") % {"done": done, "total": len(download.nodes)}, ""
+
+
+def _row(logs: NodeLogs, *, has_failed: bool) -> NodeRow:
+    if has_failed and not logs.reason:
+        return NodeRow(logs.node, StateMark("off", "calm", pgettext("logs", "Not downloaded")), "", "")
+    mark = StateMark(*MARKS[logs.stage], str(log_notes.STAGES[logs.stage]))
+    return NodeRow(logs.node, mark, log_notes.sent(logs), sentence(logs.reason))

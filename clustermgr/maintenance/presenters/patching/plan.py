@@ -1,0 +1,150 @@
+"""The plan of a patching run: the nodes in their order, and what prevents their drain now."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+from django.utils.translation import ngettext
+
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.presenters.patching.earlier_runs import earlier_patching
+from clustermgr.maintenance.services.patching import run_of
+from clusters.domain.actions.definition import ActionContext
+from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.bookings import Bookings
+from clusters.domain.items import Node
+from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING
+from clusters.domain.requests.out_of_service import against_command, against_start, refusal
+from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
+from clusters.models import Cluster
+from clusters.presenters.words.durations import duration
+from clusters.presenters.words.names import Names, names_of
+from clusters.presenters.words.requesters import requester
+from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.states import StateMark, node_mark
+from clusters.presenters.words.values import memory
+
+DELAYS = (
+    (0, lazy("Now")), (1, lazy("In 1 hour")), (2, lazy("In 2 hours")), (4, lazy("In 4 hours")),
+    (8, lazy("In 8 hours")), (12, lazy("In 12 hours")), (24, lazy("In 24 hours")),
+)  # fmt: skip
+"""When the run begins: hours from now."""
+AT_TIME = "time"
+"""The choice of a date and time instead."""
+RETURN_MINUTES = (10, 15, 30, 60)
+MAX_EARLIER = 5
+
+
+@dataclass(frozen=True, slots=True)
+class PlannedNode:
+    """A node that can be selected. `problem` says why it could not be drained now."""
+
+    id: str
+    name: str
+    mark: StateMark
+    roles: str
+    problem: str
+    is_selected: bool
+    patched_at: datetime | None
+
+
+@dataclass(frozen=True, slots=True)
+class EarlierRun:
+    href: str
+    started_at: datetime
+    started_by: str
+    is_open: bool
+    result: str
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """The content of `patching/plan.html`. `against_command` says why the patch command cannot run, and `lacks_command`
+    whether none is set. `uses_windows_update`: the command is a scheduled task of the nodes."""
+
+    nodes: tuple[PlannedNode, ...]
+    can_restart: bool
+    against_command: str
+    lacks_command: bool
+    uses_windows_update: bool
+    earlier: tuple[EarlierRun, ...]
+    answer: str
+    usual: str
+
+
+def present_plan(cluster: Cluster, state: State, selected: Collection[str]) -> Plan:
+    """Return the plan. `selected` may be empty."""
+    names = names_of(state)
+    nodes = usual_order(state)
+    if selected:
+        nodes.sort(key=lambda node: node.id not in selected)
+    bookings = Bookings.of(state)
+    why_no_command = against_command(state, [node.id for node in nodes])
+    rows, before = PatchingRun.objects.filter(cluster=cluster)[:MAX_EARLIER], earlier_patching(cluster)
+    planned = tuple(_planned(state, node, names, bookings, selected, before.patched_at.get(node.id)) for node in nodes)
+    return Plan(
+        planned,
+        can_restart=can_restart(state),
+        against_command=sentence(why_no_command, names),
+        lacks_command=why_no_command.code == "patch-command-not-set",
+        uses_windows_update=Trait.WINDOWS in state.cluster.traits,
+        earlier=tuple(
+            EarlierRun(reverse("patching-run", args=[cluster.slug, row.pk]), row.requested_at, requester(row),
+                       row.ended_at is None, _result(row))
+            for row in rows
+        ),
+        answer=_answer(planned),
+        usual=_("A node usually takes %(time)s.") % {"time": duration(before.usual)} if before.usual else "",
+    )  # fmt: skip
+
+
+def usual_order(state: State) -> list[Node]:
+    """Return the nodes. Those with few roles come first, because their drain is quick."""
+    return sorted(state.nodes(), key=lambda node: (len(state.roles_on(node.id)), node.name))
+
+
+def usual_return_minutes(state: State) -> int:
+    """Return how long a node may need to return. Windows installs a part of its updates while it restarts."""
+    return 30 if Trait.WINDOWS in state.cluster.traits else 15
+
+
+def can_restart(state: State) -> bool:
+    """Return whether the console can restart a node."""
+    context, check = ActionContext(state), ACTIONS["restart-node"].check
+    return any(check(context, Key("node", node.id)) == NOTHING for node in state.nodes())
+
+
+def _result(row: PatchingRun) -> str:
+    """Return how many nodes of a run are patched."""
+    nodes = run_of(row).nodes
+    return _("%(done)s of %(total)s nodes are patched") % {
+        "done": sum(work.was_patched for work in nodes), "total": len(nodes),
+    }  # fmt: skip
+
+
+def _answer(nodes: tuple[PlannedNode, ...]) -> str:
+    """Return how many nodes could be drained now."""
+    if not nodes:
+        return ""
+    ready = sum(not node.problem for node in nodes)
+    if ready == len(nodes):
+        return _("All nodes can be drained now.")
+    return _("%(ready)s of %(count)s nodes can be drained now.") % {"ready": ready, "count": len(nodes)}
+
+
+def _planned(
+    state: State, node: Node, names: Names, bookings: Bookings, selected: Collection[str], patched_at: datetime | None
+) -> PlannedNode:
+    is_selected = node.id in selected if selected else not against_start(state, [node.id])
+    roles = state.roles_on(node.id)
+    count = len(roles)
+    text = ngettext("%(count)s role", "%(count)s roles", count) % {"count": count}
+    if not node.is_memory_unknown and (used := sum(role.known_memory_mb for role in roles)):
+        text = _("%(roles)s, %(memory)s") % {"roles": text, "memory": memory(used)}
+    problem = refusal(state, node.id, bookings=bookings)
+    return PlannedNode(node.id, node.name, node_mark(node), text, sentence(problem, names), is_selected, patched_at)

@@ -1,0 +1,106 @@
+"""What a patching run asks a person, and the decisions that users can take."""
+
+from dataclasses import dataclass
+from urllib.parse import urlencode
+
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+
+from clustermgr.maintenance.domain.patching.choices import for_node
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
+from clusters.domain.items import Node
+from clusters.domain.requests.out_of_service import against_restart_now
+from clusters.domain.state import State
+from clusters.presenters.words.names import Names
+from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.states import StateMark, node_mark
+
+DECISIONS = {
+    "confirm": lazy("%(node)s is patched"),
+    "skip": lazy("Skip %(node)s"),
+    "retry": lazy("Try %(node)s again"),
+    "go-on": lazy("Continue without %(node)s"),
+    "pause": lazy("Pause the run"),
+    "resume": lazy("Resume the run"),
+    "stop": lazy("Stop the run"),
+    "end": lazy("End the run now"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Button:
+    """A decision that the user can take now."""
+
+    label: str
+    href: str
+    is_primary: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """What waits for a person."""
+
+    title: str
+    text: str
+    mark: StateMark
+    buttons: tuple[Button, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Buttons:
+    """Creates the buttons of one run. `href` is the address of its decisions."""
+
+    href: str
+    names: Names
+
+    def button(self, decision: str, node: str = "", is_primary: bool = False) -> Button:
+        """Return the button for a decision about a node, or about the whole run."""
+        label = str(DECISIONS[decision]) % {"node": self.names.get(node, node)}
+        return Button(label, self._address(decision, node), is_primary)
+
+    def return_now(self, node: str, is_primary: bool = False) -> Button:
+        """Return the button that puts a drained node back into service without patching it."""
+        return Button(_("Return this node now"), self._address("skip", node), is_primary)
+
+    def _address(self, decision: str, node: str) -> str:
+        return f"{self.href}?{urlencode({'decision': decision, 'node': node})}"
+
+
+def present_question(run: Run, work: NodeWork, state: State, buttons: Buttons) -> Question:
+    """Return what the run needs to know about a node that waits for a person."""
+    node = state.find(Node, work.node)
+    if work.stage is Stage.DRAINED:
+        return _return_or_confirm(work, node, buttons) if run.stopping else _install(work, node, state, buttons)
+    return Question(
+        _("%(node)s needs a decision") % {"node": buttons.names.get(work.node, work.node)},
+        sentence(work.message, buttons.names),
+        _mark(node),
+        tuple(buttons.button(choice, work.node) for choice in for_node(run, work)),
+    )
+
+
+def _install(work: NodeWork, node: Node | None, state: State, buttons: Buttons) -> Question:
+    text = _(
+        "No role runs on this node. Confirm when the updates are installed. The run continues when the node is up "
+        "again."
+    )
+    mark = StateMark("good", "calm", _("Safe to restart"))
+    if node and (reason := against_restart_now(state, node)):
+        text, mark = sentence(reason, buttons.names), StateMark("warn", "warn", _("Do not restart yet"))
+    title = _("Install the updates on %(node)s and restart it") % {"node": buttons.names.get(work.node, work.node)}
+    choices = buttons.button("confirm", work.node, is_primary=True), buttons.button("skip", work.node)
+    return Question(title, text, mark, choices)
+
+
+def _return_or_confirm(work: NodeWork, node: Node | None, buttons: Buttons) -> Question:
+    """Return the question about a drained node of a run that is stopping: it need not be patched any more."""
+    return Question(
+        _("%(node)s is still drained") % {"node": buttons.names.get(work.node, work.node)},
+        _("The run ends when the node is back in service. If you have already installed its updates, confirm that."),
+        _mark(node),
+        (buttons.return_now(work.node, is_primary=True), buttons.button("confirm", work.node)),
+    )
+
+
+def _mark(node: Node | None) -> StateMark:
+    return node_mark(node) if node else StateMark("unknown", "unk", _("Unknown"))

@@ -1,0 +1,75 @@
+"""The updates of each node in a patching run, with their results."""
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+from django.utils.translation import ngettext
+
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.updates import FAILED, INSTALLED, Outcome, Step, Update
+from clusters.presenters.words.names import Names
+from clusters.presenters.words.states import StateMark
+
+OUTCOMES = {
+    Outcome.OPEN: ("unknown", "unk", lazy("Result unknown")),
+    Outcome.INSTALLED: ("good", "calm", lazy("Installed")),
+    Outcome.WITH_ERRORS: ("warn", "warn", lazy("Installed with errors")),
+    Outcome.NOT_DOWNLOADED: ("crit", "crit", lazy("Download failed")),
+    Outcome.FAILED: ("crit", "crit", lazy("Failed")),
+    Outcome.ABORTED: ("crit", "crit", lazy("Cancelled")),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class UpdateLine:
+    title: str
+    mark: StateMark
+    error: str
+
+
+@dataclass(frozen=True, slots=True)
+class NodeUpdates:
+    name: str
+    summary: str
+    lines: tuple[UpdateLine, ...]
+
+
+def present_updates(run: Run, names: Names) -> tuple[NodeUpdates, ...]:
+    """Return the nodes that have reported updates, or that none were missing."""
+    return tuple(
+        NodeUpdates(names.get(work.node, work.node), summary(work), update_lines(work))
+        for work in run.nodes
+        if summary(work) or work.updates
+    )
+
+
+def update_lines(work: NodeWork) -> tuple[UpdateLine, ...]:
+    """Return the failed updates first."""
+    updates = sorted(work.updates, key=lambda update: update.outcome not in FAILED)
+    return tuple(UpdateLine(update.title, _mark(work, update), update.error) for update in updates)
+
+
+def summary(work: NodeWork) -> str:
+    """Return how many updates were installed and failed, and how often the node restarted for them."""
+    installed = sum(update.outcome in INSTALLED for update in work.updates)
+    failed, restarts = sum(update.outcome in FAILED for update in work.updates), len(work.restarts)
+    counts = (
+        (installed, ngettext("%(count)s update installed", "%(count)s updates installed", installed)),
+        (failed, ngettext("%(count)s update failed", "%(count)s updates failed", failed)),
+        (restarts, ngettext("%(count)s restart", "%(count)s restarts", restarts)),
+    )
+    text = ", ".join(text % {"count": count} for count, text in counts if count)
+    return text or (_("No updates were missing") if _is_up_to_date(work) and not work.updates else "")
+
+
+def _is_up_to_date(work: NodeWork) -> bool:
+    return any(installation.is_complete for installation in work.installations)
+
+
+def _mark(work: NodeWork, update: Update) -> StateMark:
+    present = work.installation if work.stage is Stage.PATCHING and not work.needs_person else None
+    if update.outcome is Outcome.OPEN and present and present.step is Step.INSTALLING:
+        return StateMark("busy", "work", _("Installing"))
+    shape, tone, word = OUTCOMES[update.outcome]
+    return StateMark(shape, tone, str(word))

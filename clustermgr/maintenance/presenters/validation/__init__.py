@@ -1,0 +1,1 @@
+"""The page "Validate cluster", and its reports."""

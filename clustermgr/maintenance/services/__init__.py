@@ -1,0 +1,1 @@
+"""Starts, continues and ends runs and downloads."""

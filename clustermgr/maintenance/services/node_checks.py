@@ -1,0 +1,34 @@
+"""Makes the checks of a patching run for one node that a program patches itself."""
+
+from datetime import datetime
+
+from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN, against_node
+from clustermgr.maintenance.domain.patching.run import IN_WORK
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services.patching import against_other_updates, run_of
+from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
+from clusters.domain.messages import Message
+from clusters.domain.operations import OPEN
+from clusters.domain.requests.out_of_service import refusal
+from clusters.ledger import clocks, notify
+from clusters.ledger.snapshots import Snapshot
+from clusters.models import Cluster, Operation
+
+STOPPING_ACTIONS = (PatchNode.name, ShutDownNode.name, StopNode.name)
+
+
+def refusals(cluster: Cluster, snapshot: Snapshot, node: str, now: datetime) -> list[Message]:
+    """Return why a run would not drain or restart the node now. The snapshot must be current. `now` is wall time."""
+    updating = against_node(snapshot.state, clocks.present_time(cluster.pk, snapshot, now))
+    if updating in ASK_AGAIN:
+        notify.patching_opened(cluster.pk)
+    of_node = refusal(snapshot.state, node, _leaving(cluster) - {node})
+    return list(dict.fromkeys(filter(None, (of_node, updating, against_other_updates(cluster, snapshot.state)))))
+
+
+def _leaving(cluster: Cluster) -> set[str]:
+    """Return the nodes that the console may stop at any moment."""
+    stopping = Operation.objects.filter(cluster=cluster, action__in=STOPPING_ACTIONS, status__in=list(OPEN))
+    runs = map(run_of, PatchingRun.objects.filter(cluster=cluster, ended_at=None))
+    in_work = (work.node for run in runs for work in run.nodes if work.stage in IN_WORK)
+    return {*stopping.values_list("subject", flat=True), *in_work}

@@ -1,0 +1,232 @@
+"""Starts patching runs, stores the decisions of their users, and continues them."""
+
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from datetime import datetime, timedelta
+from functools import partial
+from zoneinfo import ZoneInfo
+
+from asgiref.sync import async_to_sync
+from django.db import transaction
+from django.utils import timezone
+
+from clustermgr.maintenance.domain.patching.other_updating import needs_check
+from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, Run
+from clustermgr.maintenance.domain.patching.steps import Result, continue_run, continue_unseen, requests
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import requesters
+from clustermgr.maintenance.services.runs import StoredRuns
+from clusters.access import permissions
+from clusters.access.permissions import Denied, User
+from clusters.audit.recording import record
+from clusters.domain import codec
+from clusters.domain.actions.definition import Risk
+from clusters.domain.audit.events import AuditEvent
+from clusters.domain.commands import StartUpdating
+from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.operations import OPEN, Status
+from clusters.domain.requests.approvals import Topic
+from clusters.domain.requests.out_of_service import against_command, against_start, version_without_drain
+from clusters.domain.state import State
+from clusters.domain.times.periods import InvalidMoment, parse_moment
+from clusters.domain.values.traits import Trait
+from clusters.ledger import clocks, notify, snapshots
+from clusters.models import Cluster, Operation
+from clusters.operations import approvals, connections, services
+from clusters.operations.services import Refused
+
+CLOCK_TOLERANCE = timedelta(minutes=1)  # between the clocks of several computers
+UPDATING_SHOWN_FOR = timedelta(minutes=1)
+TIME_OF_DAY = re.compile(r"[0-9]{1,2}:[0-9]{2}")
+
+
+def _unreadable(row: PatchingRun) -> Run:
+    """Return a run without nodes, which ends at the next step."""
+    return Run((), row.requested_at, message=say("patching-unreadable"))
+
+
+RUNS = StoredRuns(PatchingRun, "patching", say("patching-is-open"), _unreadable)
+run_of = RUNS.read
+
+
+def start(
+    cluster: Cluster, run: Run, user: User, reason: str, now: datetime, *, is_approved: bool = False
+) -> PatchingRun:
+    """Store a run. It begins within seconds. `now` is wall time. Raises Denied, Refused or AwaitsApproval."""
+    permissions.require_operator(user, cluster)
+    state = snapshots.current(cluster.pk).state
+    if refusal := _against_nodes(state, run):
+        raise Refused(refusal)
+    if not is_approved and approvals.is_needed(cluster, Risk.INTERRUPTS):
+        if refusal := start_refusal(cluster, run, now):
+            raise Refused(refusal)
+        raise approvals.AwaitsApproval(approvals.store(cluster, user, _proposal(cluster, state, run, now), reason))
+    if version_without_drain(state):  # the cluster does not know which roles were on the node
+        run = replace(run, fails_back=False)
+    with transaction.atomic():
+        row = RUNS.start(cluster, run, user, reason, now)  # first, because its lock keeps new operations out
+        if refusal := _against_other_updates(cluster, state, run, now):
+            raise Refused(refusal)
+    return row
+
+
+def _proposal(cluster: Cluster, state: State, run: Run, now: datetime) -> approvals.Proposal:
+    content: dict[str, codec.Json] = {"run": codec.encode(run), "is_planned": not _begins_now(cluster, run, now)}
+    names = [services.name_of(state, Key("node", work.node)) for work in run.nodes]
+    # "Now" is another time with each click.
+    identity = content["run"] | ({} if content["is_planned"] else {"begins_at": None})
+    return approvals.Proposal(Topic.PATCHING, Risk.INTERRUPTS, content, names, identity=identity)
+
+
+def beginning(cluster: Cluster, text: str, now: datetime) -> datetime:
+    """Return the entered time, such as "2027-01-12T22:00", or "22:00" for the next such time in the cluster's time
+    zone. `now` is cluster time. Raises Refused if it is no time, or if it has passed."""
+    zone = ZoneInfo(cluster.time_zone)
+    earliest = now - timedelta(minutes=1)  # the present minute is entered without its seconds
+    texts = [text.strip()]
+    if TIME_OF_DAY.fullmatch(texts[0]):
+        today = now.astimezone(zone).date()
+        texts = [f"{day}T{text.strip():0>5}" for day in (today, today + timedelta(days=1))]
+    try:
+        begins_at = next((at for one in texts if (at := parse_moment(one, zone)) >= earliest), None)
+    except InvalidMoment:
+        raise Refused(say("patching-needs-time")) from None
+    if begins_at is None:
+        raise Refused(say("patching-time-passed", now=f"{now.astimezone(zone):%H:%M}"))
+    return begins_at
+
+
+def start_refusal(cluster: Cluster, run: Run, now: datetime) -> Message:
+    """Return why `start` would refuse the run, or NOTHING."""
+    state = snapshots.current(cluster.pk).state
+    is_open = PatchingRun.objects.filter(cluster=cluster, ended_at=None).exists()
+    against_second = RUNS.is_open if is_open else NOTHING
+    return _against_nodes(state, run) or against_second or _against_other_updates(cluster, state, run, now)
+
+
+def _against_nodes(state: State, run: Run) -> Message:
+    nodes = [work.node for work in run.nodes]
+    if not nodes:
+        return say("patching-needs-nodes")
+    return against_start(state, nodes) or (against_command(state, nodes) if run.runs_command else NOTHING)
+
+
+def _against_other_updates(cluster: Cluster, state: State, run: Run, now: datetime) -> Message:
+    # A run for a later time checks again before its first node.
+    return against_other_updates(cluster, state, lambda: _begins_now(cluster, run, now))
+
+
+def against_other_updates(cluster: Cluster, state: State, begins_now: Callable[[], bool] = lambda: True) -> Message:
+    """Return that Cluster-Aware Updating or a node is known to be installing updates, or NOTHING."""
+    starting = Operation.objects.filter(cluster=cluster, action=StartUpdating.name, status__in=list(OPEN))
+    if (state.cluster.is_updating or starting.exists()) and begins_now():
+        return say("patching-during-updating")
+    return services.unfinished_updates(cluster) if Trait.WINDOWS in state.cluster.traits else NOTHING
+
+
+def _begins_now(cluster: Cluster, run: Run, now: datetime) -> bool:
+    return run.begins_at <= clocks.present_time(cluster.pk, snapshots.current(cluster.pk), now) + CLOCK_TOLERANCE
+
+
+def refresh_updating(cluster: Cluster, state: State, now: datetime) -> None:
+    """Have Cluster-Aware Updating read again for a page, unless that has just happened. `now` is wall time."""
+    known = state.cluster.updating
+    if Trait.WINDOWS in state.cluster.traits and (known is None or abs(now - known.checked_at) > UPDATING_SHOWN_FOR):
+        notify.patching_opened(cluster.pk)
+
+
+def decide(row: PatchingRun, decision: str, node: str, user: User, at: datetime) -> None:
+    """Store what a user decides. `at` is cluster time. Raises Denied, and KeyError for an unknown decision."""
+    permissions.require_operator(user, row.cluster)
+    change, by = DECISIONS[decision], user.get_username()
+
+    def decided(run: Run) -> Run:
+        changed = change(run, node, at)
+        if changed == run:
+            return run
+        record(AuditEvent.RUN_DECIDED, user, f"patching {row.pk}", row.cluster, decision=decision, node=node)
+        return changed.with_decision(Decided(decision, node, by, at))
+
+    RUNS.change(row, decided)
+    if not requesters.may_continue(row):
+        PatchingRun.objects.filter(pk=row.pk).update(requested_by=user.pk)
+
+
+def step(row: PatchingRun) -> None:
+    """Continue a run: look at the cluster and at the operations, and request what comes next."""
+    now = timezone.now()
+    results = _results(row)  # first, so that the state is never older than a result
+    snapshot = snapshots.current(row.cluster_id)
+    if snapshot.at is None:
+        return
+    _correct_beginning(row, snapshot, now)
+    at, state = clocks.present_time(row.cluster_id, snapshot, now), snapshot.state
+    if services.connection_error(row.cluster):  # nothing is known about the nodes now
+        RUNS.change(row, lambda run: continue_unseen(run, state, results, at))
+        return
+    run = RUNS.change(row, lambda run: continue_run(run, state, results, at))
+    if not run.has_ended and at >= run.begins_at:
+        _request(row, run, results)
+    elif not run.has_ended:
+        _follow_sign_in(row, run)
+    if needs_check(run):
+        async_to_sync(connections.check_updating)(row.cluster_id)
+
+
+def _follow_sign_in(row: PatchingRun, run: Run) -> None:
+    """Pause a run before its time while its user is not confirmed, so that somebody can still do something about it."""
+    why = requesters.not_confirmed(row)
+    if why and not run.paused:
+        RUNS.change(row, lambda stored: stored if stored.paused else _paused_for(stored, why))
+    elif run.message.code == requesters.NOT_CONFIRMED and requesters.may_continue(row):
+        RUNS.change(row, lambda stored: replace(run, paused=False, message=NOTHING) if stored == run else stored)
+
+
+def _paused_for(run: Run, why: Message) -> Run:
+    return replace(run, paused=True, message=why)
+
+
+def _correct_beginning(row: PatchingRun, snapshot: snapshots.Snapshot, now: datetime) -> None:
+    """Correct the beginning of a run that was requested while the clock was ahead. Its delay stays the same."""
+    # The clock of a simulated cluster is not affected.
+    if row.requested_at <= now + CLOCK_TOLERANCE or Trait.SIMULATED in snapshot.state.cluster.traits:
+        return
+    ahead = row.requested_at - now
+    RUNS.change(row, lambda run: replace(run, begins_at=run.begins_at - ahead))
+    row.requested_at = now
+    row.save(update_fields=["requested_at"])
+
+
+def _request(row: PatchingRun, run: Run, results: Mapping[str, Result]) -> None:
+    """Request the operations that the run needs now."""
+    for request in requests(run):
+        if request.token in results:
+            continue
+        try:
+            RUNS.request(row, request.command, request.token)
+            RUNS.change(row, partial(_with_message, node=request.node, message=NOTHING))
+        except Denied:
+            RUNS.change(row, partial(_paused_for, why=requesters.why_not(row)))
+            return
+        except Refused as refused:
+            # Another operation uses the node. The next step tries again.
+            RUNS.change(row, partial(_with_message, node=request.node, message=refused.message))
+
+
+def _with_message(run: Run, node: str, message: Message) -> Run:
+    changed = (replace(work, message=message) if work.node == node else work for work in run.nodes)
+    return replace(run, nodes=tuple(changed))
+
+
+def _results(row: PatchingRun) -> Mapping[str, Result]:
+    """Return the results of the operations of this run, by the token of their request."""
+    return {
+        token: Result(
+            operation.status in OPEN,
+            operation.status == Status.SUCCEEDED,
+            codec.decode(operation.message) if operation.message else NOTHING,
+        )
+        for token, operation in RUNS.operations(row).items()
+    }

@@ -1,0 +1,1 @@
+"""The pages for patching, validation and logs."""

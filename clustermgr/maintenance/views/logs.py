@@ -1,0 +1,65 @@
+"""The download of the logs of all nodes: its page, the zip file, its progress and its cancellation."""
+
+from django.http import HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from clustermgr.maintenance.presenters.logs import HOUR, Progress, periods, present_progress
+from clustermgr.maintenance.services.logs import downloads
+from clustermgr.maintenance.services.logs.responses import zip_file
+from clusters.domain.text.amounts import amount
+from clusters.operations.services import Refused
+from clusters.presenters.words.sentences import sentence
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.visit import Visit
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def page(request: UserRequest, visit: Visit) -> HttpResponseBase:
+    """Show the periods and the latest download (GET), or respond with the zip file (POST)."""
+    error, minutes = "", HOUR
+    if request.method == "POST":
+        minutes = _minutes(request.POST.get("minutes", ""))
+        try:
+            return zip_file(visit.cluster, downloads.begin(visit.cluster, minutes, visit.user, timezone.now()))
+        except Refused as refused:
+            error = sentence(refused.message)
+    context = {"periods": periods(), "minutes": minutes, "error": error, "refusal": sentence(visit.refusal)}
+    content = {**context, "progress": None if visit.refusal else _progress(visit)}
+    crumbs = [Crumb(_("Download cluster logs"))]
+    return render_page(request, visit, "logs/page.html", crumbs, content, status=409 if error else 200)
+
+
+@require_safe
+@cluster_view
+def progress(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show how far each node is, unless the page shows that already."""
+    visit.require_operator()
+    if not request.htmx:
+        return redirect("logs", visit.cluster.slug)
+    found = _progress(visit)
+    if found is None or found.version == request.GET.get("version"):
+        return HttpResponse(status=204)
+    return render(request, "logs/_progress.html", {"cluster": visit.cluster, "progress": found})
+
+
+@require_POST
+@cluster_view
+def cancel(request: UserRequest, visit: Visit) -> HttpResponse:
+    downloads.cancel(visit.cluster, request.POST.get("download", ""), visit.user, timezone.now())
+    return redirect("logs", visit.cluster.slug)
+
+
+def _minutes(text: str) -> int:
+    try:
+        return amount(text)
+    except ValueError:
+        return 0
+
+
+def _progress(visit: Visit) -> Progress | None:
+    download = downloads.latest(visit.cluster, timezone.now())
+    return present_progress(download) if download else None

@@ -1,0 +1,123 @@
+"""Patching runs: their plan, the page of a run, and the decisions of users."""
+
+from datetime import datetime, timedelta
+
+from django.http import Http404, HttpResponse, QueryDict
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.presenters.patching.cluster_aware_updating import present_updating
+from clustermgr.maintenance.presenters.patching.page import present_run
+from clustermgr.maintenance.presenters.patching.plan import (
+    AT_TIME,
+    DELAYS,
+    RETURN_MINUTES,
+    present_plan,
+    usual_return_minutes,
+)
+from clustermgr.maintenance.services import patching as runs
+from clustermgr.maintenance.services import requesters
+from clusters.ledger import clocks
+from clusters.models import Cluster
+from clusters.operations.services import Refused
+from clusters.presenters.words.sentences import sentence
+from clusters.views.acting.action_menus import selected_ids
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.visit import Visit
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def plan(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the nodes in their order, and start the run. Without selected nodes, all are selected."""
+    error = ""
+    if request.method == "POST":
+        try:
+            return redirect("patching-run", visit.cluster.slug, _start(request, visit).pk)
+        except Refused as refused:
+            error = sentence(refused.message, visit.names)
+    runs.refresh_updating(visit.cluster, visit.state, timezone.now())
+    selected = request.POST.getlist("node") or selected_ids(request, visit.cluster, "node")
+    planned = present_plan(visit.cluster, visit.state, selected)
+    entered = _choices(request, visit)
+    crumbs = Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug])), Crumb(_("Patch nodes"))
+    context = {
+        "plan": planned,
+        "updating": present_updating(visit.cluster),
+        "error": error,
+        "sign_in_warning": sentence(requesters.warning(visit.user), visit.names),
+        "entered": entered,
+        "how": "wait" if entered.get("how") == "command" and planned.against_command else entered.get("how", "wait"),
+        "delays": DELAYS,
+        "at_time": AT_TIME,
+        "return_minutes": RETURN_MINUTES,
+    }
+    return render_page(request, visit, "patching/plan.html", crumbs, context, status=409 if error else 200)
+
+
+def _start(request: UserRequest, visit: Visit) -> PatchingRun:
+    """Store the run with the posted nodes and settings. Raises Denied or Refused."""
+    existing = {node.id for node in visit.state.nodes()}
+    nodes = tuple(dict.fromkeys(node for node in request.POST.getlist("node") if node in existing))
+    reason = request.POST.get("reason", "").strip()
+    return runs.start(visit.cluster, _entered(request, visit, nodes), visit.user, reason, timezone.now())
+
+
+def _choices(request: UserRequest, visit: Visit) -> dict[str, str]:
+    """Return the settings that the page shows: the posted ones after an error, else the defaults."""
+    if request.method == "POST":
+        return request.POST.dict()
+    return {"fails_back": "on", "return_minutes": str(usual_return_minutes(visit.state))}
+
+
+def _entered(request: UserRequest, visit: Visit, nodes: tuple[str, ...]) -> Run:
+    """Return the run with the posted settings. An unknown choice counts as the default. Raises Refused."""
+    posted = request.POST
+    now = clocks.present_time(visit.cluster.pk, visit.snapshot, timezone.now())
+    return Run(
+        tuple(NodeWork(node) for node in nodes),
+        begins_at=_beginning(posted, visit.cluster, now),
+        restarts=posted.get("how") == "restart",
+        runs_command=posted.get("how") == "command",
+        unattended="unattended" in posted,
+        fails_back="fails_back" in posted,
+        at_once=2 if posted.get("at_once") == "2" else 1,
+        return_minutes=next((choice for choice in RETURN_MINUTES if str(choice) == posted.get("return_minutes")), 15),
+    )
+
+
+def _beginning(posted: QueryDict, cluster: Cluster, now: datetime) -> datetime:
+    """Return the cluster time at which the run begins. Raises Refused if the entered time is missing or has passed."""
+    if posted.get("delay") != AT_TIME:
+        return now + timedelta(hours=next((hours for hours, _label in DELAYS if str(hours) == posted.get("delay")), 0))
+    return runs.beginning(cluster, posted.get("begins_at", ""), now)
+
+
+@require_safe
+@cluster_page
+def run(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+    """Show a run. It is a report when the run has ended."""
+    row = get_object_or_404(PatchingRun, cluster=visit.cluster, pk=number)
+    context = {"run": present_run(visit.cluster, row), "updating": present_updating(visit.cluster)}
+    crumbs = (Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug])),
+              Crumb(_("Patch nodes"), reverse("patching", args=[visit.cluster.slug])),
+              Crumb(_("Run %(number)s") % {"number": number}))  # fmt: skip
+    return render_page(request, visit, "patching/run.html", crumbs, context)
+
+
+@require_POST
+@cluster_view
+def decide(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+    """Store a decision. The page then shows it like every other change."""
+    row = get_object_or_404(PatchingRun, cluster=visit.cluster, pk=number)
+    decision = request.GET.get("decision", "")
+    if decision not in DECISIONS or row.ended_at:
+        raise Http404
+    now = clocks.present_time(visit.cluster.pk, visit.snapshot, timezone.now())
+    runs.decide(row, decision, request.GET.get("node", ""), visit.user, now)
+    return HttpResponse(status=204)

@@ -1,0 +1,1 @@
+"""The texts of patching, validation and logs."""

@@ -1,0 +1,1 @@
+"""Continues runs, and ends abandoned downloads."""

@@ -1,0 +1,1 @@
+"""Copies and rehearsals for programs."""

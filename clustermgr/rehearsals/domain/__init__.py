@@ -1,0 +1,1 @@
+"""Which ready-made rehearsals there are, their results, and when a result has become worse."""

@@ -1,0 +1,1 @@
+"""What the pages of copies, recordings and ready-made rehearsals show."""

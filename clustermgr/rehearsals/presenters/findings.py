@@ -1,0 +1,166 @@
+"""The findings of a report: what happens, why, what to change, and what happened when that was tried."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from urllib.parse import urlencode
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from clustermgr.maintenance.presenters.validation.remedies import LABELS, Button
+from clustermgr.rehearsals.domain.cases import Drill
+from clustermgr.rehearsals.domain.comparison import by_key
+from clustermgr.rehearsals.domain.results import Change, Cure, Finding, Obstacle, Outcome, Report, Verdict
+from clustermgr.rehearsals.presenters.rows import Compared
+from clustermgr.rehearsals.words.outcomes import condition, lost_word, outcome_mark, outcome_sentence
+from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.keys import Key
+from clusters.domain.text.name_lists import MAX_NAMES
+from clusters.presenters.actions.links import address
+from clusters.presenters.words.actions import action_label
+from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.states import StateMark
+from clusters.presenters.words.values import memory
+
+ACTION_OF = {Change.MOVE_STORAGE: "move-storage", Change.AUTO_START: "set-priority"}
+PAGE_OF = {Change.ADD_NODE: "nodes", Change.ADD_MEMORY: "nodes", Change.RELAX_RULES: "placement"}
+
+
+@dataclass(frozen=True, slots=True)
+class ShownFinding:
+    """Without a change that has helped, `change` and `tried` are empty."""
+
+    mark: StateMark
+    title: str
+    why: str
+    change: str
+    tried: str
+    button: Button | None
+    is_new: bool
+
+
+def present_findings(compared: Compared, slug: str) -> Iterator[ShownFinding]:
+    """Yield the findings that are not accepted. Buttons lead to the cluster `slug`; with "", there are none."""
+    rows = by_key(compared.report.outcomes)
+    for finding in compared.report.findings:
+        outcomes = [rows[case.key] for case in finding.cases]
+        if all(map(compared.is_accepted, outcomes)):
+            continue
+        cure = finding.cure
+        yield ShownFinding(
+            _mark(finding, outcomes), _title(finding, outcomes[0]), _why(finding, compared),
+            _change(cure, compared.report) if cure else "", _tried(cure) if cure else "",
+            _button(finding, cure, slug) if cure and slug else None, any(map(compared.is_worse, outcomes)),
+        )  # fmt: skip
+
+
+def _mark(finding: Finding, outcomes: list[Outcome]) -> StateMark:
+    if finding.count and any(outcome.verdict is not Verdict.BLOCKED for outcome in outcomes):
+        return StateMark("warn", "warn", lost_word(finding.count))
+    return outcome_mark(outcomes[0])
+
+
+def _title(finding: Finding, outcome: Outcome) -> str:
+    count = finding.count
+    if not count:
+        return outcome_sentence(outcome).removesuffix(".")
+    return {
+        Obstacle.OWNERS: ngettext(
+            "%(count)s role has too few possible owners", "%(count)s roles have too few possible owners", count
+        ),
+        Obstacle.MEMORY: ngettext(
+            "Memory is missing for %(count)s role", "Memory is missing for %(count)s roles", count
+        ),
+        Obstacle.RULES: ngettext(
+            "An affinity rule leaves no node for %(count)s role",
+            "Affinity rules leave no node for %(count)s roles",
+            count,
+        ),
+        Obstacle.NO_AUTO_START: ngettext(
+            "%(count)s role does not start automatically", "%(count)s roles do not start automatically", count
+        ),
+        Obstacle.OTHER: ngettext("%(count)s role does not start again", "%(count)s roles do not start again", count),
+        Obstacle.ONE_VOLUME: _("All machines of %(group)s are on %(volume)s"),
+    }[finding.obstacle] % {"count": count, "group": finding.group, "volume": finding.cases[0].name}
+
+
+def _why(finding: Finding, compared: Compared) -> str:
+    if not finding.count and finding.reason:
+        return sentence(finding.reason, compared.names)
+    case, roles = finding.cases[0], _names(finding)
+    first = {
+        Obstacle.QUORUM: _("Votes that are left: %(left)s of %(votes)s. That is not enough for quorum."),
+        Obstacle.OWNERS: _("%(condition)s, no possible owner is left."),
+        Obstacle.MEMORY: _("%(condition)s, the other nodes have too little free memory."),
+        Obstacle.RULES: _("%(condition)s, an enforced rule forbids all other nodes."),
+        Obstacle.NO_AUTO_START: _("The cluster does not restart roles with the priority No Auto Start: %(roles)s."),
+        Obstacle.ONE_VOLUME: _("If this volume fails, these machines stop together: %(roles)s."),
+        Obstacle.OTHER: _("%(condition)s, no other node takes over."),
+    }[finding.obstacle] % {
+        "condition": condition(case), "roles": roles, "left": finding.votes_left, "votes": finding.votes,
+    }  # fmt: skip
+    parts = [first, sentence(finding.reason, compared.names)]
+    if finding.obstacle is Obstacle.QUORUM and case.drill is Drill.SITE and compared.report.has_disk_witness:
+        parts.append(_("The disk witness counts as lost with the site."))
+    if others := len({other.key for other in finding.cases}) - 1:
+        text = ngettext(
+            "%(count)s more rehearsal has this cause.", "%(count)s more rehearsals have this cause.", others
+        )
+        parts.append(text % {"count": others})
+    if finding.obstacle in (Obstacle.OWNERS, Obstacle.MEMORY, Obstacle.RULES, Obstacle.OTHER):
+        parts.append(_("Affected roles: %(roles)s.") % {"roles": roles})
+    return " ".join(filter(None, parts))
+
+
+def _names(finding: Finding) -> str:
+    names, rest = ", ".join(role.name for role in finding.roles[:MAX_NAMES]), finding.count - MAX_NAMES
+    if rest <= 0:
+        return names
+    text = ngettext("%(names)s and %(count)s more", "%(names)s and %(count)s more", rest)
+    return text % {"names": names, "count": rest}
+
+
+def _change(cure: Cure, report: Report) -> str:
+    windows = _("Use a cloud witness, or a file share witness at a third site.")
+    return {
+        Change.WITNESS: windows if report.is_windows else _("Add a quorum device at a third site."),
+        Change.VOTES: _("Give every node a vote."),
+        Change.ADD_NODE: ngettext(
+            "Add %(count)s node that does not fail together with the others.",
+            "Add %(count)s nodes that do not fail together with the others.",
+            cure.nodes,
+        ),
+        Change.ALLOW_OWNERS: _("Allow all nodes as possible owners of these roles."),
+        Change.ADD_MEMORY: _("Add %(memory)s of memory to each node."),
+        Change.RELAX_RULES: _("Make the rules of these roles preferred instead of enforced."),
+        Change.AUTO_START: _("Give these roles the priority Low or a higher one."),
+        Change.MOVE_STORAGE: _("Move the disks of %(role)s to %(volume)s."),
+    }[cure.change] % {
+        "count": cure.nodes, "memory": memory(cure.memory_mb),
+        "role": cure.role.name if cure.role else "", "volume": cure.volume.name if cure.volume else "",
+    }  # fmt: skip
+
+
+def _tried(cure: Cure) -> str:
+    if cure.role:
+        return _("%(role)s continues to run.") % {"role": cure.role.name}
+    if cure.after.verdict is Verdict.SURVIVES:
+        return outcome_sentence(cure.after)
+    if cure.before.verdict is not Verdict.LOSES:
+        return " ".join((_("This cause is solved, but another one remains."), outcome_sentence(cure.after)))
+    text = _("%(condition)s, fewer roles are lost: %(after)s instead of %(before)s.")
+    return text % {"condition": condition(cure.after.case), "after": cure.after.lost, "before": cure.before.lost}
+
+
+def _button(finding: Finding, cure: Cure, slug: str) -> Button:
+    if cure.change in (Change.WITNESS, Change.VOTES):
+        return Button(f"{action_label('set-witness')}…", reverse("quorum", args=[slug]))
+    if page := PAGE_OF.get(cure.change):
+        return Button(str(LABELS[page]), reverse(page, args=[slug]))
+    roles = (cure.role,) if cure.role else finding.roles
+    if action := ACTIONS.get(ACTION_OF.get(cure.change, "")):
+        href = address(action, slug, [Key("role", role.id) for role in roles])
+        return Button(f"{action_label(action.name)}…", href, opens_dialog=True)
+    selected = urlencode([("sel", role.id) for role in roles])
+    return Button(str(LABELS["roles"]), f"{reverse('roles', args=[slug])}?{selected}")

@@ -1,0 +1,106 @@
+"""The whole report: the answer in a few sentences, four figures, the findings and the table."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from clustermgr.maintenance.presenters.validation.report import Figure
+from clustermgr.rehearsals.domain.cases import Drill
+from clustermgr.rehearsals.domain.comparison import harm
+from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict
+from clustermgr.rehearsals.presenters.findings import ShownFinding, present_findings
+from clustermgr.rehearsals.presenters.rows import Compared, Section, sections
+from clustermgr.rehearsals.words.outcomes import outcome_sentence
+from clusters.presenters.words.durations import duration
+
+MAX_PRINTED = 4  # findings
+
+
+@dataclass(frozen=True, slots=True)
+class ShownReport:
+    """`news` is what has become worse. `assumptions` are those on which this result depends."""
+
+    extent: str
+    answer: str
+    news: str
+    running: int
+    figures: tuple[Figure, ...]
+    findings: tuple[ShownFinding, ...]
+    sections: tuple[Section, ...]
+    assumptions: tuple[str, ...]
+
+    @property
+    def not_printed(self) -> int:
+        """The number of findings that do not fit on the sheet."""
+        return max(len(self.findings) - MAX_PRINTED, 0)
+
+
+def present_drills(compared: Compared, slug: str) -> ShownReport:
+    """Return the report. Its buttons lead to the cluster `slug`."""
+    report = compared.report
+    worse = [outcome for outcome in report.outcomes if compared.is_worse(outcome)]
+    count = len(report.outcomes)
+    extent = ngettext(
+        "%(count)s rehearsal on a copy, in %(time)s",
+        "%(count)s rehearsals on a copy, in %(time)s",
+        count,
+    )
+    findings = sorted(present_findings(compared, slug), key=_urgency)
+    return ShownReport(
+        extent % {"count": count, "time": duration(max(report.seconds, 1))}, answer_of(compared),
+        _("New since the earlier run: %(loss)s") % {"loss": outcome_sentence(worse[0])} if worse else "",
+        report.running, tuple(_figures(report.outcomes, len(worse))), tuple(findings), tuple(sections(compared)),
+        tuple(_assumptions(report)),
+    )  # fmt: skip
+
+
+def answer_of(compared: Compared) -> str:
+    """Return the result in one to three sentences."""
+    outcomes = compared.report.outcomes
+    losses = [outcome for outcome in outcomes if any(harm(outcome))]
+    open_losses = [outcome for outcome in losses if not compared.is_accepted(outcome)]
+    unknown = sum(outcome.verdict is Verdict.UNKNOWN for outcome in outcomes)
+    parts = []
+    if all(outcome.verdict is Verdict.SURVIVES for outcome in outcomes):
+        return _("The cluster survives all rehearsals.")
+    if all(outcome.verdict is Verdict.SURVIVES for outcome in outcomes if outcome.case.drill is Drill.NODE):
+        parts.append(_("The cluster survives the loss of any one node."))
+    if open_losses:
+        parts.append(outcome_sentence(max(open_losses, key=_importance)))
+    elif losses:
+        parts.append(_("All losses that could be prevented are accepted."))
+    elif any(outcome.is_expected for outcome in outcomes):
+        parts.append(_("A failed volume stops only the machines on it."))
+    if unknown:
+        text = ngettext("%(count)s rehearsal has no result.", "%(count)s rehearsals have no result.", unknown)
+        parts.append(text % {"count": unknown})
+    return " ".join(parts)
+
+
+def _urgency(finding: ShownFinding) -> tuple[bool, bool]:
+    return finding.mark.tone != "crit", not finding.is_new
+
+
+def _importance(outcome: Outcome) -> tuple[bool, int, int]:
+    return outcome.verdict is Verdict.STOPS, -list(Drill).index(outcome.case.drill), outcome.lost
+
+
+def _figures(outcomes: Sequence[Outcome], worse: int) -> Iterator[Figure]:
+    verdicts = [outcome.verdict for outcome in outcomes]
+    good, stops = verdicts.count(Verdict.SURVIVES), verdicts.count(Verdict.STOPS)
+    loses = verdicts.count(Verdict.LOSES) + verdicts.count(Verdict.BLOCKED)
+    yield Figure(good, _("without losses"), "")
+    yield Figure(loses, _("with losses or blocked"), "warn" if loses else "")
+    yield Figure(stops, ngettext("stops the cluster", "stop the cluster", stops), "crit" if stops else "")
+    yield Figure(worse, _("worse than before"), "warn" if worse else "")
+
+
+def _assumptions(report: Report) -> Iterator[str]:
+    if any(outcome.case.drill is Drill.SITE for outcome in report.outcomes):
+        yield _("Shared volumes and a file share witness are assumed to survive the loss of a site.")
+    if report.assumes_owners:
+        yield _("The possible owners of virtual machines are not read from Windows, so all nodes count as allowed.")
+    if not report.is_windows:
+        yield _("The copy places roles by the rules of Windows, so the real cluster may choose other nodes.")

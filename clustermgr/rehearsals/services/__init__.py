@@ -1,0 +1,1 @@
+"""Copies clusters, and requests and stores rehearsals."""

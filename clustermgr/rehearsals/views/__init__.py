@@ -1,0 +1,1 @@
+"""The pages of copies, recordings and ready-made rehearsals."""

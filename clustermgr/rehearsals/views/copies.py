@@ -1,0 +1,146 @@
+"""Copies a cluster as a simulated cluster or as a file, and resets a copy."""
+
+from datetime import datetime
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.utils import timezone
+from django.utils.formats import number_format
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+from django.views.decorators.http import require_http_methods
+
+from clustermgr.rehearsals.forms import EARLIER, REPLACE, ChoicesForm, CopyForm
+from clustermgr.rehearsals.models import NightlyDrill
+from clustermgr.rehearsals.presenters.copy import copied_parts
+from clustermgr.rehearsals.services import copies
+from clustermgr.rehearsals.services import nights as drill_nights
+from clustermgr.rehearsals.services import runs as drill_runs
+from clustermgr.rehearsals.services.setup_format import setup_format
+from clusters.access import permissions
+from clusters.domain.items import Role
+from clusters.domain.messages import say
+from clusters.domain.state import State
+from clusters.domain.times.moments import PARAMETER, parse_moment, write_moment
+from clusters.ledger.past import states as past
+from clusters.operations.services import Refused
+from clusters.presenters.lists.summary import contact_of
+from clusters.presenters.words.names import names_of
+from clusters.presenters.words.sentences import sentence
+from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
+from clusters.views.visit import Visit
+
+NIGHTLY_HOUR = 2
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def page(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show what a copy would be, create it (POST), or respond with its file (POST with `download`)."""
+    cluster = visit.cluster
+    if request.method != "POST":
+        return _show(request, visit, ChoicesForm(cluster, _first_values(request, visit)))
+    is_download = "download" in request.POST
+    if not is_download and not permissions.may_configure(visit.user):
+        raise permissions.Denied(say("copy-needs-superuser"))
+    form = (ChoicesForm if is_download else CopyForm)(cluster, request.POST)
+    if not form.is_valid():
+        return _show(request, visit, form, 422)
+    at = form.cleaned_data["moment"]
+    try:
+        if is_download:
+            return copies.setup_file(cluster, visit.user, at, form.replaces_names)
+        added = copies.create_copy(cluster, visit.user, form.cleaned_data["name"], at, form.replaces_names)
+    except Refused as refused:
+        _add_error(form, refused)
+        return _show(request, visit, form, 422)
+    if "nightly" in request.POST and _may_add_nights(visit):
+        drill_nights.schedule(cluster, NIGHTLY_HOUR, visit.user, timezone.now())
+    if "rehearse" in request.POST:
+        drill_runs.request(added, visit.user, timezone.now())
+    return redirect("rehearsals" if "rehearse" in request.POST else "cluster", added.slug)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def reset(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Ask for a confirmation, or let the copy begin again (POST)."""
+    if not visit.cluster.is_copy:
+        raise Http404
+    error = ""
+    if request.method == "POST":
+        try:
+            copies.reset_copy(visit.cluster, visit.user)
+            return redirect("cluster", visit.cluster.slug)
+        except Refused as refused:
+            error = sentence(refused.message)
+    content = {"error": error, "refusal": sentence(visit.refusal)}
+    return render_page(request, visit, "copies/reset.html", [Crumb(_("Reset copy"))], content, 409 if error else 200)
+
+
+def _may_add_nights(visit: Visit) -> bool:
+    return not visit.cluster.is_copy and not NightlyDrill.objects.filter(cluster=visit.cluster).exists()
+
+
+def _first_values(request: UserRequest, visit: Visit) -> dict[str, str]:
+    asked = request.GET.get(PARAMETER, "")
+    at = parse_moment(asked, ZoneInfo(visit.cluster.time_zone))
+    return {
+        "name": copies.free_name(visit.cluster),
+        "state": EARLIER if asked else "",
+        "rehearse": "" if asked else "on",
+        "moment": _local(visit, at if asked else past.present_moment(visit.cluster.pk)),
+        "opened_at": write_moment(at) if at else "",
+    }
+
+
+def _local(visit: Visit, at: datetime | None) -> str:
+    return f"{at.astimezone(ZoneInfo(visit.cluster.time_zone)):%Y-%m-%dT%H:%M:%S}" if at else ""
+
+
+def _add_error(form: ChoicesForm, refused: Refused) -> None:
+    field = "moment" if refused.message.code.startswith("copy-moment") else None
+    if (field or "__all__") not in form.errors:
+        form.add_error(field, sentence(refused.message))
+
+
+def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 200) -> HttpResponse:
+    form.is_valid()
+    at = form.cleaned_data.get("moment")
+    try:
+        state = copies.state_to_copy(visit.cluster, at)[0]
+    except Refused as refused:
+        _add_error(form, refused)
+        state = visit.state
+    name = str(form.data.get("name", "")).strip()
+    content = {
+        "form": form,
+        "values": form.data,
+        "is_earlier": form.data.get("state") == EARLIER,
+        "replaces_names": form.data.get("names") == REPLACE,
+        "other_name": copies.numbered(name) if form.has_error("name", "cluster-name-in-use") else "",
+        "usual_name": copies.free_name(visit.cluster),
+        "neutral_name": copies.name_for_copy_of(copies.REPLACED_NAME),
+        "history_begins": _local(visit, past.first_moment(visit.cluster.pk)).replace("T", " "),
+        "contact": contact_of(visit.cluster),
+        "may_add_nights": _may_add_nights(visit),
+        "may_create": permissions.may_configure(visit.user),
+        **(_contents(state) if state.nodes() else {}),
+    }
+    return render_page(request, visit, "copies/copy.html", [Crumb(_("Copy as a simulated cluster"))], content, status)
+
+
+def _contents(state: State) -> dict[str, Any]:
+    names, found = names_of(state), setup_format().differences(state)
+    rows = [(one.matters, sentence(one.what, names), sentence(one.effect, names)) for one in found]
+    count = len(state.all(Role))
+    copying = ngettext("Copying %(count)s role…", "Copying %(count)s roles…", count)
+    return {
+        "copying": copying % {"count": number_format(count, force_grouping=True)},
+        "parts": copied_parts(state),
+        "examples": copies.example_names(state),
+        "differences": [(what, effect) for matters, what, effect in rows if matters],
+        "harmless": [(what, effect) for matters, what, effect in rows if not matters],
+    }

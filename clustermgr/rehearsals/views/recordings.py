@@ -1,0 +1,114 @@
+"""Recorded rehearsals: starting and stopping, their list, and the page and the file of one."""
+
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.http import content_disposition_header
+from django.utils.text import slugify
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django_htmx.http import HttpResponseClientRedirect, HttpResponseClientRefresh
+
+from clustermgr.rehearsals.models import Recording
+from clustermgr.rehearsals.presenters.recordings import present_listed, present_recording
+from clustermgr.rehearsals.services import recordings
+from clusters.models import Cluster
+from clusters.operations.services import Refused
+from clusters.presenters.words.sentences import sentence
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, refusal, render_page
+from clusters.views.visit import Visit
+
+MAX_NAME_LENGTH = 100
+
+
+@require_POST
+@cluster_view
+def switch(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Start a recording, or stop it and open its page. The break panel shows both like every other change."""
+    visit.require_operator()
+    if visit.cluster.backend != "simulator":
+        raise Http404
+    if request.POST.get("on") == "on":
+        try:
+            recordings.start(visit.cluster, visit.user, timezone.now())
+        except Refused as refused:
+            return refusal(request, refused.message, visit.names)
+    elif row := recordings.stop(visit.cluster, visit.user, timezone.now()):
+        return HttpResponseClientRedirect(reverse("recording", args=[visit.cluster.slug, row.pk]))
+    return HttpResponse(status=204)
+
+
+@require_safe
+@cluster_page
+def listing(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the recordings of a cluster and of its copies."""
+    rows = recordings.of_cluster(visit.cluster).filter(cluster__in=_readable_owners(visit))
+    context = {"recordings": [present_listed(row) for row in rows.defer("evaluation")]}
+    return render_page(request, visit, "recordings/list.html", [Crumb(_("Recorded rehearsals"))], context)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def page(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+    """Show a recording (GET), or save, repeat or delete it (POST)."""
+    slug, error = visit.cluster.slug, ""
+    if request.method == "POST":
+        visit.require_operator()
+    row = get_object_or_404(recordings.of_cluster(visit.cluster), cluster__in=_readable_owners(visit), pk=number)
+    is_waiting = bool(row.job) and not row.has_job_failed
+    if "waiting" in request.GET and request.htmx:
+        return HttpResponse(status=204) if is_waiting else HttpResponseClientRefresh()
+    if request.method == "POST":
+        if request.POST.get("do") == "delete":
+            recordings.delete(row, visit.user)
+            return redirect("recordings", slug)
+        if not (error := _change(request, visit, row)):
+            return redirect("recording", slug, row.pk)
+    context = {
+        "row": row, "page": present_recording(row), "error": error, "is_waiting": is_waiting,
+        "name": request.POST.get("name", row.name), "repeated_on": _repeated_on(row, visit),
+    }  # fmt: skip
+    crumbs = Crumb(_("Recorded rehearsals"), reverse("recordings", args=[slug])), Crumb(row.name or _("Recording"))
+    return render_page(request, visit, "recordings/recording.html", crumbs, context, status=409 if error else 200)
+
+
+@require_safe
+@cluster_view
+def scenario(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+    """Send the scenario as a file."""
+    written = recordings.of_cluster(visit.cluster).exclude(scenario="")
+    row = get_object_or_404(written, cluster__in=_readable_owners(visit), pk=number)
+    disposition = content_disposition_header(True, f"{slugify(row.name) or 'rehearsal'}.txt") or ""
+    return HttpResponse(row.scenario, "text/plain; charset=utf-8", headers={"Content-Disposition": disposition})
+
+
+def _readable_owners(visit: Visit) -> list[Cluster]:
+    """Return the clusters to which the recordings on these pages may belong."""
+    original = recordings.readable_original(visit.cluster, visit.audience)
+    return [visit.cluster, original] if original else [visit.cluster]
+
+
+def _change(request: UserRequest, visit: Visit, row: Recording) -> str:
+    """Save or repeat the recording. Return why that is not possible, or ""."""
+    if request.POST.get("do") == "save":
+        name = " ".join(request.POST.get("name", "").split())
+        if not name or len(name) > MAX_NAME_LENGTH or not name.isprintable():
+            return _("Enter a name of at most %(count)s characters.") % {"count": MAX_NAME_LENGTH}
+        if row.evaluation is None:
+            return _("The recording has not been evaluated yet.")
+        recordings.save(row, name, visit.user)
+    elif row.evaluation and not row.name:
+        return _("Save the recording as a scenario before you repeat it.")
+    else:
+        try:
+            recordings.request_job(row, visit.user)
+        except Refused as refused:
+            return sentence(refused.message, visit.names)
+    return ""
+
+
+def _repeated_on(row: Recording, visit: Visit) -> str:
+    """Return the name of the cluster that the recording is repeated on, once it is saved."""
+    original = None if row.name else recordings.readable_original(row.cluster, visit.audience)
+    return (original or row.cluster).name

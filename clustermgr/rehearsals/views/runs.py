@@ -1,0 +1,144 @@
+"""The ready-made rehearsals: their report, a new run and its progress, the nightly schedule, and accepted losses."""
+
+from django.http import Http404, HttpResponse, HttpResponseBadRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import path
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django_htmx.http import HttpResponseClientRefresh
+
+from clustermgr.rehearsals.models import DrillRun, NightlyDrill
+from clustermgr.rehearsals.presenters import page as drill_page
+from clustermgr.rehearsals.presenters.report import present_drills
+from clustermgr.rehearsals.presenters.rows import drill_lines
+from clustermgr.rehearsals.services import nights as drill_nights
+from clustermgr.rehearsals.services import runs as drill_runs
+from clustermgr.rehearsals.words.outcomes import outcome_sentence
+from clustermgr.rehearsals.worker.runs import is_running
+from clusters.models import Cluster, Copy
+from clusters.operations.services import Refused
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, refusal, render_page
+from clusters.views.sheets import sheet_response
+from clusters.views.visit import Visit
+
+HOURS = {str(hour): hour for hour in range(24)}
+USUAL_HOUR = 2
+
+
+@require_safe
+@cluster_page
+def page(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the newest report, and the run that has not ended."""
+    cluster, row = visit.cluster, drill_runs.with_reports(visit.cluster).first()
+    compared = drill_page.compare(row, visit.names) if row else None
+    nightly = NightlyDrill.objects.filter(cluster=cluster).first()
+    context = {
+        "run": row,
+        "report": present_drills(compared, cluster.slug) if compared else None,
+        "warnings": list(drill_page.warnings(cluster, nightly, timezone.now())),
+        "nightly": nightly,
+        "original": _original(visit),
+        **_progress(visit),
+    }
+    return render_page(request, visit, "drills/page.html", [Crumb(_("Rehearsals"))], context)
+
+
+@require_POST
+@cluster_view
+def start(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Request a run."""
+    drill_runs.request(visit.cluster, visit.user, timezone.now())
+    return _show_page(request, visit)
+
+
+@require_safe
+@cluster_view
+def progress(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the progress, or load the page again when the run has ended."""
+    context = {"cluster": visit.cluster, **_progress(visit)}
+    return render(request, "drills/_progress.html", context) if context["open_run"] else HttpResponseClientRefresh()
+
+
+@require_POST
+@cluster_view
+def cancel(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+    """Cancel a run."""
+    drill_runs.cancel(get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), visit.user, timezone.now())
+    return _show_page(request, visit)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_view
+def nights(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the dialog for the nightly run (GET), or store its hour (POST); an empty one ends the nightly runs."""
+    visit.require_operator()
+    if request.method != "POST":
+        nightly = NightlyDrill.objects.filter(cluster=visit.cluster).first()
+        context = {"cluster": visit.cluster, "nightly": nightly, "hour": nightly.hour if nightly else USUAL_HOUR}
+        return render(request, "drills/_nights.html", {**context, "hours": HOURS.values()})
+    hour = "" if "off" in request.POST else request.POST.get("hour", "?").strip()
+    if hour and hour not in HOURS:
+        return HttpResponseBadRequest(_("Choose an hour from 0 to 23."), content_type="text/plain; charset=utf-8")
+    try:
+        drill_nights.schedule(visit.cluster, HOURS.get(hour), visit.user, timezone.now())
+    except Refused as refused:
+        return refusal(request, refused.message)
+    return _show_page(request, visit)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_view
+def accept(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+    """Show the dialog for the loss in one row (GET), or accept it or stop accepting it (POST)."""
+    visit.require_operator()
+    row, key = get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), request.GET.get("row", "")
+    try:
+        if request.method != "POST":
+            context = {"loss": outcome_sentence(drill_runs.loss_in(row, key)), "href": request.get_full_path()}
+            return render(request, "drills/_accept.html", context)
+        if "withdraw" in request.POST:
+            drill_runs.withdraw(row, key, visit.user)
+        else:
+            drill_runs.accept(row, key, request.POST.get("reason", ""), visit.user, timezone.now())
+    except Refused as refused:
+        return refusal(request, refused.message)
+    return _show_page(request, visit)
+
+
+@require_safe
+@cluster_view
+def sheet(request: UserRequest, visit: Visit, number: int) -> HttpResponseBase:
+    """Return the table of a report as a CSV file."""
+    compared = drill_page.compare(get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), visit.names)
+    if compared is None:
+        raise Http404
+    return sheet_response(request, f"{visit.cluster.slug}-rehearsals-{number}", drill_lines(compared))
+
+
+def _progress(visit: Visit) -> dict[str, object]:
+    row = DrillRun.objects.filter(cluster=visit.cluster, ended_at=None).first()
+    return {"open_run": row, "is_running": row and is_running(row, timezone.now()), "may_operate": not visit.refusal}
+
+
+def _original(visit: Visit) -> Cluster | None:
+    """Return the original of a copy, if the user may read it and the names are the same."""
+    if not visit.cluster.is_copy:
+        return None
+    copy = Copy.objects.filter(cluster=visit.cluster, names_replaced=False).defer("setup").first()
+    return copy.original if copy and copy.original and visit.audience.may_read(copy.original.pk) else None
+
+
+def _show_page(request: UserRequest, visit: Visit) -> HttpResponse:
+    return HttpResponseClientRefresh() if request.htmx else redirect("rehearsals", visit.cluster.slug)
+
+
+urlpatterns = [
+    path("", page, name="rehearsals"),
+    path("start/", start, name="rehearsals-start"),
+    path("progress/", progress, name="rehearsals-progress"),
+    path("nights/", nights, name="rehearsals-nights"),
+    path("<int:number>/cancel/", cancel, name="rehearsals-cancel"),
+    path("<int:number>/accept/", accept, name="rehearsals-accept"),
+    path("<int:number>.csv", sheet, name="rehearsals-sheet"),
+]

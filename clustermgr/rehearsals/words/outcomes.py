@@ -1,0 +1,77 @@
+"""The words for the ready-made rehearsals and their outcomes, on pages and in alerts."""
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from clustermgr.rehearsals.domain.cases import Case, Drill
+from clustermgr.rehearsals.domain.results import Outcome, Verdict
+from clusters.presenters.words.durations import duration
+from clusters.presenters.words.states import StateMark
+
+
+def heading(drill: Drill) -> str:
+    return {
+        Drill.NODE: _("One node fails"),
+        Drill.WITNESS: _("The witness and one node fail: the worst case"),
+        Drill.SITE: _("A site fails"),
+        Drill.VOLUME: _("A volume fails"),
+        Drill.PATCHING: _("All nodes are patched tonight"),
+    }[drill]
+
+
+def row_name(outcome: Outcome) -> str:
+    """Return what fails."""
+    case = outcome.case
+    if case.drill is Drill.WITNESS:
+        return _("Witness and %(node)s") % {"node": case.name}
+    if case.drill is not Drill.PATCHING:
+        return case.name
+    has_ended = outcome.verdict in (Verdict.SURVIVES, Verdict.LOSES)
+    return _("All nodes, in %(time)s") % {"time": duration(outcome.duration_s)} if has_ended else _("All nodes")
+
+
+def condition(case: Case) -> str:
+    """Return the first half of a sentence."""
+    return {
+        Drill.NODE: _("If %(name)s fails"),
+        Drill.WITNESS: _("If the witness and %(name)s fail"),
+        Drill.SITE: _("If site %(name)s fails"),
+        Drill.VOLUME: _("If volume %(name)s fails"),
+        Drill.PATCHING: _("If all nodes are patched"),
+    }[case.drill] % {"name": case.name}
+
+
+def outcome_sentence(outcome: Outcome) -> str:
+    """Return what happens in a rehearsal with a known result."""
+    count = outcome.lost or outcome.restarted
+    if outcome.verdict is Verdict.STOPS:
+        text = _("%(condition)s, the whole cluster stops.")
+    elif outcome.verdict is Verdict.BLOCKED:
+        text = _("%(condition)s, the run does not reach its end.")
+    elif outcome.lost:
+        text = ngettext(
+            "%(condition)s, %(count)s role stays offline.", "%(condition)s, %(count)s roles stay offline.", count
+        )
+    elif outcome.restarted:
+        text = ngettext(
+            "%(condition)s, %(count)s role restarts within %(time)s, and none is lost.",
+            "%(condition)s, %(count)s roles restart within %(time)s, and none is lost.",
+            count,
+        )
+    else:
+        text = _("%(condition)s, all roles continue to run.")
+    return text % {"condition": condition(outcome.case), "count": count, "time": duration(outcome.interruption_s)}
+
+
+def lost_word(count: int) -> str:
+    return ngettext("%(count)s lost", "%(count)s lost", count) % {"count": count}
+
+
+def outcome_mark(outcome: Outcome) -> StateMark:
+    return {
+        Verdict.SURVIVES: StateMark("running", "calm", _("Survives")),
+        Verdict.UNKNOWN: StateMark("unknown", "unk", _("No result")),
+        Verdict.LOSES: StateMark("warn", "warn", lost_word(outcome.lost)),
+        Verdict.BLOCKED: StateMark("warn", "warn", _("Blocked")),
+        Verdict.STOPS: StateMark("crit", "crit", _("Cluster stops")),
+    }[outcome.verdict]

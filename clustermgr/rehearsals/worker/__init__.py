@@ -1,0 +1,1 @@
+"""Carries out rehearsals in the background."""

@@ -1,0 +1,145 @@
+"""Carries out the runs of the ready-made rehearsals. A run changes nothing, so an interrupted one begins again."""
+
+import asyncio
+import logging
+import time
+from datetime import datetime, timedelta
+
+from django.conf import settings
+from django.db.models import QuerySet
+from django.utils import timezone
+from django.utils.module_loading import import_string
+
+from clustermgr.rehearsals.domain.cases import serving_nodes
+from clustermgr.rehearsals.domain.results import Report
+from clustermgr.rehearsals.models import DrillRun
+from clustermgr.rehearsals.services import endings, nights
+from clustermgr.rehearsals.services.low_priority import call_with_low_priority
+from clusters.domain.messages import Message, say
+from clusters.domain.state import State
+from clusters.domain.times import pauses
+from clusters.ledger import processes, snapshots, sources
+from clusters.ledger.database.threads import in_database_thread
+from clusters.models import Cluster
+from clusters.models.lookups import any_row_without
+from clusters.operations.services import Refused
+from clusters.presenters.current_state import snapshot_of
+from clusters.presenters.lists.summary import contact_of
+
+PAUSE_S = 2.0
+NIGHTS_S = 120.0
+"""Between the checks for nightly runs, and before the first: until then, clusters may not have responded."""
+ABANDONED = timedelta(minutes=1)
+"""Without a sign of life for this time, another process takes the run over."""
+MAX_AGE = timedelta(minutes=5)  # of the state that is copied
+RESPONSE_TIME = timedelta(minutes=1)
+MAX_ATTEMPTS = 3  # the run itself may be the reason why the console stops
+TIMEOUT_S = 4 * 3600.0  # on a busy computer, the process gets little time
+
+log = logging.getLogger(__name__)
+
+
+class DrillWorker:
+    """Carries out one run at a time."""
+
+    def __init__(self, process: str = "", pause_s: float = PAUSE_S) -> None:
+        self._process = process or processes.own_name()
+        self._pause_s = pause_s
+        self._percent = 0
+        self._started_at = timezone.now()
+
+    async def run(self) -> None:
+        """Run until cancelled."""
+        checked = time.monotonic()
+        while True:
+            try:
+                if time.monotonic() - checked >= NIGHTS_S:
+                    checked = time.monotonic()
+                    await in_database_thread(nights.request_due, timezone.now())
+                await self.step()
+            except Exception:
+                # The database may be unavailable.
+                log.exception("a run of rehearsals could not be read or stored")
+            await asyncio.sleep(self._pause_s)
+
+    async def step(self) -> None:
+        """Carry out one waiting or abandoned run, if there is one."""
+        if (row := await in_database_thread(self._claim, timezone.now())) is None:
+            return
+        self._percent = 0
+        work = asyncio.create_task(self._rehearse(row))
+        try:
+            while not (await asyncio.wait([work], timeout=self._pause_s))[0]:
+                if not await in_database_thread(self._keep, row):
+                    return
+            await in_database_thread(endings.end, row, self._own(row), work.result(), timezone.now())
+        finally:
+            work.cancel()
+            await asyncio.wait([work])
+
+    async def _rehearse(self, row: DrillRun) -> Report | Message:
+        if row.attempts > MAX_ATTEMPTS:
+            return say("drill-interrupted")
+        try:
+            state, at = await in_database_thread(_present_state, row.cluster)
+            report: Report = await call_with_low_priority(
+                import_string(settings.BACKEND_DRILLS), state, at, row.cluster.time_zone,
+                timeout_s=TIMEOUT_S, on_progress=self._note_progress,
+            )  # fmt: skip
+        except Refused as refused:
+            return refused.message
+        except TimeoutError:
+            return say("drill-takes-too-long")
+        except Exception:
+            log.exception("cluster %s: its rehearsals have failed", row.cluster_id)
+            return say("drill-simulator-failed")
+        return report
+
+    def _note_progress(self, percent: int) -> None:
+        self._percent = percent
+
+    def _claim(self, now: datetime) -> DrillRun | None:
+        if not any_row_without(DrillRun, "ended_at"):
+            return None
+        # Users wait for their runs, so these come first.
+        for row in DrillRun.objects.filter(ended_at=None).select_related("cluster").order_by("is_nightly", "pk"):
+            is_free = row.process == self._process or not is_running(row, now)
+            if is_free and not _awaits_response(row, self._started_at, now):
+                unchanged = DrillRun.objects.filter(pk=row.pk, ended_at=None, attempts=row.attempts)
+                row.attempts += 1
+                if unchanged.update(process=self._process, seen_at=now, attempts=row.attempts, progress=0):
+                    return row
+        return None
+
+    def _keep(self, row: DrillRun) -> bool:
+        """Store the progress. Return False if the run was cancelled, or another process has taken it over."""
+        return bool(self._own(row).update(seen_at=timezone.now(), progress=self._percent))
+
+    def _own(self, row: DrillRun) -> QuerySet[DrillRun]:
+        return DrillRun.objects.filter(pk=row.pk, ended_at=None, process=self._process, attempts=row.attempts)
+
+
+def is_running(row: DrillRun, now: datetime) -> bool:
+    """Return whether a process works on a run that has not ended."""
+    return bool(row.seen_at and not pauses.is_over(ABANDONED, row.seen_at, now) and not processes.is_dead(row.process))
+
+
+def _awaits_response(row: DrillRun, started_at: datetime, now: datetime) -> bool:
+    """Return whether the cluster is so new, or the console has started so recently, that it may respond soon."""
+    is_early = any(not pauses.is_over(RESPONSE_TIME, since, now) for since in (row.requested_at, started_at))
+    return row.cluster.enabled and is_early and not _has_responded(row.cluster, now)
+
+
+def _has_responded(cluster: Cluster, now: datetime) -> bool:
+    seen_at = sources.last_response(cluster.pk)
+    return seen_at is not None and not pauses.is_over(MAX_AGE, seen_at, now) and not contact_of(cluster).old
+
+
+def _present_state(cluster: Cluster) -> tuple[State, datetime]:
+    """Return the state with its cluster time. Raises Refused if rehearsals on it would say nothing about today."""
+    snapshot, now = snapshot_of(cluster), timezone.now()
+    if snapshot.at is None or not _has_responded(cluster, now):
+        raise Refused(say("drill-needs-response"))
+    if not (snapshot.state.cluster.has_quorum and serving_nodes(snapshot.state)):
+        raise Refused(say("drill-needs-quorum"))
+    return snapshot.state, snapshots.cluster_time(snapshot, now)

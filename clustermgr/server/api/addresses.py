@@ -1,0 +1,90 @@
+"""Makes the API from the table of routes."""
+
+import inspect
+import pkgutil
+from importlib import import_module
+from typing import cast
+
+from django.http import HttpRequest
+from django.urls import path
+from ninja import NinjaAPI
+from ninja.security import HttpBearer
+
+import clusters.urls  # noqa: F401 (the converter `key`)
+from clusters.api.caller import ApiRequest, Caller, identify
+from clusters.api.problems import Problem
+from clusters.api.routes import ROUTES, Route
+from clusters.domain.messages import say
+from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.legible import legible
+
+PREFIX = "api/v1/"
+PACKAGES = ("clusters.api", "vms.api")
+YES = frozenset({"1", "on", "t", "true", "y", "yes"})  # as pydantic reads a flag
+
+
+class Token(HttpBearer):
+    """Checks the token, its scope and the permission for the cluster, before the input of the request is read."""
+
+    def __init__(self, route: Route) -> None:
+        super().__init__()
+        self._route = route
+
+    def __call__(self, request: HttpRequest) -> Caller:
+        return self.authenticate(request, "")
+
+    def authenticate(self, request: HttpRequest, token: str) -> Caller:
+        only_checks = self._route.can_check and request.GET.get("check", "").lower() in YES
+        vars(request)["only_checks"] = only_checks  # for the audit log
+        caller = identify(request, Scope.READ if only_checks else self._route.scope, self._route.accepts_limits)
+        if request.resolver_match and (slug := request.resolver_match.kwargs.get("cluster")):
+            caller.cluster(slug)
+        if self._route.method != "GET":
+            _refuse_unknown_parameters(request, self._route)
+        cast(ApiRequest, request).caller = caller
+        return caller
+
+
+def _refuse_unknown_parameters(request: HttpRequest, route: Route) -> None:
+    """Raise Problem, so that nothing is changed if `check` is mistyped, or if the address cannot check."""
+    for name in request.GET:
+        if name != "check" or not route.can_check:
+            field = legible(name[:100])
+            raise Problem(422, say("api-parameter-unknown", name=field), field=field)
+
+
+def _import_routes() -> None:
+    for package in PACKAGES:
+        for module in pkgutil.walk_packages(import_module(package).__path__, f"{package}."):
+            import_module(module.name)
+
+
+def _add(route: Route) -> None:
+    summary, _, description = (inspect.getdoc(route.view) or "").partition("\n")
+    api.api_operation(
+        [route.method],
+        route.path,
+        auth=Token(route),
+        response=dict(route.responses),
+        operation_id=route.view.__name__,
+        summary=summary,
+        description=f"{description.strip()}\n\nScope: `{route.scope}`.".strip(),
+        tags=[route.tag],
+        openapi_extra={"x-scope": route.scope.value, **route.extra},
+    )(route.view)
+
+
+api = NinjaAPI(
+    title="Cluster Console API",
+    version="1",
+    description="Create a token on the page *Tokens* of the console, and enter it under *Authorize*.",
+    openapi_url=None,
+    docs_url=None,
+    urls_namespace="api",
+)
+api._exception_handlers.clear()  # all errors reach `clustermgr.server.api.errors`
+_import_routes()
+# An id can contain "/", so addresses that end with one come last.
+for _route in sorted(ROUTES, key=lambda route: (route.path.rpartition("/")[2].startswith("{"), route.path)):
+    _add(_route)
+urlpatterns = [path(PREFIX, api.urls)]

@@ -1,0 +1,116 @@
+"""The table of backends, and how each is created. No other package creates a backend.
+
+A backend gets a function that returns stored keys, and calls it when it connects, so that it keeps none in memory.
+The code for real clusters takes half a second to load. It is loaded when it is needed, never on the event loop.
+"""
+
+import time
+from collections.abc import Callable
+from dataclasses import astuple
+from datetime import datetime
+from functools import partial
+from zoneinfo import ZoneInfo
+
+from clustermgr.backends.simulator.backend import CHECKPOINT_S, Input, Saved, Simulator
+from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, samples
+from clustermgr.backends.simulator.machines.addresses import GuestAddresses
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario.encoding import MAX_BYTES, decoded
+from clustermgr.backends.simulator.scenario.language import ScenarioError, parse
+from clustermgr.backends.simulator.scenario.runner import Result, run
+from clustermgr.server.backend_table import simulated_clusters
+from clustermgr.server.backend_table.copied_clusters import CopyStorage
+from clusters.contract.access_checks import Secrets
+from clusters.contract.backend import Backend, Refused
+from clusters.contract.unusable import Unusable
+from clusters.credentials import of_clusters as credentials
+from clusters.domain import codec
+from clusters.domain.messages import say
+from clusters.ledger.simulator_store import SimulatorStore
+from clusters.models import Cluster
+
+__all__ = ["BACKENDS", "MAX_BYTES", "Result", "ScenarioError", "connect", "decoded", "run_scenario"]
+
+
+def connect(cluster: Cluster, secrets: Secrets | None = None) -> Backend:
+    """Return a new backend for the cluster, without connecting yet. `secrets` are given for a new cluster.
+
+    Raises KeyError for a name that is not in the table.
+    """
+    try:
+        return BACKENDS[cluster.backend](cluster, secrets or credentials.secrets_of(cluster))
+    except Refused as refused:
+        return Unusable(refused.message)
+
+
+def _pacemaker(cluster: Cluster, secrets: Secrets) -> Backend:
+    from clustermgr.server.backend_table.real import create_pacemaker
+
+    return create_pacemaker(cluster, secrets)
+
+
+def _windows(cluster: Cluster, secrets: Secrets) -> Backend:
+    from clustermgr.server.backend_table.real import create_windows
+
+    return create_windows(cluster, secrets)
+
+
+def create_simulator(
+    cluster: Cluster, clock: Callable[[], float] = time.monotonic, checkpoint_s: float = CHECKPOINT_S
+) -> Simulator:
+    """Return a simulated cluster that uses the given clock, in seconds.
+
+    Its options name a sample and its start time: {"sample": "amsterdam", "began": …}. The sample "sized" also needs a
+    size: {"profile": "2022", "nodes": 4, "machines": 20}. "AutoBalancerMode" is optional. Raises ValueError,
+    and KeyError for an unknown time zone. A copy has no further options: its set-up is stored with it.
+    """
+    if cluster.is_copy:
+        stored, zone = CopyStorage(cluster, SimulatorStorage(SimulatorStore(cluster.pk))), ZoneInfo(cluster.time_zone)
+        return Simulator(stored.build, VIRTUAL_MACHINES, stored, clock, zone, checkpoint_s, GuestAddresses())
+    start, name = simulated_clusters.start_time(cluster.options), simulated_clusters.sample(cluster.options, SAMPLES)
+    if name == simulated_clusters.SIZED:
+        build = partial(samples.sized, start, *astuple(simulated_clusters.size(cluster.options, cluster.slug)))
+    else:
+        build = partial(SAMPLES[name], start)
+    zone, mode = ZoneInfo(cluster.time_zone), simulated_clusters.balancer_mode(cluster.options)
+    build = build if mode is None else partial(samples.with_balancer_mode, build, mode)
+    storage = SimulatorStorage(SimulatorStore(cluster.pk))
+    return Simulator(build, VIRTUAL_MACHINES, storage, clock, zone, checkpoint_s, GuestAddresses())
+
+
+class SimulatorStorage:
+    """Stores simulated clusters in the console's database, in the form that the simulator expects."""
+
+    def __init__(self, store: SimulatorStore) -> None:
+        self._store = store
+        self.save = store.save
+        self.record_arrivals = store.record_arrivals
+
+    async def load(self) -> Saved:
+        """Return the stored checkpoint and the later commands. Raises checkpoint.Unreadable."""
+        try:
+            stored = await self._store.load()
+        except codec.Unreadable as error:
+            raise checkpoint.Unreadable(say("checkpoint-damaged", reason=error)) from error
+        inputs = [Input(request.at, request.key, request.command) for request in stored.requests]
+        return Saved(stored.checkpoint, stored.at, inputs)
+
+
+SAMPLES: dict[str, Callable[[datetime], Engine]] = {
+    "amsterdam": samples.amsterdam,
+    "utrecht": samples.utrecht,
+    "large": samples.large,
+}
+
+BACKENDS: dict[str, Callable[[Cluster, Secrets], Backend]] = {
+    "simulator": lambda cluster, secrets: create_simulator(cluster),
+    "pacemaker": _pacemaker,
+    "windows": _windows,
+}
+
+
+def run_scenario(text: str) -> Result:
+    """Run a scenario in the simulator, with virtual machines. Raises ScenarioError for a text that is no scenario."""
+    return run(parse(text), VIRTUAL_MACHINES, VOCABULARY)

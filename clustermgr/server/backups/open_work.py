@@ -1,0 +1,83 @@
+"""Stops the work that was open in a backup: it may have been carried out or called off since.
+
+Each function returns the lines that `restore` prints.
+"""
+
+from collections.abc import Iterator
+from functools import partial
+from typing import TypeVar
+
+from clustermgr.alerts.models import AlertMessage, Silence
+from clustermgr.maintenance.domain.patching.run import hold
+from clustermgr.maintenance.domain.validation.run import abandon
+from clustermgr.maintenance.models import PatchingRun, StoredRun, ValidationRun
+from clustermgr.maintenance.services import patching, validation
+from clustermgr.server.backups.previous import SILENCE, Restore
+from clusters.domain import codec
+from clusters.domain.messages import say
+from clusters.domain.operations import OPEN, Status
+from clusters.domain.requests.approvals import Outcome
+from clusters.domain.values.legible import legible
+from clusters.ledger import ledger
+from clusters.ledger.endings import end_operations
+from clusters.models import Approval, Operation
+from clusters.operations import approvals
+
+Row = TypeVar("Row", bound=StoredRun)
+
+
+def end_operations_as_unknown(restore: Restore) -> Iterator[str]:
+    """End queued operations in this way, too: they may have been sent after the backup."""
+    message = codec.encode(say("open-in-backup"))
+    for row in Operation.objects.filter(status__in=list(OPEN)).select_related("cluster").order_by("pk"):
+        number, rows = ledger.next_seq(row.cluster_id), Operation.objects.filter(pk=row.pk)
+        end_operations(rows, status=Status.UNKNOWN, message=message, ended_at=restore.now, seq=number)
+        yield f"{row.cluster.slug}: the operation {legible(str(row))} does not continue. Its result is unknown."
+
+
+def hold_patching_runs(restore: Restore) -> Iterator[str]:
+    for row in _not_known_as_ended(PatchingRun, restore):
+        if not patching.RUNS.change(row, partial(hold, why=say("patching-restored"))).has_ended:
+            yield f"{row.cluster.slug}: patching run {row.pk} is paused. Check the nodes, then resume or stop it."
+
+
+def cancel_validation_runs(restore: Restore) -> Iterator[str]:
+    for row in _not_known_as_ended(ValidationRun, restore):
+        validation.RUNS.change(row, partial(abandon, reason=say("validation-restored")))
+        yield f"{row.cluster.slug}: validation run {row.pk} is cancelled."
+
+
+def _not_known_as_ended(model: type[Row], restore: Restore) -> Iterator[Row]:
+    """Give the open runs their reports from the previous database, and yield those that have none."""
+    rows = model._default_manager
+    for row in rows.filter(ended_at=None).select_related("cluster"):
+        if report := restore.previous.ended_runs.get((model, row.pk, row.requested_at)):
+            rows.filter(pk=row.pk).update(**report, seq=ledger.next_seq(row.cluster_id))
+        else:
+            yield row
+
+
+def end_requests(restore: Restore) -> Iterator[str]:
+    """Give waiting requests for approval their later decisions. The others expire."""
+    for key in list(Approval.objects.filter(outcome=Outcome.WAITING).values_list("key", flat=True)):
+        if decision := restore.previous.decisions.get(key):
+            Approval.objects.filter(key=key).update(**decision)
+    if count := approvals.waiting(restore.now).update(outcome=Outcome.EXPIRED, decided_at=restore.now):
+        yield f"Requests for approval that have expired with the restore: {count}. Request these actions again."
+
+
+def give_up_alerts(restore: Restore) -> Iterator[str]:
+    """Programs may act on a message, so none is sent a second time by itself."""
+    error = codec.encode(say("alert-open-in-backup"))
+    unsent = AlertMessage.objects.filter(due_at__isnull=False)
+    if count := unsent.update(due_at=None, held=False, error=error, failing_since=restore.now, sender_until=None):
+        yield f"Alerts that may have been sent after the backup: {count}. You can send them again on the page Alerts."
+
+
+def delete_unconfirmed_silences(restore: Restore) -> Iterator[str]:
+    """A silence that was ended early would hide failures again."""
+    remaining = Silence.objects.filter(ends_at__gt=restore.now).values_list(*SILENCE)
+    unconfirmed = [row[0] for row in remaining if row not in restore.previous.silences]
+    if unconfirmed and restore.ends_unconfirmed:
+        Silence.objects.filter(pk__in=unconfirmed).delete()
+        yield f"Silences that may have been ended after the backup, and are deleted: {len(unconfirmed)}."

@@ -1,0 +1,1 @@
+"""Reads the environment, the folders and the keys from which `clustermgr.settings` is made."""

@@ -1,0 +1,69 @@
+"""Django's settings for the database that `DATABASE_URL` names.
+
+SQLite serves one process, PostgreSQL many. Connections are not kept between requests: under ASGI each request may run
+in another thread, and kept connections would leak. PostgreSQL uses a pool instead. The threads of the controllers keep
+theirs (`clusters/ledger/database/threads.py`).
+"""
+
+import os
+from pathlib import Path
+from socket import gethostname
+from typing import Any
+
+import dj_database_url
+
+# SQLite allows one writer at a time, and the largest commits (8,000 objects at once) take seconds.
+SQLITE_LOCK_WAIT_SECONDS = 20
+# Each request uses its own connection. A server accepts a hundred by default, from all processes together.
+POSTGRESQL_POOL_SIZE = 20
+POSTGRESQL_WAIT_SECONDS = 2  # for a connection; then the page reports that the database does not respond
+POSTGRESQL_NAME_LENGTH = 63
+
+
+def sqlite(file: Path) -> dict[str, Any]:
+    """Return the settings for an SQLite file. Built without a URL, in which # and ? would end the path."""
+    return {
+        "ENGINE": "django.db.backends.sqlite3",
+        "NAME": str(file),
+        "CONN_MAX_AGE": 0,
+        "OPTIONS": _OPTIONS["sqlite3"],
+    }
+
+
+def configuration(url: str, connections: int = POSTGRESQL_POOL_SIZE) -> dict[str, Any]:
+    """Return the settings for the database at `url`. Raises ValueError for an unsupported database."""
+    database: dict[str, Any] = dict(dj_database_url.parse(url, conn_max_age=0))
+    engine = str(database["ENGINE"]).rpartition(".")[2]
+    if engine not in _OPTIONS:
+        raise ValueError(f"DATABASE_URL: use sqlite:///path or postgres://…, not {engine}")
+    options = database.get("OPTIONS", {})
+    database["OPTIONS"] = {**options, **_OPTIONS[engine]}
+    if engine == "postgresql":
+        database["OPTIONS"]["pool"] = {**_OPTIONS[engine]["pool"], "max_size": connections}
+        database["OPTIONS"]["application_name"] = _application_name(options.get("application_name", "cluster console"))
+    return database
+
+
+def _application_name(name: str) -> str:
+    """Return a name that identifies this process in PostgreSQL, for `restore` and for administrators."""
+    return f"{name} {os.getpid()} {gethostname()}"[:POSTGRESQL_NAME_LENGTH]
+
+
+_OPTIONS: dict[str, dict[str, Any]] = {
+    # IMMEDIATE: transactions lock at their start, because SQLite does not wait for a lock in the middle of one.
+    # WAL: readers never wait for a writer.
+    # FULL: commits survive a power failure. Otherwise a command could be sent twice, or a number be used twice.
+    "sqlite3": {
+        "transaction_mode": "IMMEDIATE",
+        "timeout": SQLITE_LOCK_WAIT_SECONDS,
+        "init_command": "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL;",
+    },
+    "postgresql": {
+        "pool": {
+            "min_size": 1,
+            "max_size": POSTGRESQL_POOL_SIZE,
+            "timeout": POSTGRESQL_WAIT_SECONDS,
+            "reconnect_timeout": POSTGRESQL_WAIT_SECONDS,
+        },
+    },
+}

@@ -1,0 +1,82 @@
+"""Prepares a new installation: creates an administrator and the demo clusters.
+
+Does nothing if users already exist, so `make run` calls it every time. The password is random, and is stored in a file
+that only the owner of the installation can read.
+"""
+
+import os
+import secrets
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.contrib.auth import get_user_model
+from django.contrib.auth.models import User
+from django.core.management import call_command
+from django.core.management.base import BaseCommand
+from django.utils.crypto import salted_hmac
+
+from clustermgr.server.configuration.environment import number, text
+from clustermgr.server.configuration.web_address import web_address
+from clustermgr.server.start import notes
+from clusters.domain.text.text_files import NotText, text_of
+from clusters.models import Cluster
+
+NAME = "admin"
+_PASSWORD_BYTES = 12
+_NOTE = "password-check"
+
+
+class Command(BaseCommand):
+    help = "If there are no users yet, create an administrator and the demo clusters. Show how to sign in."
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        parser.add_argument("--host", default=text("HOST", "127.0.0.1"))
+        parser.add_argument("--port", type=int, default=number("PORT", 8000, 0))
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        """Create what is missing, then print the address and how to sign in."""
+        password_file = Path(settings.VAR_DIR) / "administrator-password"
+        if not get_user_model().objects.exists():
+            # Store the password first: if this fails, no administrator with an unknown password exists.
+            write_password(password_file, secrets.token_urlsafe(_PASSWORD_BYTES))
+            User.objects.create_superuser(NAME, password=_password_in(password_file))
+            if not Cluster.objects.exists():
+                call_command("loaddemo")
+        self.stdout.write(f"\nOpen      {web_address(options['host'], options['port'])}")
+        self.stdout.write(f"Sign in   {login(password_file)}\n")
+
+
+def write_password(path: Path, password: str) -> None:
+    """Write the password to a file that only its owner can read."""
+    # Always a new file, because an existing one may belong to another user or be open in another program.
+    path.unlink(missing_ok=True)
+    with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w", encoding="ascii") as file:
+        file.write(password + "\n")
+
+
+def login(password_file: Path) -> str:
+    """Return how to sign in: with the generated password as long as it is in use."""
+    user = User.objects.filter(username=NAME).first()
+    password = _password_in(password_file) if user and password_file.exists() else ""
+    if user and password and _has_password(user, password):
+        return f"{NAME}, password {password} (kept in {password_file})"
+    return "with your user name and password"
+
+
+def _password_in(path: Path) -> str:
+    try:
+        return text_of(path.read_bytes()).strip()
+    except NotText:
+        return ""
+
+
+def _has_password(user: User, password: str) -> bool:
+    """Whether this is the user's password. The check takes long on purpose, so its result is kept."""
+    compared = salted_hmac(_NOTE, f"{user.password} {password}", algorithm="sha256").hexdigest()
+    noted, _, result = notes.read(_NOTE).partition(" ")
+    if noted != compared or result not in ("same", "different"):
+        result = "same" if user.check_password(password) else "different"
+        notes.write(_NOTE, f"{compared} {result}")
+    return result == "same"

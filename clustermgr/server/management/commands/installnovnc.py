@@ -1,0 +1,26 @@
+"""Installs noVNC, which shows the screens of virtual machines in the browser."""
+
+from typing import Any
+
+from django.core.management import call_command
+from django.core.management.base import BaseCommand
+
+from clustermgr.server import novnc
+from clustermgr.server.configuration import folders
+
+
+class Command(BaseCommand):
+    help = "Download noVNC, which shows the screens of virtual machines in the browser. It needs no Node."
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        """Install it. A failure is no error, because the console works without it, too."""
+        try:
+            novnc.install(folders.files() / "static")
+        except novnc.NotInstalled as error:
+            self.stderr.write(
+                f"noVNC was not installed, so the screens of virtual machines cannot be shown: {error}\n"
+                "Everything else works. To try again, run the command installnovnc."
+            )
+            return
+        call_command("collectstatic", interactive=False, verbosity=0)
+        self.stdout.write(f"noVNC {novnc.VERSION} is installed. If the console is running, restart it.")

@@ -1,0 +1,85 @@
+"""The page of a status wall: its view and its regions.
+
+The view depends only on the wall, not on who looks at it. So all screens of a wall share every update.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from clustermgr.walls.models import Wall
+from clustermgr.walls.presenters.board import Board, present_board
+from clustermgr.walls.presenters.footer import present_capacity, present_moves
+from clustermgr.walls.presenters.heading import present_heading
+from clustermgr.walls.presenters.planned import present_planned
+from clustermgr.walls.presenters.problems import present_problems
+from clustermgr.walls.presenters.settings import WallSettings, decode, settings_of
+from clustermgr.walls.presenters.strips import present_strips
+from clustermgr.walls.services.access import audience_of, cluster_ids, find_wall
+from clusters.access.permissions import Audience
+from clusters.live import regions
+from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View
+from clusters.models import Cluster
+
+
+def view_of_wall(wall: Wall) -> View:
+    """Return the view of a wall. Call this only for those who may see it."""
+    audience, settings = audience_of(wall), settings_of(wall)
+    # Walls share the regions whose settings are equal. Therefore each region has only those on which it depends.
+    naming = WallSettings(name="", time_zone="", scale=1.0, masked=settings.masked)
+    drawing = replace(naming, scale=settings.scale)
+    shown = {
+        "wall-counts": (settings, True),
+        "wall-strips": (drawing, True),
+        "wall-problems": (naming, settings.shows_problems),
+        "wall-board": (drawing, settings.shows_roles),
+        "wall-capacity": (naming, settings.shows_capacity),
+        "wall-moves": (naming, settings.shows_moves),
+        "wall-planned": (naming, settings.shows_moves),
+    }
+    parts = tuple(PageRegion(name, ALL_CLUSTERS, own.encode()) for name, (own, is_shown) in shown.items() if is_shown)
+    return View(cluster_ids(wall, audience), parts, None, wall.language, audience)
+
+
+def find_view(slug: str, audience: Audience) -> View | None:
+    """Return the view of a wall for users who may read all its clusters; None for all others."""
+    wall = find_wall(slug, audience)
+    return view_of_wall(wall) if wall else None
+
+
+def context_of_wall(view: View, clusters: list[Cluster]) -> dict[str, Any]:
+    """Return the context of the templates of all regions."""
+    context: dict[str, Any] = {}
+    for region in view.regions:
+        context |= regions.REGIONS[region.region].context(clusters, region, view.audience) or {}
+    return context
+
+
+def _presented(name: str, present: Callable[[Sequence[Cluster], WallSettings], object]) -> Context:
+    """Return the context of a region whose template finds the result of `present` under this name."""
+
+    def context(clusters: list[Cluster], region: PageRegion, audience: Audience) -> Mapping[str, Any]:
+        listed = sorted(clusters, key=lambda cluster: (cluster.name, cluster.pk))
+        return {name: present(listed, decode(region.subject))}
+
+    return context
+
+
+def _split_board(context: Mapping[str, Any]) -> Split:
+    """Split the tiles by node. While the nodes keep their places, only changed ones are sent."""
+    board: Board = context["board"]
+    shape = (board.width, board.height, board.size, board.names, tuple(node.dom_id for node in board.nodes))
+    pieces = tuple(("wall/_node.svg", "node", node) for node in board.nodes)
+    summary = ("wall/_boardsummary.html", "summary", board.summary)
+    return Split(("wall/_board.html", "board", board), shape, (summary, *pieces))
+
+
+regions.register(
+    Region("wall-counts", "wall/_counts.html", EVERY_KIND, _presented("heading", present_heading)),
+    Region("wall-strips", "wall/_strips.html", EVERY_KIND, _presented("strips", present_strips)),
+    Region("wall-problems", "wall/_problems.html", EVERY_KIND, _presented("problems", present_problems)),
+    Region("wall-board", "wall/_board.html", EVERY_KIND, _presented("board", present_board), split=_split_board),
+    Region("wall-capacity", "wall/_capacity.html", EVERY_KIND, _presented("meters", present_capacity)),
+    Region("wall-moves", "wall/_moves.html", EVERY_KIND, _presented("moves", present_moves)),
+    Region("wall-planned", "wall/_planned.html", EVERY_KIND, _presented("planned", present_planned)),
+)

@@ -1,0 +1,1 @@
+"""Connects screens, and decides who may see a wall."""

@@ -1,1 +1,0 @@
-"""How a cluster is added and reached: the wizard, keys and credentials."""

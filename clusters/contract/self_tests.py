@@ -1,0 +1,46 @@
+"""The self-test of a cluster: it tries everything that the console reads, and changes nothing."""
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from typing import Protocol
+
+from clusters.contract.access_checks import Finding, Options, Secrets, Verdict
+
+LISTEN_S = 60
+"""The shortest time for which a self-test waits for notifications, unless the user chooses another."""
+
+Progress = Callable[[int], object]
+"""Receives the percentage that is done."""
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    """The results for one node, or with `node` "" for the whole cluster."""
+
+    node: str
+    findings: tuple[Finding, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """The results, and the replies of the cluster without its names, as the text of a JSON file."""
+
+    sections: tuple[Section, ...]
+    recording: str
+
+    @property
+    def has_failed(self) -> bool:
+        return any(finding.verdict is Verdict.FAILED for section in self.sections for finding in section.findings)
+
+
+class SelfTest(Protocol):
+    async def __call__(
+        self,
+        options: Options,
+        secrets: Secrets,
+        mark_refused: Callable[[str, str], Awaitable[object]],
+        progress: Progress,
+        listen_s: float,
+    ) -> Report:
+        """Run the test, which can take minutes. Raises Refused for invalid options; other failures are results."""
+        ...

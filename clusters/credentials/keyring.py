@@ -1,0 +1,180 @@
+"""Encrypts secrets with keys outside the database: in a file that only its owner can read, or in the environment.
+
+The first key encrypts, and every key decrypts, so that a new one can be added at any time. An encrypted text belongs to
+its context: it cannot be decrypted in another row. No secret appears in messages, logs or representations.
+"""
+
+import base64
+import binascii
+import fcntl
+import hashlib
+import json
+import os
+import secrets
+from collections.abc import Callable, Container, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from cryptography.exceptions import InvalidTag
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+from django.conf import settings
+from django.views.decorators.debug import sensitive_variables
+
+from clusters.domain.messages import Message, say
+from clusters.domain.text.text_files import NotText, text_of
+
+KEY_BYTES = 32  # for AES-256-GCM
+NONCE_BYTES = 12  # the standard size for GCM; random, because far too few texts are encrypted for two equal ones
+ID_LENGTH = 12
+
+
+class Unreadable(Exception):
+    """A secret cannot be decrypted or encrypted. The message says why and what to do."""
+
+    def __init__(self, message: Message) -> None:
+        super().__init__(message.code)
+        self.message = message
+
+
+class KeysInEnvironment(Exception):
+    """The keys are set in the environment, so the console cannot change them."""
+
+
+@dataclass(frozen=True, slots=True)
+class Key:
+    """One encryption key."""
+
+    raw: bytes = field(repr=False)  # error pages and logs show representations
+
+    @property
+    def id(self) -> str:
+        """Identify the key without revealing it."""
+        # The prefix makes this digest different from every other digest of the key.
+        return hashlib.sha256(b"console key id" + self.raw).hexdigest()[:ID_LENGTH]
+
+    @property
+    def text(self) -> str:
+        """Return the key as written in the file or the environment."""
+        return base64.urlsafe_b64encode(self.raw).decode()
+
+
+@dataclass(frozen=True, slots=True)
+class Encrypted:
+    """An encrypted text and the id of its key."""
+
+    key_id: str
+    ciphertext: bytes
+
+
+@sensitive_variables()
+def encrypt(text: str, *context: str) -> Encrypted:
+    """Encrypt a text for this context. Creates the first key if there is none. Raises Unreadable."""
+    key = (read_keys() or [_create_first_key()])[0]
+    nonce = secrets.token_bytes(NONCE_BYTES)
+    return Encrypted(key.id, nonce + AESGCM(key.raw).encrypt(nonce, text.encode(), _context_bytes(context)))
+
+
+def decrypt(encrypted: Encrypted, *context: str) -> str:
+    """Decrypt a text. Raises Unreadable if its key is missing, or the text is damaged or from another context."""
+    keys = {key.id: key for key in read_keys()}
+    if encrypted.key_id not in keys:
+        raise Unreadable(say("credential-key-lost", key=encrypted.key_id))
+    nonce, body = encrypted.ciphertext[:NONCE_BYTES], encrypted.ciphertext[NONCE_BYTES:]
+    try:
+        return AESGCM(keys[encrypted.key_id].raw).decrypt(nonce, body, _context_bytes(context)).decode()
+    except (InvalidTag, ValueError) as error:
+        raise Unreadable(say("credential-damaged")) from error
+
+
+def read_keys() -> list[Key]:
+    """Return the keys, newest first. Never cached, because another process may add a key. Raises Unreadable."""
+    if settings.CREDENTIAL_KEYS:
+        if keys := _parse_keys(settings.CREDENTIAL_KEYS, "CLUSTERMGR_CREDENTIAL_KEYS"):
+            return keys
+        raise Unreadable(say("credential-keys-unreadable", place="CLUSTERMGR_CREDENTIAL_KEYS"))
+    try:
+        return _parse_keys(text_of(_file().read_bytes()), str(_file()))
+    except FileNotFoundError:
+        return []
+    except (OSError, NotText) as error:
+        raise Unreadable(say("credential-keys-unreadable", place=_file())) from error
+
+
+def add_key() -> Key:
+    """Add a new key, which encrypts from now on. Raises KeysInEnvironment, Unreadable."""
+    key = Key(secrets.token_bytes(KEY_BYTES))
+    _rewrite(lambda ring: [key, *ring])
+    return key
+
+
+def delete_unused_keys(needed: Container[str]) -> int:
+    """Delete the unused keys except the first, and return their number. Raises KeysInEnvironment, Unreadable."""
+    before = len(read_keys())
+    _rewrite(lambda ring: [key for place, key in enumerate(ring) if place == 0 or key.id in needed])
+    return before - len(read_keys())
+
+
+def _create_first_key() -> Key:
+    """Return the first key. If two processes start together, the second uses the key of the first."""
+    return _rewrite(lambda ring: ring or [Key(secrets.token_bytes(KEY_BYTES))])[0]
+
+
+def _context_bytes(context: tuple[str, ...]) -> bytes:
+    # As JSON: with a separator, ("a", "b/c") and ("a/b", "c") would be the same context.
+    return json.dumps(context).encode()
+
+
+def _parse_keys(text: str, place: str) -> list[Key]:
+    try:
+        read = [Key(base64.b64decode(word, b"-_", validate=True)) for word in text.replace(",", " ").split()]
+    except (binascii.Error, ValueError) as error:
+        raise Unreadable(say("credential-keys-unreadable", place=place)) from error
+    if any(len(key.raw) != KEY_BYTES for key in read):
+        raise Unreadable(say("credential-keys-unreadable", place=place))
+    return read
+
+
+def _rewrite(change: Callable[[list[Key]], list[Key]]) -> list[Key]:
+    """Replace the keys in the file, completely or not at all. Raises KeysInEnvironment, Unreadable."""
+    if settings.CREDENTIAL_KEYS:
+        raise KeysInEnvironment
+    try:
+        with _locked():
+            # Read under the lock, so that two processes that add a key at the same time keep both.
+            changed = change(read_keys())
+            draft = _file().with_name(f"{_file().name}.new")
+            draft.unlink(missing_ok=True)
+            with os.fdopen(os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w", encoding="ascii") as file:
+                file.write("".join(f"{key.text}\n" for key in changed))
+                file.flush()
+                os.fsync(file.fileno())
+            draft.replace(_file())
+            _sync_folder()
+            return changed
+    except OSError as error:
+        raise Unreadable(say("credential-keys-unreadable", place=_file())) from error
+
+
+def _sync_folder() -> None:
+    """Write the folder to disk: after a power failure, the database may need the new keys."""
+    folder = os.open(_file().parent, os.O_RDONLY)
+    try:
+        os.fsync(folder)
+    finally:
+        os.close(folder)
+
+
+@contextmanager
+def _locked() -> Iterator[None]:
+    # A separate file, because the file of the keys is replaced, and a lock on a replaced file has no effect.
+    lock = os.open(_file().with_name(f"{_file().name}.lock"), os.O_WRONLY | os.O_CREAT, 0o600)
+    try:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
+    finally:
+        os.close(lock)
+
+
+def _file() -> Path:
+    return Path(settings.CREDENTIAL_KEYS_FILE)

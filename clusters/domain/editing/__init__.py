@@ -1,0 +1,1 @@
+"""Checks changes of a cluster's configuration, and returns what they lead to."""

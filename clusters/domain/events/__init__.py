@@ -1,0 +1,1 @@
+"""Cluster events: their IDs, logs and sources, and their causes."""

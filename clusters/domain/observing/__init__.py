@@ -1,0 +1,1 @@
+"""Compares one observation of a cluster with the next."""

@@ -1,0 +1,170 @@
+"""Which running machines a command would stop on a real or simulated Windows cluster, and which of them its dialog
+announces.
+
+The dialogs that shut down the cluster, force quorum and remove a shared volume announce every machine that they can
+stop. No other announces a machine that is no role.
+"""
+
+from collections.abc import Callable, Collection, Iterable
+from dataclasses import dataclass
+from datetime import datetime
+
+from clusters.domain import commands
+from clusters.domain.commands import Command
+from clusters.domain.editing import disk_changes
+from clusters.domain.editing.share_changes import disks_of
+from clusters.domain.items import Disk, Role
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.leaving_nodes import drains_on_shutdown, is_serving, stops_cluster
+from clusters.domain.requests import harm_gate
+from clusters.domain.requests.out_of_service import against_restart, stranded_roles
+from clusters.domain.state import State
+from clusters.domain.states import DiskUse, RoleState
+
+LEAVING = (commands.StopNode, commands.EvictNode, commands.ShutDownNode)
+SWITCHING_OFF = (commands.ShutDownNode, commands.PatchNode)
+WHOLE_CLUSTER = "(cluster)"
+"""Is among the announced roles if the dialog says that the cluster stops with the node."""
+
+
+@dataclass(frozen=True, slots=True)
+class Machine:
+    """A virtual machine. `role` is "" if it is none; `volumes` are the disks of the cluster that have its files."""
+
+    uuid: str
+    name: str
+    node: str
+    role: str
+    volumes: frozenset[str]
+    is_stopped: bool
+
+
+MACHINES: list[Callable[[State, Collection[str] | None], Iterable[Machine]]] = []
+"""Functions that return the machines of a state, on some nodes or all. Other apps add theirs."""
+
+
+@dataclass(frozen=True, slots=True)
+class Loss:
+    """What a command takes away on these nodes: the disks, or else the Cluster service. `host` also loses its power."""
+
+    nodes: tuple[str, ...] = ()
+    disks: frozenset[str] = frozenset()
+    host: str = ""
+
+    def stops(self, machine: Machine) -> bool:
+        """Without its Cluster service, a node also loses the disks of the cluster."""
+        if machine.is_stopped:
+            return False
+        if self.disks:
+            return not self.disks.isdisjoint(machine.volumes)
+        return bool(machine.role or machine.volumes) or machine.node == self.host
+
+
+def machines_of(state: State, nodes: Collection[str] | None = None) -> list[Machine]:
+    return [machine for find in MACHINES for machine in find(state, nodes)]
+
+
+def loss_by(state: State, command: Command) -> Loss:
+    """Return what the command takes away. It has no nodes if no machine can stop as a side effect."""
+    serving = tuple(node.id for node in state.nodes() if is_serving(state, node.id))
+    if isinstance(command, commands.EvictNode) and not (command.node in serving or _active(state, command.node)):
+        return Loss()  # the cluster runs nothing there, and a dead node could never answer
+    if isinstance(command, (*LEAVING, commands.PatchNode)):
+        nodes = serving if stops_cluster(state, command.node) else (command.node,)
+        return Loss(nodes, host=command.node if isinstance(command, SWITCHING_OFF) else "")
+    disks = [disk for disk in _disks_taken_away(state, command) if disk.state in disk_changes.WORKING]
+    nodes = tuple(node for node in serving if any(d.use is DiskUse.SHARED_VOLUME or d.owner == node for d in disks))
+    return Loss(nodes, frozenset(disk.id for disk in disks))
+
+
+def announced_roles(state: State, command: Command) -> frozenset[str]:
+    """Return the roles of which the dialog says that they stop, or are unavailable for a moment."""
+    if isinstance(command, LEAVING) and not stops_cluster(state, command.node):
+        return _failing_over(state, command)
+    if isinstance(command, commands.TakeDiskOffline):
+        return frozenset(role.id for role in disk_changes.stopping_roles(state, command.disk))
+    roles = frozenset(role.id for role in state.all(Role))
+    if isinstance(command, LEAVING):
+        return roles | {WHOLE_CLUSTER}
+    return roles if isinstance(command, commands.SetDisk) else frozenset()
+
+
+def still_announced(state: State, command: Command, announced: Collection[str]) -> frozenset[str]:
+    """Return the roles to which no more would happen than was announced. One that was to fail over must not stop."""
+    now = announced_roles(state, command)
+    return frozenset() if WHOLE_CLUSTER in now and WHOLE_CLUSTER not in announced else now.intersection(announced)
+
+
+def takes_turns(state: State, command: Command) -> bool:
+    """Return whether the command waits while another node is leaving: the gate can only judge one at a time."""
+    return isinstance(command, LEAVING) and is_serving(state, command.node)
+
+
+def against_leaving(state: State, command: Command, updating: Collection[str]) -> Message:
+    """Return why a node must stay while the `updating` ones can restart at any moment, or NOTHING."""
+    node = command.subject.id
+    if not updating or not takes_turns(state, command) or stops_cluster(state, node):
+        return NOTHING
+    return say("other-node-installs-updates") if against_restart(state, node, updating) else NOTHING
+
+
+def after_waiting(announced: Iterable[str], earlier: Iterable[Iterable[str]]) -> frozenset[str]:
+    """Return the announced roles with those of the nodes that left before: they may have failed over to this one."""
+    return frozenset(announced) | {role for roles in earlier for role in roles if role != WHOLE_CLUSTER}
+
+
+def movable_roles(state: State, command: Command) -> frozenset[str]:
+    """Return the roles that a drain is going to move before the command stops anything."""
+    drains = isinstance(command, commands.ShutDownNode) and drains_on_shutdown(state, command.node)
+    return _active(state, command.subject.id) if drains else frozenset()
+
+
+def proof_of(
+    node: str, machines: Iterable[Machine] | None, asked_at: datetime, loss: Loss, announced: Collection[str]
+) -> harm_gate.Proof:
+    """Return the proof for the answer of a hypervisor. Roles are compared by id, because names are not unique."""
+    if machines is None:
+        return harm_gate.Proof(node, None, asked_at)
+    harmed = (machine.name for machine in machines if loss.stops(machine) and machine.role not in announced)
+    return harm_gate.Proof(node, frozenset(harmed), asked_at)
+
+
+def refusal(loss: Loss, proofs: Iterable[harm_gate.Proof], now: datetime) -> Message:
+    """Return why the gate is closed, or NOTHING."""
+    by_node = {proof.node: proof for proof in proofs}
+    for node in loss.nodes:
+        if reason := harm_gate.against_stopping(node, by_node.get(node, harm_gate.Proof(node, None, now)), now):
+            machines = dict(reason.params).get("machines")
+            return say("machines-still-use-disk", node=node, machines=machines) if loss.disks and machines else reason
+    return NOTHING
+
+
+def _failing_over(state: State, command: commands.OfNode) -> frozenset[str]:
+    """A role that no other node can take would not fail over, but stay offline."""
+    node = command.node
+    if not is_serving(state, node):
+        return _active(state, node)
+    is_paused = any(found.paused for found in state.nodes() if found.id == node)
+    # A patching run restarts paused nodes, and announces nothing.
+    if isinstance(command, commands.ShutDownNode) and (is_paused or drains_on_shutdown(state, node)):
+        return frozenset()
+    return _active(state, node).difference(role.id for role in stranded_roles(state, node))
+
+
+def _active(state: State, node: str) -> frozenset[str]:
+    return frozenset(role.id for role in state.roles_on(node) if role.state is not RoleState.OFFLINE)
+
+
+def _disks_taken_away(state: State, command: Command) -> Iterable[Disk]:
+    if isinstance(command, commands.RemoveRole):
+        return disks_of(state, command.role)
+    if (disk := state.find(Disk, command.subject.id)) is None:
+        return ()
+    match command:
+        case commands.TakeDiskOffline() | commands.RemoveDisk() | commands.AssignDisk() | commands.RemoveResource():
+            return (disk,)
+        case commands.SetDisk() if disk.use is DiskUse.SHARED_VOLUME and ("maintenance", "on") in command.values:
+            return (disk,)
+        case commands.MoveDisk() if disk.use is DiskUse.AVAILABLE:  # they move together
+            return (other for other in state.all(Disk) if other.use is DiskUse.AVAILABLE)
+    return ()

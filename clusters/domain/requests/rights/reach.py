@@ -1,0 +1,109 @@
+"""What a command needs besides its own action on its subject, because it affects other objects, too."""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+
+from clusters.domain import commands
+from clusters.domain.actions.permits import name_of, role_of
+from clusters.domain.affinity import TOGETHER, AffinityRule
+from clusters.domain.commands import CLUSTER, Command
+from clusters.domain.items import GroupSet, Role
+from clusters.domain.keys import Key
+from clusters.domain.messages import Message, say
+from clusters.domain.placement.start_order import roles_before
+from clusters.domain.quorum import votes_without
+from clusters.domain.requests.claims import claims, drained_node
+from clusters.domain.state import State
+from clusters.domain.states import INTERNAL_ROLES, Priority, RoleState
+
+
+@dataclass(frozen=True, slots=True)
+class Need:
+    """The object must be within a limit of the command's action, or of `action`. Otherwise `why` is the refusal."""
+
+    key: Key
+    why: Message
+    action: str = ""
+
+
+Finder = Callable[[Command, State], Iterable[Need]]
+
+MOVES: list[type] = [commands.MoveRole]
+"""Commands that move a role to another node. `vms` adds its own."""
+
+TAG_CHANGES: list[Callable[[Command, State], Iterable[str]]] = []
+"""Functions that return the tags that a command adds or removes. `vms` adds one."""
+
+
+def affected(state: State, roles: Iterable[str]) -> Iterator[Need]:
+    """Yield that the command also affects these roles."""
+    for key in sorted({Key(Role.kind, role) for role in roles}):
+        if key in state:
+            yield Need(key, say("affects-role-outside-limits", name=name_of(state, key)))
+
+
+def _claimed(command: Command, state: State) -> Iterator[Need]:
+    for key in sorted(claims(command, state) - {command.subject}):
+        role = state.find(Role, key.id) if key.kind == Role.kind else None
+        # The cluster's own roles leave every node that is drained.
+        if not (role and role.type in INTERNAL_ROLES and drained_node(command)):
+            yield from affected(state, [key.id]) if role else [Need(key, say("outside-limits"))]
+
+
+def _started_first(command: Command, state: State) -> Iterator[Need]:
+    role = role_of(state, command.subject)
+    if role and isinstance(command, commands.StartRole | commands.BringOnline):
+        earlier = (state.find(Role, identity) for identity in roles_before(role.id, state.all(GroupSet)))
+        yield from affected(state, (other.id for other in earlier if other and other.state is not RoleState.ONLINE))
+
+
+def _kept_together(command: Command, state: State) -> Iterator[Need]:
+    """The other members of a rule follow a role that moves, or cannot start where they are."""
+    values = dict(getattr(command, "values", ()))
+    role = role_of(state, command.subject)
+    if role and (type(command) in MOVES or values.keys() & {"preferred_owners", "possible_owners"}):
+        rules = (rule for rule in state.all(AffinityRule) if rule.rule_type in TOGETHER and role.id in rule.members)
+        yield from affected(state, (member for rule in rules for member in rule.members))
+
+
+def _kept_apart(command: Command, state: State) -> Iterator[Need]:
+    """A name of anti-affinity that is added or removed changes where all roles with this name may run."""
+    role = state.find(Role, command.role) if isinstance(command, commands.SetRole) else None
+    for field, text in getattr(command, "values", ()):
+        if role and field in ("anti_affinity", "apart_always"):
+            changed = _names(text.split(",")) ^ _names(getattr(role, field))
+            sharing = (other for other in state.all(Role) if changed & _names(other.anti_affinity + other.apart_always))
+            yield from affected(state, (other.id for other in sharing))
+
+
+def _names(texts: Iterable[str]) -> set[str]:
+    return {text.strip().casefold() for text in texts} - {""}
+
+
+def _raised_priority(command: Command, state: State) -> Iterator[Need]:
+    """The cluster takes roles offline to make room for one with a higher priority."""
+    role = role_of(state, command.subject)
+    for field, text in getattr(command, "values", ()):
+        if role and field == "priority" and not (text.isdecimal() and int(text) <= max(role.priority, Priority.MEDIUM)):
+            yield Need(CLUSTER, say("priority-needs-cluster"))
+
+
+def _lost_quorum(command: Command, state: State) -> Iterator[Need]:
+    """A cluster without quorum stops the roles of all nodes."""
+    stops = isinstance(command, commands.StopNode | commands.ShutDownNode)
+    if stops and state.cluster.has_quorum is not False and not votes_without(state, {command.subject.id}).quorum:
+        yield Need(CLUSTER, say("quorum-needs-cluster"))
+
+
+FINDERS: list[Finder] = [_claimed, _started_first, _kept_together, _kept_apart, _raised_priority, _lost_quorum]
+"""`vms` adds its own."""
+
+
+def needs(command: Command, state: State) -> list[Need]:
+    """Return everything that the command needs besides its action on its subject."""
+    return [need for find in FINDERS for need in find(command, state)]
+
+
+def changed_tags(command: Command, state: State) -> frozenset[str]:
+    """Return the tags that the command adds or removes, in lower case."""
+    return frozenset(tag.casefold() for find in TAG_CHANGES for tag in find(command, state))

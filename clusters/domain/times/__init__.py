@@ -1,0 +1,1 @@
+"""Earlier moments, periods, and what has changed between two moments."""

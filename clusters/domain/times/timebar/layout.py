@@ -1,0 +1,136 @@
+"""Where the columns, marks and names of the time bar are.
+
+The server does not know how wide the bar is. Places are therefore shares of its width, and distances in pixels apply
+to a usual screen and to a phone.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from enum import StrEnum
+from math import log2
+
+from clusters.domain.times.timebar.counts import Tally, Weight
+from clusters.domain.times.timebar.windows import Window
+
+MIN_HEIGHT, MAX_HEIGHT = 4, 22
+MIN_MARK, MIN_DISTANCE = 6, 24
+LETTER, AROUND_NAME = 6.5, 30  # pixels; around a name are its shape and some space
+LAST_FIFTH = 0.8
+
+
+@dataclass(frozen=True, slots=True)
+class Screen:
+    """The width of the bar in pixels, and how many columns become one."""
+
+    pixels: int
+    joined: int
+
+
+WIDE, PHONE = Screen(1200, 1), Screen(360, 3)
+
+
+@dataclass(frozen=True, slots=True)
+class Column:
+    """The changes of one period."""
+
+    left: float
+    width: float
+    height: int
+    weight: Weight
+
+
+def height(count: int, highest: int) -> int:
+    """Return the height of a column. It is logarithmic, so that thousands of changes do not flatten a single one."""
+    return max(MIN_HEIGHT, round(MAX_HEIGHT * log2(1 + count) / log2(1 + highest)))
+
+
+def columns(counts: Iterable[Tally], window: Window, screen: Screen) -> list[Column]:
+    """Return the columns that have changes, from left to right."""
+    slots = window.slots
+    joined: dict[int, Tally] = {}
+    for tally in counts:
+        if tally.slot in slots:
+            place = (tally.slot - slots.start) // screen.joined
+            joined[place] = joined[place].plus(tally) if place in joined else tally
+    highest, width = max((tally.count for tally in joined.values()), default=1), screen.joined / len(slots)
+    return [
+        Column(place * width, width, height(tally.count, highest), tally.weight)
+        for place, tally in sorted(joined.items())
+    ]
+
+
+@dataclass(frozen=True, slots=True)
+class Episode:
+    """An incident or operation, or `count` of them. `last_began` is the beginning of the last one."""
+
+    began: datetime
+    ended: datetime
+    last_began: datetime
+    weight: Weight
+    name: str = ""
+    count: int = 1
+    seen: datetime | None = None
+
+    @property
+    def moment(self) -> datetime:
+        """When pages show it first. A node is declared down some seconds after its last heartbeat."""
+        return max(self.began, self.seen or self.began)
+
+
+def grouped(episodes: Iterable[Episode], window: Window, screen: Screen) -> list[Episode]:
+    """Return the episodes of the window from left to right. Those that begin close to each other become one."""
+    groups: list[Episode] = []
+    shown = (episode for episode in episodes if episode.began < window.end and episode.ended >= window.start)
+    for episode in sorted(shown, key=lambda episode: episode.began):
+        last = groups[-1] if groups else None
+        if last and (window.share(episode.began) - window.share(last.began)) * screen.pixels < MIN_DISTANCE:
+            groups[-1] = replace(
+                last,
+                ended=max(last.ended, episode.ended),
+                last_began=max(last.last_began, episode.last_began),
+                weight=max(last.weight, episode.weight),
+                name="",
+                count=last.count + episode.count,
+            )
+        else:
+            groups.append(episode)
+    return groups
+
+
+class Side(StrEnum):
+    """Where the name of a mark is."""
+
+    INSIDE = "inside"
+    RIGHT = "right"
+    LEFT = "left"
+    NOWHERE = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Mark:
+    """The place of an episode."""
+
+    left: float
+    right: float
+    side: Side
+
+
+def marks(episodes: Sequence[Episode], window: Window, screen: Screen) -> list[Mark]:
+    """Return the place of each episode and of its name. The episodes are those of `grouped`, with names."""
+    least = MIN_MARK / screen.pixels
+    lefts = [min(window.share(episode.began), 1 - least) for episode in episodes]
+    found, taken = [], 0.0
+    for episode, left, limit in zip(episodes, lefts, [*lefts[1:], 1.0], strict=False):
+        right = max(window.share(episode.ended), left + least)
+        room = (len(episode.name) * LETTER + AROUND_NAME) / screen.pixels
+        if left + room <= min(right, limit):
+            side, end = Side.INSIDE, left + room
+        elif left < LAST_FIFTH and right + room <= limit:
+            side, end = Side.RIGHT, right + room
+        else:
+            side = Side.LEFT if limit >= LAST_FIFTH and left - room >= taken else Side.NOWHERE
+            end = min(right, limit)
+        found.append(Mark(left, right, side))
+        taken = end
+    return found

@@ -1,0 +1,1 @@
+"""Small values of which items and commands consist."""

@@ -1,0 +1,1 @@
+"""The versions of Windows Server, with their limits, features and properties."""

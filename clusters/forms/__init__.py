@@ -1,0 +1,1 @@
+"""Reads what the forms of several features ask for."""

@@ -1,1 +1,0 @@
-"""Sends the audit log to other servers: by syslog, and as JSON lines."""

@@ -1,0 +1,1 @@
+"""Reads and writes the database quickly, and in few threads."""

@@ -1,0 +1,97 @@
+"""What happened to objects around an earlier moment."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import islice
+
+from django.db.models import OuterRef, Q, Subquery
+
+from clusters.domain import codec
+from clusters.domain.items import Item, Role, key_of
+from clusters.domain.keys import Key
+from clusters.domain.observing.changes import Change as ItemChange
+from clusters.domain.times.comparison.differences import Difference, of_change
+from clusters.ledger import identities, mapping
+from clusters.models import Change
+
+STATE_FIELDS = {"role": ("status",), "node": ("state", "paused", "drain"), "disk": ("state",), "network": ("state",)}
+"""The fields that make the state in a list."""
+MAX_READ = 25
+"""Changes that are read of each part of an object, in each direction."""
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """A difference that one change made."""
+
+    seq: int
+    at: datetime
+    difference: Difference
+
+
+def ends_of_states(cluster_id: int, seq: int, kind: str, items: Iterable[Item]) -> dict[str, datetime]:
+    """Return by id when each object got another state than it had at that number, or was removed."""
+    fields, by_state = STATE_FIELDS[kind], defaultdict(list)
+    for item in items:
+        by_state[tuple(codec.encode(getattr(item, field)) for field in fields)].append(item.id)
+    later = Change.objects.filter(cluster_id=cluster_id, kind=kind, key=OuterRef("key"), seq__gt=seq).order_by("seq")
+    # The table keeps removed objects as long as the history does.
+    objects = mapping.of(kind).model._default_manager.filter(cluster_id=cluster_id, seq__gt=seq)
+    ends: dict[str, datetime] = {}
+    for state, ids in by_state.items():
+        same = Q(**{f"after__{field}": value for field, value in zip(fields, state, strict=True)})
+        end = Subquery(later.filter(Q(after__isnull=True) | ~same).values("at")[:1])
+        ends |= {key: at for key, at in objects.filter(key__in=ids).annotate(end=end).values_list("key", "end") if at}
+    return ends
+
+
+def steps_around(cluster_id: int, seq: int, parts: Sequence[Item], count: int) -> tuple[list[Step], list[Step]]:
+    """Return up to `count` changes of each part up to that number, and after it, oldest first."""
+    before, after = list[Step](), list[Step]()
+    role = next((part.id for part in parts if part.kind == Role.kind), "")
+    life = identities.lifetime(cluster_id, role, seq)
+    for part in parts:
+        key = key_of(part)
+        rows = Change.objects.filter(cluster_id=cluster_id, kind=key.kind, key=key.id).values_list("seq", "at", "after")
+        before += islice(_earlier(key, _within(life, rows.filter(seq__lte=seq).order_by("-seq")[:MAX_READ])), count)
+        after += islice(_later(part, _within(life, rows.filter(seq__gt=seq).order_by("seq")[:MAX_READ])), count)
+    return sorted(before, key=lambda step: step.seq), sorted(after, key=lambda step: step.seq)
+
+
+Row = tuple[int, datetime, codec.Json]
+
+
+def _within(life: range, rows: Iterable[Row]) -> Iterator[Row]:
+    """Yield the rows of one role. Before and after its life, another one may have its id."""
+    for seq, at, stored in rows:
+        yield seq, at, stored if seq in life else None
+        if seq not in life:
+            return
+
+
+def _items(rows: Iterable[Row]) -> Iterator[tuple[int, datetime, Item | None]]:
+    for seq, at, stored in rows:
+        with suppress(codec.Unreadable):
+            yield seq, at, stored and codec.decode(stored)
+
+
+def _steps(seq: int, at: datetime, change: ItemChange) -> Iterator[Step]:
+    return (Step(seq, at, difference) for difference in of_change(change) if not difference.is_unread)
+
+
+def _earlier(key: Key, rows: Iterable[Row]) -> Iterator[Step]:
+    newer = None
+    for seq, at, item in _items(rows):
+        if newer:
+            yield from _steps(newer[0], newer[1], ItemChange(key, item, newer[2]))
+        newer = seq, at, item
+
+
+def _later(part: Item, rows: Iterable[Row]) -> Iterator[Step]:
+    older: Item | None = part
+    for seq, at, item in _items(rows):
+        yield from _steps(seq, at, ItemChange(key_of(part), older, item))
+        older = item

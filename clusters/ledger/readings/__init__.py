@@ -1,0 +1,1 @@
+"""Stores and reads the use of processors, memory, storage and networks."""

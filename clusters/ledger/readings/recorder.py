@@ -1,0 +1,163 @@
+"""Stores the readings of one cluster: the latest every few seconds, and the mean of each minute, quarter of an hour and
+two hours when they have ended.
+
+This needs no sequence number and no lock, and the controller never waits for it. When another process takes over, at
+most the readings of the present minute are lost.
+"""
+
+import logging
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import datetime, timedelta
+from itertools import count
+from time import perf_counter
+
+from django.db import transaction
+
+from clusters.contract.backend import Observation, Reading
+from clusters.domain.keys import Key
+from clusters.domain.state import State
+from clusters.domain.times import pauses
+from clusters.ledger.database.deferred_writes import DeferredWrites
+from clusters.ledger.lease import LeaseLost
+from clusters.ledger.readings.rows import Row, mean, pack, without
+from clusters.ledger.readings.spans import HOUR, PARTS, Span
+from clusters.models import Gauge, Ledger, Sample
+
+MIN_INTERVAL = timedelta(seconds=10)  # a page asks for new readings as often
+PAUSE_FACTOR = 100
+"""After a recording, the recorder pauses this many times as long, so that it uses at most 1 % of a processor."""
+
+# Inserts or replaces a sample if this process still controls the cluster.
+_SAVE = f"""
+    INSERT INTO {Sample._meta.db_table} (cluster_id, minute, at, body, rates)
+    SELECT cluster_id, %s, %s, %s, %s FROM {Ledger._meta.db_table} WHERE cluster_id = %s AND term = %s
+    ON CONFLICT (cluster_id, minute) DO UPDATE SET at = excluded.at, body = excluded.body, rates = excluded.rates
+"""  # noqa: S608  (all names are constants)
+KEYS_PER_STATEMENT = 250  # keeps locks short
+
+log = logging.getLogger(__name__)
+
+
+class Recorder:
+    """Records the readings of one cluster while the controller has the lease of this term."""
+
+    def __init__(
+        self, cluster_id: int, term: int, writes: DeferredWrites, stopwatch: Callable[[], float] = perf_counter
+    ) -> None:
+        self._cluster_id = cluster_id
+        self._term = term
+        self._writes = writes
+        self._stopwatch = stopwatch
+        self._ended_at: datetime | None = None  # the last recording
+        self._pause = MIN_INTERVAL
+        self._is_busy = False
+        self._slots: dict[Key, int] | None = None
+        self._minute: datetime | None = None  # the minute of `_rows`
+        self._rows: list[Row] = []
+        self._summed_up: dict[Span, datetime] = {}  # the start of the last longer time
+
+    def start_if_due(self, now: datetime) -> bool:
+        """Return whether readings are due at `now` (wall time). If so, `record` must be called next."""
+        if self._is_busy or (self._ended_at and not pauses.is_over(self._pause, self._ended_at, now)):
+            return False
+        self._is_busy = True
+        return True
+
+    def record(self, observation: Observation, now: datetime) -> None:
+        """Store the readings of this observation. Runs in a thread and logs errors instead of raising them."""
+        started, slots = self._stopwatch(), len(self._slots or ())
+        try:
+            self._record(observation.readings, observation.state, now)
+        except LeaseLost:
+            log.info("cluster %s: another process records the readings", self._cluster_id)
+        except Exception:
+            # Read the slots again next time, because the database may differ from them.
+            log.warning("cluster %s: its readings were not stored", self._cluster_id, exc_info=True)
+            self._slots = None
+        # Also after an error, so that a busy database is left alone for a while. Adding the objects of a large cluster
+        # takes seconds, but happens only once.
+        took = 0 if len(self._slots or ()) > slots else self._stopwatch() - started
+        self._pause = max(MIN_INTERVAL, timedelta(seconds=PAUSE_FACTOR * took))
+        self._ended_at = now
+        self._is_busy = False
+
+    def _record(self, readings: Mapping[Key, Reading], state: State, now: datetime) -> None:
+        slots = self._known_slots()
+        if not readings and not slots:
+            return
+        minute = HOUR.start(now)
+        if minute != self._minute:
+            # Only once a minute, because it checks all slots.
+            self._forget([key for key in slots if key not in state])
+            if self._minute is not None and self._rows:
+                self._save(HOUR.number(self._minute), self._minute, mean(self._rows))
+            self._minute, self._rows = minute, []
+            for span, parts in PARTS.items():
+                self._sum_up(span, parts, minute)
+        if new := [key for key in readings if key not in slots]:
+            self._add(new, now)
+        row = pack({slots[key]: reading for key, reading in readings.items()}, 1 + max(slots.values(), default=-1))
+        self._save(Sample.NOW, now, row)
+        self._rows.append(row)
+
+    def _sum_up(self, span: Span, parts: Span, minute: datetime) -> None:
+        """Save the mean of the last row of this span that has ended, if there are any readings."""
+        began = span.start(minute - span.delay) - span.step
+        if self._summed_up.get(span) == began:
+            return
+        self._summed_up[span] = began
+        samples = Sample.objects.filter(cluster_id=self._cluster_id, minute__range=parts.numbers)
+        samples = samples.filter(at__gte=began, at__lt=began + span.step)
+        # A slot may have belonged to another object until then.
+        new = dict(Gauge.objects.filter(cluster_id=self._cluster_id, since__gt=began).values_list("slot", "since"))
+        rows = [
+            without(Row(bytes(use), bytes(rates)), [slot for slot, since in new.items() if at + parts.step <= since])
+            for at, use, rates in samples.order_by("at").values_list("at", "body", "rates")
+        ]
+        if rows:
+            self._save(span.number(began), began, mean(rows))
+
+    def _forget(self, keys: Sequence[Key]) -> None:
+        """Free the slots of objects that no longer exist."""
+        slots = self._known_slots()
+        for batch in _batches(keys):
+            with self._transaction():
+                freed = [slots.pop(key) for key in batch]
+                Gauge.objects.filter(cluster_id=self._cluster_id, slot__in=freed).delete()
+
+    def _add(self, keys: Sequence[Key], now: datetime) -> None:
+        """Give new objects the first free slots."""
+        slots = self._known_slots()
+        taken = set(slots.values())
+        free = (slot for slot in count() if slot not in taken)
+        for batch in _batches(keys):
+            new_slots = {key: next(free) for key in batch}
+            with self._transaction():
+                Gauge.objects.bulk_create(
+                    Gauge(cluster_id=self._cluster_id, kind=key.kind, key=key.id, slot=slot, since=now)
+                    for key, slot in new_slots.items()
+                )
+            slots |= new_slots
+
+    @contextmanager
+    def _transaction(self) -> Iterator[None]:
+        """Open a transaction if this process still controls the cluster. Raises LeaseLost."""
+        # Without a lock, because requests must never wait for readings. Late readings do no harm.
+        with transaction.atomic():
+            if not Ledger.objects.filter(cluster_id=self._cluster_id, term=self._term).exists():
+                raise LeaseLost
+            yield
+
+    def _save(self, number: int, at: datetime, row: Row) -> None:
+        self._writes.add(_SAVE, number, at, row.use, row.rates, self._cluster_id, self._term)
+
+    def _known_slots(self) -> dict[Key, int]:
+        if self._slots is None:
+            rows = Gauge.objects.filter(cluster_id=self._cluster_id).values_list("kind", "key", "slot")
+            self._slots = {Key(kind, key): slot for kind, key, slot in rows}
+        return self._slots
+
+
+def _batches(keys: Sequence[Key]) -> Iterator[Sequence[Key]]:
+    return (keys[start : start + KEYS_PER_STATEMENT] for start in range(0, len(keys), KEYS_PER_STATEMENT))

@@ -1,1 +1,0 @@
-"""The ways to sign in besides a local password: OpenID Connect, directories, a proxy, and second factors."""

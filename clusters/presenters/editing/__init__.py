@@ -1,0 +1,1 @@
+"""What the pages show that change the configuration of a cluster."""

@@ -1,1 +1,0 @@
-"""Patching and validation runs: stored values that are continued step by step."""

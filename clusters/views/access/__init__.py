@@ -1,1 +1,0 @@
-"""The pages about access: rights, ways to sign in, approvals and the audit log."""

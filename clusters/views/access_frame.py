@@ -1,0 +1,35 @@
+"""The header and the tabs that all pages about access share."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.http import HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from clusters.access import signin
+from clusters.views.acting.confirmation import password_error
+from clusters.views.frame import Crumb, UserRequest, themes
+from clusters.views.superusers import superusers_only
+
+manages_access = superusers_only(
+    gettext_lazy("Only administrators manage access"),
+    gettext_lazy("Ask an administrator of the console to change permissions or the ways to sign in."),
+)
+
+
+def render_access_page(
+    request: UserRequest, template: str, tab: str, title: str, content: Mapping[str, Any], status: int = 200
+) -> HttpResponse:
+    """Render a template that extends access/base.html. `tab` names the current tab in access/tabs.html."""
+    parents = () if title == _("Access") else (Crumb(_("Access"), reverse("access")),)
+    crumbs = (Crumb(_("Clusters"), reverse("start")), *parents, Crumb(title))
+    context = {"crumbs": crumbs, "themes": themes(), "tab": tab, "title": title, **content}
+    return render(request, template, context, status=status)
+
+
+def identity_error(request: UserRequest) -> str:
+    """Return "" if the user has recently confirmed that it is them, or does so with this request."""
+    return password_error(request) if signin.is_password_entry_old(request) else ""

@@ -1,0 +1,1 @@
+"""Menus, dialogs and forecasts of actions, and the requests that they send."""

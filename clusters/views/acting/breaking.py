@@ -1,0 +1,65 @@
+"""The break panel, which simulates failures and shows how the cluster recovers."""
+
+from django.http import Http404, HttpResponse
+from django.shortcuts import render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from clustermgr.rehearsals.presenters.recordings import present_recorder
+from clusters.domain.items import key_of
+from clusters.domain.keys import Key, parse_key
+from clusters.presenters.pages.break_panel import guests_on, possible_faults, power_cut, present_panel, targets
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.visit import Visit
+
+BREAKABLE = ("node", "role", "disk", "interface", "resource", "cluster", "access")
+
+
+@require_safe
+@cluster_page
+def panel(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show possible and active faults, and how the cluster responds."""
+    # Real clusters have no such page.
+    if visit.cluster.backend != "simulator":
+        raise Http404
+    state, rights = visit.state, visit.rights
+    nodes = state.nodes()
+    chosen = request.GET.get("sel") or (nodes[0].id if nodes else "")
+    guests = guests_on(state, chosen)
+    # Keep the selected object, so that the next click does not affect another one.
+    selected = _target(request) if "target" in request.GET else key_of(guests[0]) if guests else None
+    context = {
+        "panel": present_panel(visit.cluster),
+        "recorder": present_recorder(visit.cluster),
+        "kind": "break",
+        "chosen": chosen,
+        "about_node": possible_faults(visit.cluster, "node", chosen, rights),
+        "about_cluster": possible_faults(visit.cluster, "cluster", "self", rights),
+        "targets": targets(state, chosen),
+        "about_guest": possible_faults(visit.cluster, selected.kind, selected.id, rights) if selected else None,
+        "guest": str(selected or ""),
+        "forecast": power_cut(visit.cluster, state, chosen),
+    }
+    return render_page(request, visit, "clusters/break.html", (Crumb(_("Break panel")),), context)
+
+
+@require_safe
+@cluster_view
+def faults(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Return the possible faults of one object as a fragment."""
+    if visit.cluster.backend != "simulator":
+        raise Http404
+    target = _target(request)
+    block = possible_faults(visit.cluster, target.kind, target.id, visit.rights)
+    return render(request, "clusters/_faults.html", {"block": block})
+
+
+def _target(request: UserRequest) -> Key:
+    """Return the selected object. Raises Http404."""
+    try:
+        target = parse_key(request.GET.get("target", ""))
+    except ValueError as error:
+        raise Http404 from error
+    if target.kind not in BREAKABLE:
+        raise Http404
+    return target

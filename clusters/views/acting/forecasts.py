@@ -1,0 +1,158 @@
+"""Forecasts: what an action or the failure of a node would do, as the cluster's own planner predicts it.
+
+The request is stored as an inquiry. The process that controls the cluster answers it, and the page polls for it.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from functools import wraps
+
+from django.http import Http404, HttpResponse, HttpResponseBase
+from django.shortcuts import render
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from clusters.access.permissions import Denied
+from clusters.domain.actions import registry
+from clusters.domain.actions.definition import Action
+from clusters.domain.commands import Command, InjectFault
+from clusters.domain.faults import Fault, FaultType
+from clusters.domain.items import Node
+from clusters.domain.messages import say
+from clusters.domain.state import State
+from clusters.domain.states import NodeState
+from clusters.models import Inquiry
+from clusters.operations import inquiries, services
+from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS
+from clusters.presenters.forecasts.forecast import ForecastPanel, failed_forecast, present_forecast
+from clusters.presenters.forecasts.placement_reasons import placement_reasons
+from clusters.presenters.words.verdict import forecast_subject
+from clusters.views.acting.actions import answers_of, requested_action
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.visit import Visit
+
+
+@require_POST
+@cluster_view
+def action_forecast(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
+    """Request the forecast of an action with the answers that the dialog contains so far."""
+    requested, keys = requested_action(request, visit.cluster, action)
+    if not requested.has_forecast or len(keys) > MAX_FORECAST_OBJECTS:
+        raise Http404
+    state = visit.state
+    entry = registry.check_action(requested, state, keys, visit.rights)
+    try:
+        # Also if all objects refuse: the page of a drain then still estimates which roles would have to move.
+        answers = answers_of(requested, request.POST)
+        commands = [registry.command(requested, key, answers) for key in entry.accepts or keys]
+    except ValueError:
+        commands = []
+    if not commands or _is_incomplete(requested, commands, request.POST, state):
+        return _render_forecast(request, failed_forecast(visit.cluster, _("Enter the settings to see the forecast.")))
+    if all(denials := [visit.action_refusal(requested.name, key) for key in keys]):
+        return _render_forecast(
+            request, failed_forecast(visit.cluster, denials[0], forecast_subject(commands)), status=403
+        )
+    if not entry.accepts:
+        return _render_forecast(request, failed_forecast(visit.cluster, entry.refusal, forecast_subject(commands)))
+    return _request_forecast(request, visit, commands)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def node_failure(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+    """Show what the failure of a node would do. This changes nothing, so it is possible for every cluster."""
+    node = visit.state.find(Node, key)
+    if node is None:
+        raise Http404
+    if request.method != "POST":
+        return render_page(request, visit, "clusters/lost.html", (Crumb(_("If this node fails")),), {"node": node})
+    if denied := visit.refusal:
+        return _render_forecast(request, failed_forecast(visit.cluster, denied), status=403)
+    if node.state not in (NodeState.UP, NodeState.PAUSED):
+        return _render_forecast(request, failed_forecast(visit.cluster, say("node-not-online", node=node.name)))
+    # The command is only planned, never sent. Therefore this works for real clusters, too.
+    return _request_forecast(request, visit, [InjectFault(Fault(FaultType.POWER, node.id))])
+
+
+def _inquiry_view(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponseBase]:
+    """Pass the stored inquiry to the view. If there is none, or the user may not see it, the answer says so."""
+
+    @cluster_view
+    @wraps(view)
+    def guarded(request: UserRequest, visit: Visit, key: str, **kwargs: str) -> HttpResponse:
+        try:
+            stored = inquiries.find(visit.cluster, key, visit.user, timezone.now())
+        except Denied as denied:
+            return _render_forecast(request, failed_forecast(visit.cluster, denied.message, key=key), status=403)
+        if stored:
+            return view(request, visit, stored, **kwargs)
+        expired = _("This forecast has expired. Request a new forecast.")
+        return _render_forecast(request, failed_forecast(visit.cluster, expired, key=key), status=404)
+
+    return guarded
+
+
+@require_safe
+@_inquiry_view
+def inquiry(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpResponse:
+    """Return the forecast, or a fragment that requests it again until it is ready."""
+    return _render_forecast(request, present_forecast(visit.cluster, stored, timezone.now()))
+
+
+@require_safe
+@_inquiry_view
+def next_loss(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpResponse:
+    """Return the whole forecast, or nothing while the loss of one more node is still being calculated."""
+    now = timezone.now()
+    if inquiries.is_next_loss_pending(stored, now):
+        # Not status 204, which closes a dialog, because its action has then been requested.
+        return HttpResponse(headers={"HX-Reswap": "none"})
+    return _render_forecast(request, present_forecast(visit.cluster, stored, now))
+
+
+@require_safe
+@_inquiry_view
+def age(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpResponse:
+    """Show whether the forecast is still valid."""
+    forecast = present_forecast(visit.cluster, stored, timezone.now())
+    return render(request, "clusters/_forecastage.html", {"forecast": forecast})
+
+
+@require_POST
+@_inquiry_view
+def repeat(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpResponse:
+    """Request the same forecast again."""
+    return _request_forecast(request, visit, inquiries.commands_of(stored))
+
+
+@require_safe
+@_inquiry_view
+def why(request: UserRequest, visit: Visit, stored: Inquiry, role: str) -> HttpResponse:
+    """Show why the forecast moves a role to this node and not to the others."""
+    forecast = inquiries.forecast_of(stored)
+    reasons = placement_reasons(visit.cluster, forecast, role) if forecast else None
+    if reasons is None:
+        raise Http404
+    return render(request, "clusters/_placementreasons.html", {"reasons": reasons})
+
+
+def _is_incomplete(action: Action, commands: Sequence[Command], answers: Mapping[str, str], state: State) -> bool:
+    """Return whether the commands are refused while a field is still empty, as in a dialog that was just opened."""
+    has_empty_field = any(not answers.get(question.name) for question in action.questions)
+    return has_empty_field and any(action.refuses(state, command) for command in commands)
+
+
+def _request_forecast(request: UserRequest, visit: Visit, commands: Sequence[Command]) -> HttpResponse:
+    now, subject = timezone.now(), forecast_subject(commands)
+    try:
+        requested = inquiries.request_forecast(visit.cluster, commands, visit.user, now)
+        return _render_forecast(request, present_forecast(visit.cluster, requested, now))
+    except Denied as denied:
+        return _render_forecast(request, failed_forecast(visit.cluster, denied.message, subject), status=403)
+    except services.Refused as refused:
+        return _render_forecast(request, failed_forecast(visit.cluster, refused.message, subject))
+
+
+def _render_forecast(request: UserRequest, forecast: ForecastPanel, status: int = 200) -> HttpResponse:
+    return render(request, "clusters/_forecast.html", {"forecast": forecast}, status=status)

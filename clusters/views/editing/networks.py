@@ -1,0 +1,129 @@
+"""The settings of networks, and the networks for live migration."""
+
+from uuid import uuid4
+
+from django.http import Http404, HttpResponse, QueryDict
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from clusters.domain.items import Network
+from clusters.domain.requests.form_tokens import form_token
+from clusters.domain.state import State
+from clusters.domain.states import NetworkUse
+from clusters.domain.text.amounts import amount
+from clusters.models import Cluster
+from clusters.operations import batches
+from clusters.presenters.details.places import selected
+from clusters.presenters.editing.network_settings import (
+    AUTOMATIC,
+    Settings,
+    commands,
+    conflicts,
+    present_page,
+    stored_settings,
+    summarize,
+)
+from clusters.presenters.words.actions import action_label
+from clusters.views.acting import outcomes
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.visit import Visit
+
+SEEN = "seen-"
+"""Begins the names of the fields with the values that the page showed when it was opened."""
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def page(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the settings (GET), or request the changes (POST)."""
+    state = visit.state
+    network = _network(request, state)
+    stored = stored_settings(state, network)
+    if request.method != "POST":
+        return _show(request, visit, network, stored, stored)
+    visit.require_operator()
+    seen, entered = _posted(request.POST, stored, SEEN), _posted(request.POST, stored)
+    if errors := conflicts(state, network, seen, entered):
+        return _show(request, visit, network, stored, entered, errors)
+    if error := _request_changes(request, visit.cluster, state, network, seen, entered):
+        return _show(request, visit, network, seen, entered, (error,))
+    return redirect(selected("networks", visit.cluster.slug, network.id))
+
+
+@require_POST
+@cluster_view
+def changes(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Return the summary of the changes that are entered now."""
+    visit.require_operator()
+    state = visit.state
+    network = _network(request, state)
+    stored = stored_settings(state, network)
+    summary = summarize(state, network, _posted(request.POST, stored, SEEN), _posted(request.POST, stored))
+    return render(request, "clusters/_networkchanges.html", {"summary": summary})
+
+
+def _network(request: UserRequest, state: State) -> Network:
+    """Return the network of the address, or the first one. Raises Http404."""
+    networks = sorted(state.all(Network), key=lambda network: network.name)
+    wanted = request.GET.get("network", networks[0].id if networks else "")
+    network = state.find(Network, wanted)
+    if network is None:
+        raise Http404
+    return network
+
+
+def _posted(posted: QueryDict, stored: Settings, prefix: str = "") -> Settings:
+    """Return the posted values. Parts of the page that cannot be changed are not sent, and keep their values."""
+    use = posted.get(f"{prefix}use", stored.use)
+    metric = posted.get(f"{prefix}metric", stored.metric).strip()
+    if not prefix and "automatic" in posted:
+        metric = AUTOMATIC if posted["automatic"] == "on" else metric
+    has_order = f"{SEEN}migration" in posted
+    return Settings(
+        posted.get(f"{prefix}name", stored.name).strip(),
+        use if use in tuple(NetworkUse) else stored.use,
+        _as_number(metric),
+        tuple(filter(None, posted.getlist(f"{prefix}migration"))) if has_order else stored.migration,
+    )
+
+
+def _as_number(text: str) -> str:
+    """Return a number as digits, and other text unchanged: the cluster refuses it with a reason."""
+    try:
+        return str(amount(text))
+    except ValueError:
+        return text
+
+
+def _request_changes(
+    request: UserRequest, cluster: Cluster, state: State, network: Network, seen: Settings, entered: Settings
+) -> str:
+    """Request all changes. Return why the cluster refuses them, or ""."""
+    if error := summarize(state, network, seen, entered).refusal:
+        return error
+    wanted, token = commands(network, seen, entered), form_token(request.POST.get("token", ""))[:36] or uuid4().hex
+    requests = [batches.Request(f"{token}-{number}", command) for number, command in enumerate(wanted)]
+    batch = token if len(wanted) > 1 else ""
+    refused = list(batches.request_each(cluster, requests, request.user, batch=batch).values())
+    if 0 < len(refused) < len(wanted):
+        return outcomes.summary(cluster, action_label("set-network"), len(wanted) - len(refused), refused)
+    return outcomes.reasons_text(cluster, refused) if refused else ""
+
+
+def _show(
+    request: UserRequest,
+    visit: Visit,
+    network: Network,
+    seen: Settings,
+    entered: Settings,
+    errors: tuple[str, ...] = (),
+) -> HttpResponse:
+    crumbs = Crumb(_("Networks"), reverse("networks", args=[visit.cluster.slug])), Crumb(_("Settings"))
+    context = {
+        "page": present_page(visit.cluster, visit.state, network, visit.rights, seen, entered),
+        "errors": errors,
+        "token": uuid4().hex,
+    }
+    return render_page(request, visit, "clusters/networksettings.html", crumbs, context, status=409 if errors else 200)

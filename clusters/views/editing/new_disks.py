@@ -1,0 +1,65 @@
+"""The page that adds disks to a cluster."""
+
+from uuid import uuid4
+
+from django.http import HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from clusters.domain.commands import CLUSTER, AddDisk
+from clusters.domain.requests.form_tokens import form_token
+from clusters.models import Cluster
+from clusters.operations import batches
+from clusters.presenters.actions.links import refusal_text
+from clusters.presenters.editing.new_disks import present_new_disks
+from clusters.presenters.words.actions import action_label
+from clusters.views.acting import outcomes
+from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
+from clusters.views.visit import Visit
+
+MAX_DISKS = 100
+"""The limit for one request."""
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def page(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the disks that can be added (GET), or request to add the selected ones (POST)."""
+    if request.method != "POST":
+        return _show(request, visit)
+    selected = list(dict.fromkeys(request.POST.getlist("disk")))[:MAX_DISKS]
+    visit.require_operator()
+    error, refused = _request(request, visit.cluster, selected)
+    return _show(request, visit, refused, error) if error else redirect("storage", visit.cluster.slug)
+
+
+def _request(request: UserRequest, cluster: Cluster, selected: list[str]) -> tuple[str, frozenset[str]]:
+    """Request each disk. Return why some were refused, or "", and which."""
+    if not selected:
+        return _("Select at least one disk."), frozenset()
+    token = form_token(request.POST.get("token", ""))[:30] or uuid4().hex[:30]
+    requests = {disk: batches.Request(f"{token}-{number}", AddDisk(disk)) for number, disk in enumerate(selected)}
+    batch = token if len(selected) > 1 else ""
+    refused = batches.request_each(cluster, list(requests.values()), request.user, batch=batch)
+    if not refused:
+        return "", frozenset()
+    found, label = list(refused.values()), action_label("add-disk")
+    text = (
+        outcomes.summary(cluster, label, len(selected) - len(refused), found)
+        if len(refused) < len(selected)
+        else outcomes.reasons_text(cluster, found)
+    )
+    return text, frozenset(disk for disk, wanted in requests.items() if wanted.token in refused)
+
+
+def _show(request: UserRequest, visit: Visit, selected: frozenset[str] = frozenset(), error: str = "") -> HttpResponse:
+    crumbs = Crumb(_("Disks"), reverse("storage", args=[visit.cluster.slug])), Crumb(_("Add disk"))
+    context = {
+        "disks": present_new_disks(visit.state, selected),
+        "refusal": refusal_text("add-disk", visit.state, CLUSTER, visit.rights),
+        "error": error,
+        "token": uuid4().hex[:30],
+    }
+    return render_page(request, visit, "clusters/newdisks.html", crumbs, context, status=409 if error else 200)

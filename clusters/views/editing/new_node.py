@@ -1,0 +1,77 @@
+"""The page that adds a node to a cluster, with checks that are repeated while the form is filled in."""
+
+from uuid import uuid4
+
+from django.http import HttpResponse, QueryDict
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from clusters.domain.commands import CLUSTER, AddNode
+from clusters.domain.items import Network
+from clusters.domain.state import State
+from clusters.domain.text.amounts import amount
+from clusters.presenters.actions.links import refusal_text
+from clusters.presenters.editing.new_node import present_checks, present_new_node, proposed_node
+from clusters.views.acting.outcomes import request_command
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.visit import Visit
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def page(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the form (GET), or request the node (POST). `node` in the address names an evicted node."""
+    if request.method != "POST":
+        proposed = proposed_node(visit.cluster, visit.state, request.GET.get("node", ""))
+        return _show(request, visit, proposed, f"{proposed.memory_mb / 1024:g}")
+    entered = _entered(request.POST, visit.state)
+    if error := request_command(request, visit, entered):
+        return _show(request, visit, entered, request.POST.get("memory", ""), error)
+    return redirect("nodes", visit.cluster.slug)
+
+
+@require_POST
+@cluster_view
+def checks(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Return the results of the checks for what is entered now."""
+    visit.require_operator()
+    results = present_checks(visit.state, _entered(request.POST, visit.state))
+    return render(request, "clusters/_nodechecks.html", {"checks": results})
+
+
+def _entered(posted: QueryDict, state: State) -> AddNode:
+    """Return the command for the posted values. Anything else than a number becomes 0, which the checks refuse."""
+    connected = set(posted.getlist("network"))
+    return AddNode(
+        posted.get("server", "").strip(),
+        _number(posted.get("cpus", "")),
+        _number(posted.get("memory", ""), "GB", "mb"),
+        posted.get("hardware", "").strip()[:200],
+        posted.get("site", "").strip()[:200],
+        posted.get("version", ""),
+        tuple(network.id for network in state.all(Network) if network.id not in connected),
+        "storage" in posted,
+    )
+
+
+def _number(text: str, usual_unit: str = "", unit: str = "") -> int:
+    """Return the number, in `unit`. A number without a unit has the usual one."""
+    for entered in (f"{text} {usual_unit}".strip(), text):
+        try:
+            return amount(entered, unit)
+        except ValueError:
+            continue
+    return 0
+
+
+def _show(request: UserRequest, visit: Visit, entered: AddNode, memory: str, error: str = "") -> HttpResponse:
+    crumbs = Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug])), Crumb(_("Add node"))
+    context = {
+        "page": present_new_node(visit.cluster, visit.state, entered, memory),
+        "refusal": refusal_text("add-node", visit.state, CLUSTER, visit.rights),
+        "error": error,
+        "token": uuid4().hex,
+    }
+    return render_page(request, visit, "clusters/newnode.html", crumbs, context, status=409 if error else 200)

@@ -1,0 +1,72 @@
+"""The page that configures a role. What is entered is checked while the form is filled in."""
+
+from collections.abc import Mapping
+from uuid import uuid4
+
+from django.http import HttpResponse, QueryDict
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from clusters.domain.commands import CLUSTER, CreateRole
+from clusters.domain.editing.new_roles import ROLE_TYPES
+from clusters.domain.states import Priority, RoleType
+from clusters.domain.values.priorities import PRIORITIES
+from clusters.presenters.actions.links import refusal_text
+from clusters.presenters.editing.new_role import RUNS_FIELDS, NewRole, present_new_role, proposed_role
+from clusters.views.acting.outcomes import request_command
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.visit import Visit
+
+MAX_TEXT = 300
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def page(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the form (GET), or request the role (POST)."""
+    state = visit.state
+    if request.method != "POST":
+        return _show(request, visit, present_new_role(state, proposed_role(state), {}, is_new=True))
+    visit.require_operator()
+    entered, runs = _entered(request.POST)
+    if not (error := request_command(request, visit, entered)):
+        return redirect("roles", visit.cluster.slug)
+    shown = present_new_role(state, entered, runs, only_filled=False)
+    # The reason is beside its field, unless it is about the cluster.
+    return _show(request, visit, shown, "" if error in shown.errors.values() else error, status=409)
+
+
+@require_POST
+@cluster_view
+def summary(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Return the resources and the errors for what is entered now."""
+    visit.require_operator()
+    shown = present_new_role(visit.state, *_entered(request.POST))
+    return render(request, "roles/newroleupdate.html", {"page": shown, "is_update": True})
+
+
+def _entered(posted: QueryDict) -> tuple[CreateRole, Mapping[str, str]]:
+    """Return the command for the posted values, and what was entered for each type. An unknown type or priority becomes
+    the usual one."""
+    kind = next((choice for choice in ROLE_TYPES if choice == posted.get("role_type")), RoleType.GENERIC_SERVICE)
+    priority = next((choice for choice in PRIORITIES if str(int(choice)) == posted.get("priority")), Priority.MEDIUM)
+    names = (*RUNS_FIELDS.values(), "new_role", "access_name", "address", "disk", "node")
+    text = {name: posted.get(name, "").strip()[:MAX_TEXT] for name in names}
+    runs = text[RUNS_FIELDS[kind]] if kind in RUNS_FIELDS else ""
+    command = CreateRole(
+        text["new_role"], kind, runs, text["access_name"], text["address"], text["disk"], text["node"], priority
+    )
+    return command, {name: text[name] for name in RUNS_FIELDS.values()}
+
+
+def _show(request: UserRequest, visit: Visit, shown: NewRole, error: str = "", status: int = 200) -> HttpResponse:
+    crumbs = Crumb(_("Roles"), reverse("roles", args=[visit.cluster.slug])), Crumb(_("Configure role"))
+    context = {
+        "page": shown,
+        "refusal": refusal_text("create-role", visit.state, CLUSTER, visit.rights),
+        "error": error,
+        "token": request.POST.get("token", "")[:40] or uuid4().hex,
+    }
+    return render_page(request, visit, "roles/newrole.html", crumbs, context, status)

@@ -1,0 +1,90 @@
+"""The dialogs that switch delete protection on and off, and the list of protected objects."""
+
+import json
+
+from django.http import Http404, HttpResponse
+from django.shortcuts import render
+from django.urls import path
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from clusters.access import signin
+from clusters.domain import protections
+from clusters.domain.actions.definition import Risk
+from clusters.domain.commands import CLUSTER
+from clusters.domain.keys import Key
+from clusters.domain.messages import say
+from clusters.operations import approvals, protecting, services
+from clusters.presenters.protections import protection_line, protection_lines
+from clusters.presenters.words.names import name_of
+from clusters.views.acting.confirmation import password_error
+from clusters.views.frame import UserRequest, cluster_view, refusal
+from clusters.views.visit import Visit
+
+
+@require_safe
+@cluster_view
+def listing(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show all protections of the cluster, also those of objects that it no longer has."""
+    lines = protection_lines(visit.cluster, visit.state)
+    context = {"cluster": visit.cluster, "protections": lines, "may_switch": not visit.refusal}
+    return render(request, "protections/list.html", context)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_view
+def protect(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the dialog, or protect the object."""
+    visit.require_operator()
+    key = _requested_key(request)
+    if request.method != "POST":
+        name = visit.cluster.name if key == CLUSTER else name_of(visit.state, key)
+        return render(request, "protections/on.html", {"cluster": visit.cluster, "name": name, "kind": key.kind})
+    try:
+        protecting.switch_on(visit.cluster, key, visit.user, request.POST.get("reason", ""))
+    except services.Refused as refused:
+        return refusal(request, refused.message)
+    return _done(_("Delete protection is on."))
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_view
+def unprotect(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the dialog, or switch the protection off after the user has confirmed that it is them."""
+    visit.require_operator()
+    key = _requested_key(request)
+    line = protection_line(visit.cluster, visit.state, key)
+    if line is None:
+        return refusal(request, say("not-protected"))
+    needs_password, reason = signin.is_password_entry_old(request), request.POST.get("reason", "")
+    error = password_error(request) if needs_password and request.method == "POST" else ""
+    if request.method == "POST" and not error:
+        protecting.request_switch_off(visit.cluster, key, visit.user, reason)
+        return _done(_("Delete protection is off."))
+    context = {
+        "cluster": visit.cluster,
+        "protection": line,
+        "error": error,
+        "reason": reason,
+        "needs_password": needs_password,
+        "needs_approval": approvals.is_needed(visit.cluster, Risk.DESTROYS),
+    }
+    return render(request, "protections/off.html", context, status=422 if error else 200)
+
+
+def _requested_key(request: UserRequest) -> Key:
+    key = Key(request.GET.get("kind", ""), request.GET.get("key", ""))
+    if key.kind not in protections.KINDS or not key.id:
+        raise Http404
+    return key
+
+
+def _done(text: str) -> HttpResponse:
+    return HttpResponse(status=204, headers={"HX-Trigger": json.dumps({"asked": {"text": text}})})
+
+
+urlpatterns = [
+    path("", listing, name="protections"),
+    path("on/", protect, name="protect"),
+    path("off/", unprotect, name="unprotect"),
+]

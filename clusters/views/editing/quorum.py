@@ -1,0 +1,88 @@
+"""The page "Configure quorum"."""
+
+from dataclasses import replace
+from uuid import uuid4
+
+from django.http import HttpResponse, QueryDict
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from clusters.domain.commands import SetWitness
+from clusters.domain.commands.quorum import present_settings
+from clusters.domain.editing.quorum_settings import can_configure, change_refusal, recommended_settings
+from clusters.domain.state import State
+from clusters.presenters.editing.quorum import ALL, DISK_ONLY, fingerprint, present_quorum
+from clusters.presenters.editing.quorum_options import present_options
+from clusters.views.acting.outcomes import request_command
+from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.visit import Visit
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_page
+def page(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the settings (GET), or request the change (POST)."""
+    state = visit.state
+    if not can_configure(state):
+        return _show_options(request, visit)
+    if request.method != "POST":
+        settings = recommended_settings(state) if "recommended" in request.GET else present_settings(state)
+        return _show(request, visit, settings)
+    visit.require_operator()
+    settings, now = _entered(state, request.POST), present_settings(state)
+    if request.POST.get("seen") != fingerprint(now):
+        error = _("Another user has changed the quorum settings meanwhile. Compare yours with them, then apply again.")
+        return _show(request, visit, settings, error, status=409)
+    if change_refusal(state, settings):
+        return _show(request, visit, settings, status=409)
+    reason = request.POST.get("reason", "").strip()
+    if settings != now and (error := request_command(request, visit, settings, reason)):
+        return _show(request, visit, settings, error, status=409)
+    return redirect("cluster", visit.cluster.slug)
+
+
+@require_POST
+@cluster_view
+def changes(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Return the consequences of the settings that are entered now."""
+    visit.require_operator()
+    state = visit.state
+    context = {"page": present_quorum(state, _entered(state, request.POST)), "is_update": True}
+    return render(request, "quorum/update.html", context)
+
+
+def _show_options(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the settings of a cluster that the console cannot change."""
+    status = 409 if request.method == "POST" else 200
+    context = {"page": present_options(visit.state)}
+    return render_page(request, visit, "quorum/shown.html", [Crumb(_("Quorum"))], context, status)
+
+
+def _entered(state: State, posted: QueryDict) -> SetWitness:
+    """Return the posted settings. Unknown choices count as the present ones."""
+    now, nodes = present_settings(state), tuple(node.id for node in state.nodes())
+    witness, voting = posted.get("witness", ""), posted.get("voting", ALL)
+    disk_only = DISK_ONLY in (witness, voting)
+    kind = "disk" if witness == DISK_ONLY else witness if witness in ("none", "disk", "share", "cloud") else now.type
+    selected = tuple(node for node in nodes if node in posted.getlist("voter"))
+    voters = now.voters if voting == DISK_ONLY else nodes if voting == ALL else selected
+    settings = SetWitness(kind, voters=voters, dynamic="dynamic" in posted, disk_only=disk_only)
+    match kind:
+        case "disk":
+            return replace(settings, disk=posted.get("only_disk" if witness == DISK_ONLY else "disk", ""))
+        case "share":
+            return replace(settings, share=posted.get("share", "").strip().replace("/", "\\").rstrip("\\"))
+        case "cloud":
+            return replace(settings, account=posted.get("account", now.account).strip().lower())
+    return settings
+
+
+def _show(request: UserRequest, visit: Visit, settings: SetWitness, error: str = "", status: int = 200) -> HttpResponse:
+    context = {
+        "page": present_quorum(visit.state, settings),
+        "error": error,
+        "reason": request.POST.get("reason", ""),
+        "token": uuid4().hex,
+    }
+    return render_page(request, visit, "quorum/settings.html", [Crumb(_("Configure quorum"))], context, status)

@@ -1,0 +1,1 @@
+"""The texts of virtual machines, in Microsoft's terms."""
