@@ -60,6 +60,17 @@ INSTALLED_APPS = [
     "django_htmx",
     "clusters",
     "vms",
+    "clustermgr.alerts",
+    "clustermgr.auditlog",
+    "clustermgr.accounts",
+    "clustermgr.connections",
+    "clustermgr.maintenance",
+    "clustermgr.approvals",
+    "clustermgr.history",
+    "clustermgr.rehearsals",
+    "clustermgr.walls",
+    "clustermgr.backends",
+    "clustermgr.server",
     "allauth",
     "allauth.account",
     "allauth.mfa",
@@ -197,13 +208,14 @@ AUTHENTICATION_BACKENDS = [
     "django.contrib.auth.backends.ModelBackend",
     "clustermgr.accounts.services.directory.backend.DirectoryBackend",
 ]
+# Sessions name the backend that has signed them in. Those of released versions have these names.
+FORMER_AUTHENTICATION_BACKENDS = {"clusters.people.directory.backend.DirectoryBackend": AUTHENTICATION_BACKENDS[1]}
 LOGIN_URL = "login"
 CSRF_FAILURE_VIEW = "clusters.views.login_required.csrf_failure"
 LOGIN_REDIRECT_URL = "/"
 LOGOUT_REDIRECT_URL = "login"
-SOCIALACCOUNT_ADAPTER = (
-    "clustermgr.accounts.services.openid.adapter.ProviderAdapter"  # its OAuth client needs no app or table
-)
+# The OAuth client of allauth needs no app or table.
+SOCIALACCOUNT_ADAPTER = "clustermgr.accounts.services.openid.adapter.ProviderAdapter"
 ACCOUNT_ADAPTER = "clustermgr.accounts.services.account_adapter.AccountAdapter"
 ACCOUNT_EMAIL_VERIFICATION = "none"
 ACCOUNT_LOGIN_TIMEOUT = 600  # seconds between the password and the second factor

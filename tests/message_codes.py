@@ -17,7 +17,7 @@ from clusters.domain.incidents.incident import UNOBSERVED
 from clusters.domain.placement.choice import REFUSING_STATES
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.versions import features as versions
-from tests.source_code import Module, calls, modules
+from tests.source_code import PRODUCT, Module, calls, modules
 from vms.domain import drift
 
 PATTERNS: dict[str, tuple[str, ...]] = {
@@ -34,7 +34,9 @@ PATTERNS: dict[str, tuple[str, ...]] = {
 
 TABLES: dict[str, tuple[str, ...]] = {
     "clusters.domain.versions.features": tuple(code for _feature, code in versions.FEATURES.values()),
-    "clustermgr.backends.pacemaker.libvirt.checks.disk_check": ("check-disk-not-created", "check-disk-not-used", "check-disk-not-changed"),
+    "clustermgr.backends.pacemaker.libvirt.checks.disk_check": (
+        "check-disk-not-created", "check-disk-not-used", "check-disk-not-changed",
+    ),
     "clustermgr.alerts.services.transport": (UNCONFIRMED_ALERT,),
     "clusters.domain.placement.choice": tuple(code for code in REFUSING_STATES.values() if code),
     "clustermgr.backends.pacemaker.state.placement_reasons": (
@@ -70,7 +72,7 @@ class MessageUse:
 
 def messages() -> Iterator[MessageUse]:
     """Return every message code of the product."""
-    for module in modules("clusters", "vms", "clustermgr"):
+    for module in modules(*PRODUCT):
         found = list(calls(module))
         with_reason = {part for name, call in found if name == "leaving" for part in ast.walk(call)}  # it adds `why`
         for name, call in found:
@@ -143,7 +145,7 @@ def _codes_without_parameters(module: Module, name: str, call: ast.Call) -> Iter
 
 def events() -> Iterator[tuple[int, frozenset[str], str]]:
     """Return each event number that the simulated cluster logs, with the names of its parameters and its place."""
-    for module in modules("clusters", "vms"):
+    for module in modules(*PRODUCT):
         for name, call in calls(module):
             if name == "engine.log":
                 params = frozenset(word.arg for word in call.keywords if word.arg)

@@ -68,7 +68,7 @@ def environment() -> set[str]:
 
 
 def _commands() -> set[str]:
-    folders = (ROOT / app / "management" / "commands" for app in ("clusters", "vms"))
+    folders = (folder for package in PRODUCT for folder in (ROOT / package).glob("**/management/commands"))
     return {path.stem for folder in folders for path in Path(folder).glob("*.py") if not path.stem.startswith("_")}
 
 

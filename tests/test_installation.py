@@ -8,6 +8,7 @@ from django.core.management import get_commands
 
 from clustermgr.server.configuration.environment import SettingError
 from clustermgr.server.installation import NEED_DATABASE, NEED_DATABASE_AND_KEYS, require_installation
+from tests.source_code import PRODUCT
 from tests.test_settings import manage
 
 WORK_WITHOUT = {"installnovnc", "makemessages", "migrate", "restore", "run", "scenario", "writeendpoint"}
@@ -37,7 +38,7 @@ def test_a_mistyped_folder_is_named_and_not_created(folder, command):
 
 
 def test_every_command_says_whether_it_needs_an_installation(folder):
-    own = {name for name, app in get_commands().items() if app in ("clusters", "vms")}
+    own = {name for name, app in get_commands().items() if app.startswith(PRODUCT)}
     assert {name for name in own if not is_refused(name)} == WORK_WITHOUT
     assert get_commands().keys() >= NEED_DATABASE | NEED_DATABASE_AND_KEYS
 

@@ -21,8 +21,10 @@ PASS_ON = {
 NOT_SAVED_BY_PEOPLE = frozenset(
     """
     clients.ccon.ccon.completion clients.ccon.ccon.schema
-    clustermgr.server.api.dispatch clustermgr.server.backups.postgresql clustermgr.server.compiled_dataclasses clustermgr.server.novnc
-    clustermgr.server.start.notes clustermgr.server.start.static_files clustermgr.server.upgrades.shared_files clustermgr.server.upgrades.version
+    clustermgr.server.api.dispatch clustermgr.server.backups.postgresql clustermgr.server.compiled_dataclasses
+    clustermgr.server.novnc
+    clustermgr.server.start.notes clustermgr.server.start.static_files clustermgr.server.upgrades.shared_files
+    clustermgr.server.upgrades.version
     clustermgr.backends.windows.endpoint.files clustermgr.backends.windows.endpoint.roles
     clustermgr.backends.windows.remoting.runspace clusters.ledger.processes clusters.presenters.documents.library
     clustermgr.server.backups.sqlite clusters.presenters.documents.terms clustermgr.rehearsals.services.low_priority

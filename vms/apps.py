@@ -1,8 +1,8 @@
 """Adds virtual machines to the tables of `clusters`, which imports nothing from this package."""
 
-from django.apps import AppConfig
 from django.utils.translation import gettext_lazy as _
 
+from clusters import extending
 from clusters.domain.events.ids import EventIds
 
 HYPERVISOR_EVENTS = EventIds(((12000, 33999),))
@@ -22,7 +22,7 @@ SUPERSEDED = {"turn-off-vm": frozenset({"shut-down-vm", "save-vm", "stop-role"})
 """Turning off a machine ends these operations, so that a guest that does not respond can still be turned off."""
 
 
-class VmsConfig(AppConfig):
+class VmsConfig(extending.App):
     """The app in Django."""
 
     name = "vms"
@@ -30,10 +30,6 @@ class VmsConfig(AppConfig):
 
     def ready(self) -> None:
         """Add the actions of virtual machines, their tables, and their texts and tabs."""
-        from clustermgr.backends.pacemaker.words import hosts  # noqa: F401 (add texts and tabs when imported)
-        from clustermgr.backends.windows.words import machine_files, machine_settings, migrations, screens  # noqa: F401 (add texts and tabs when imported)
-        from clustermgr.backends.windows.words import machines as hyperv_sentences
-        from clustermgr.maintenance.words import validation_of_machines  # noqa: F401 (add texts and tabs when imported)
         from vms.domain.comparison import add_comparison
         from vms.domain.identities import add_identities
         from vms.domain.rights import add_rights
@@ -50,6 +46,7 @@ class VmsConfig(AppConfig):
             sentences,
         )
 
+        super().ready()
         _add_actions()
         add_rules()
         add_rights()

@@ -2,7 +2,6 @@
 
 from django.urls import path
 
-import clusters.urls  # noqa: F401 (registers the converter "key")
 from vms.views import balancing, capacity, checkpoints, evacuation, new_machine, screen, settings
 
 urlpatterns = [

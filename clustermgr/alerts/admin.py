@@ -8,8 +8,8 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.accounts.admin.users import ConsoleRecords
+from clustermgr.alerts import models
 from clustermgr.alerts.services.channels import EVENT_SELECTION, SERVICES
-from clusters import models
 from clusters.admin.names import call
 from clusters.admin.readonly import SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS

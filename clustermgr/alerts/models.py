@@ -29,6 +29,7 @@ class AlertAddress(models.Model):
     test_error = models.JSONField(default=dict, blank=True)  # a message; empty if the test was delivered
 
     class Meta:
+        app_label = "clusters"
         ordering = ["name"]
 
     def __str__(self) -> str:
@@ -52,6 +53,7 @@ class AlertRule(models.Model):
     only_after_min = models.PositiveSmallIntegerField(null=True, blank=True)
 
     class Meta:
+        app_label = "clusters"
         constraints = [
             models.UniqueConstraint(fields=["rule", "cluster"], name="one_alert_rule_per_cluster"),
             # In a unique constraint, two rows without a cluster differ.
@@ -73,6 +75,9 @@ class QuietHours(models.Model):
     time_zone = models.CharField(max_length=64, default="UTC")
     critical_passes = models.BooleanField(default=True)
 
+    class Meta:
+        app_label = "clusters"
+
     def __str__(self) -> str:
         return f"{self.begins:%H:%M}–{self.ends:%H:%M}"
 
@@ -93,6 +98,7 @@ class Silence(models.Model):
     created_by_name = models.CharField(max_length=255)
 
     class Meta:
+        app_label = "clusters"
         ordering = ["begins_at", "id"]
         indexes = [models.Index(fields=["ends_at"], name="silence_by_end")]
 
@@ -126,6 +132,7 @@ class AlertMessage(models.Model):
     summary = models.ForeignKey("self", null=True, on_delete=models.SET_NULL, related_name="parts")
 
     class Meta:
+        app_label = "clusters"
         ordering = ["-id"]
         constraints = [
             # Two processes that notice the same incident cannot both report it.

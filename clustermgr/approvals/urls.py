@@ -2,16 +2,18 @@
 
 from django.urls import path
 
-from clustermgr.approvals import views as approvals
+from clustermgr.approvals import views
 
 urlpatterns = [
-    path("", approvals.page, name="approvals"),
-    path("count", approvals.count, name="approval-count"),
-    path("levels/", approvals.level, name="approval-general-level"),
-    path("levels/<slug:slug>/", approvals.level, name="approval-level"),
-    path("<slug:key>/forecast", approvals.forecast, name="approval-forecast"),
+    path("access/requests/", views.page, name="approvals"),
+    path("access/requests/count", views.count, name="approval-count"),
+    path("access/requests/levels/", views.level, name="approval-general-level"),
+    path("access/requests/levels/<slug:slug>/", views.level, name="approval-level"),
+    path("access/requests/<slug:key>/forecast", views.forecast, name="approval-forecast"),
     *(
-        path(f"<slug:key>/{decision}", approvals.decide, {"decision": decision}, name=f"approval-{decision}")
-        for decision in approvals.DECISIONS
+        path(
+            f"access/requests/<slug:key>/{decision}", views.decide, {"decision": decision}, name=f"approval-{decision}"
+        )
+        for decision in views.DECISIONS
     ),
 ]

@@ -7,7 +7,6 @@ from urllib.parse import urlencode
 from django.conf import settings
 from django.http import HttpResponse, HttpResponseBadRequest, HttpResponseBase, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect
-from django.urls import path
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
@@ -154,14 +153,3 @@ def _json_chunks(entries: Iterable[Entry]) -> Iterator[str]:
     rest = iter(entries)
     while chunk := "".join(f"{json_line(entry)}\n" for entry in islice(rest, searching.EXPORT_BATCH)):
         yield chunk
-
-
-urlpatterns = [
-    path("", page, name="audit-log"),
-    path("entries.csv", export, {"kind": "csv"}, name="audit-csv"),
-    path("entries.jsonl", export, {"kind": "jsonl"}, name="audit-json"),
-    path("check/", check, name="audit-check"),
-    path("receivers/add/", receiver, name="audit-receiver-add"),
-    path("receivers/<int:number>/", receiver, name="audit-receiver"),
-    path("receivers/<int:number>/send/", send, name="audit-send"),
-]

@@ -3,7 +3,7 @@
 from django.contrib import admin
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters import models
+from clustermgr.connections import models
 from clusters.admin.names import call
 from clusters.admin.readonly import ReadOnly, SeenBySuperusers
 

@@ -20,5 +20,8 @@ class SelfTestRun(models.Model):
     error = models.JSONField(default=dict)  # why there are no sections, as a message
     recording = models.BinaryField(default=b"")  # compressed with gzip
 
+    class Meta:
+        app_label = "clusters"
+
     def __str__(self) -> str:
         return f"{self.cluster} {self.requested_at:%Y-%m-%d %H:%M}"

@@ -23,6 +23,7 @@ class StoredRun(models.Model):
     seq = models.BigIntegerField()
 
     class Meta:
+        app_label = "clusters"
         abstract = True
         ordering = ["-id"]
 

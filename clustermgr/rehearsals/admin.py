@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters import models
+from clustermgr.rehearsals import models
 from clusters.admin.names import call
 from clusters.admin.readonly import ReadOnly, SeenBySuperusers, show
 
@@ -13,6 +13,7 @@ class DrillAdmin(ReadOnly, SeenBySuperusers):
 
 call(models.DrillRun, lazy("run of rehearsals"), lazy("runs of rehearsals"))
 call(models.NightlyDrill, lazy("nightly rehearsal"), lazy("nightly rehearsals"))
+call(models.Recording, lazy("recorded rehearsal"), lazy("recorded rehearsals"))
 call(models.AcceptedLoss, lazy("accepted loss"), lazy("accepted losses"))
 
 for _model, _columns in (
@@ -21,3 +22,5 @@ for _model, _columns in (
     (models.AcceptedLoss, "cluster key reason accepted_by_name accepted_at"),
 ):
     show(_model, DrillAdmin, _columns, "cluster", fields=_columns.split(), readonly_fields=_columns.split())
+
+show(models.Recording, ReadOnly, "name cluster started_at job", "cluster", exclude=models.Recording.LARGE_FIELDS)

@@ -9,9 +9,9 @@ from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.accounts.admin.users import ConsoleRecords
+from clustermgr.walls import models
 from clustermgr.walls.forms import LANGUAGES, TIME_ZONES, WallForm
 from clustermgr.walls.services import screens, settings
-from clusters import models
 from clusters.admin.names import call
 from clusters.admin.readonly import SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS

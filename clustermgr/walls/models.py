@@ -28,6 +28,7 @@ class Wall(models.Model):
     dim_until = models.TimeField(null=True, blank=True, default=time(7))
 
     class Meta:
+        app_label = "clusters"
         ordering = ["name"]
 
     def __str__(self) -> str:
@@ -51,6 +52,7 @@ class Screen(models.Model):
     revoked_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
+        app_label = "clusters"
         ordering = ["name", "pk"]
 
     def __str__(self) -> str:
@@ -68,6 +70,9 @@ class PairingCode(models.Model):
     resolution = models.CharField(max_length=20, blank=True)
     was_revoked = models.BooleanField(default=False)  # the screen had access before
     created_at = models.DateTimeField(db_index=True)
+
+    class Meta:
+        app_label = "clusters"
 
     def __str__(self) -> str:
         return f"code of {self.created_at:%H:%M}"

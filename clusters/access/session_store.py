@@ -1,5 +1,9 @@
 """Django's sessions in the database, read with SQL that is built once: each page that connects reads its session."""
 
+from typing import Any
+
+from django.conf import settings
+from django.contrib.auth import BACKEND_SESSION_KEY
 from django.contrib.sessions.backends import db
 from django.contrib.sessions.models import Session
 from django.utils import timezone
@@ -11,6 +15,13 @@ _unexpired = Prepared(lambda key, now: Session.objects.filter(session_key=key, e
 
 class SessionStore(db.SessionStore):
     """A stored session. The class must keep its name, because that is part of the signature of each session."""
+
+    def decode(self, session_data: str | bytes) -> dict[str, Any]:
+        """Return the session with the present name of its authentication backend, so that its user stays signed in."""
+        session = super().decode(session_data)
+        if backend := settings.FORMER_AUTHENTICATION_BACKENDS.get(session.get(BACKEND_SESSION_KEY, "")):
+            session[BACKEND_SESSION_KEY] = backend
+        return session
 
     def _get_session_from_db(self) -> Session | None:
         for session in _unexpired(self.session_key or "", timezone.now()):

@@ -54,30 +54,6 @@ class IncidentAdmin(ReadOnly):
     exclude = ("roles",)
 
 
-class RunAdmin(ReadOnly):
-    """What the pages of all runs have in common. The run itself has a page in the console."""
-
-    is_internal = False
-    list_filter = ("cluster", "requested_at")
-    fields = tuple("cluster reason requested_by requested_by_name requested_at ended_at seq".split())
-
-
-@admin.register(models.PatchingRun)
-class PatchingRunAdmin(RunAdmin):
-    """Patching runs."""
-
-    list_display = ("id", "cluster", "requested_by_name", "requested_at", "ended_at", "reason")
-    search_fields = ("requested_by_name", "reason")
-
-
-@admin.register(models.ValidationRun)
-class ValidationRunAdmin(RunAdmin):
-    """Validation reports."""
-
-    list_display = ("id", "cluster", "requested_by_name", "requested_at", "ended_at")
-    search_fields = ("requested_by_name",)
-
-
 @admin.register(models.Inquiry)
 class InquiryAdmin(ReadOnly):
     """Forecasts that users requested in the last hour."""
@@ -113,7 +89,6 @@ show(
     models.Claim, ReadOnly, "kind key cluster operation", "kind cluster",
     search_fields=("key",), list_select_related=("cluster", "operation"),
 )  # fmt: skip
-show(models.Recording, ReadOnly, "name cluster started_at job", "cluster", exclude=models.Recording.LARGE_FIELDS)
 show(models.Source, ReadOnly, "name cluster seen_at failing_since error", "cluster", search_fields=("name",))
 show(models.Ledger, ReadOnly, "cluster epoch seq horizon at lease_holder lease_until term")
 show(models.ChangeCount, ReadOnly, "kind cluster first_at seconds count", "kind cluster")

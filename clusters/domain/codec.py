@@ -43,12 +43,13 @@ class Unreadable(ValueError):
 def register(*classes: type) -> None:
     """Allow classes to be stored. The tag is the class's `kind` or `name`, and must be unique."""
     for cls in classes:
-        # A field of that name is a descriptor, not a text. The app's name is part of the tag, so that both apps may use
-        # the same word.
+        # A field of that name is a descriptor, not a text. The tag begins with the label of an app, so that both may
+        # use the same word. Features have the label of the core, as their models do.
+        label = cls.__module__.partition(".")[0].replace("clustermgr", "clusters")
         tag = getattr(cls, "kind", None)
         if not isinstance(tag, str):
             tag = getattr(cls, "name", None)
-        tag = f"{cls.__module__.split('.')[0]}.{tag if isinstance(tag, str) else cls.__name__}"
+        tag = f"{label}.{tag if isinstance(tag, str) else cls.__name__}"
         if _CLASSES.setdefault(tag, cls) is not cls:
             raise ValueError(f"two classes want the tag {tag}")
         _TAGS[cls] = tag

@@ -1,14 +1,13 @@
-"""Database tables: configuration, observed objects, operations and history. Import all models from here."""
+"""The tables of the core: configuration, observed objects, operations and history. Import its models from here.
 
-from clustermgr.accounts.models.directory import Directory
-from clustermgr.accounts.models.factor import FactorNotice, FactorRule
-from clustermgr.accounts.models.openid import OpenIdLinkRequest, OpenIdProvider, OpenIdRenewal, OpenIdRevocation
-from clustermgr.alerts.models import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
-from clustermgr.connections.models import SelfTestRun
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
-from clustermgr.rehearsals.models.recording import Recording
-from clustermgr.rehearsals.models.run import AcceptedLoss, DrillRun, NightlyDrill
-from clustermgr.walls.models import PairingCode, Screen, Wall
+The models of the features have the label of this app, too, so all migrations are in `clusters/migrations`.
+"""
+
+from typing import TYPE_CHECKING
+
+from django.apps import apps
+from django.db.models import Model
+
 from clusters.models.access import Grant, GroupGrant
 from clusters.models.api_token import ApiToken
 from clusters.models.approval import Approval, ApprovalRule, GeneralApprovalRule
@@ -42,12 +41,8 @@ from clusters.models.storage import Disk, StoragePool, UnclusteredDisk, VolumeAc
 from clusters.models.total import Total
 
 __all__ = (
-    "AcceptedLoss",
     "ActiveFault",
     "AffinityRule",
-    "AlertAddress",
-    "AlertMessage",
-    "AlertRule",
     "ApiToken",
     "Approval",
     "ApprovalRule",
@@ -63,13 +58,9 @@ __all__ = (
     "CompanyAccount",
     "Copy",
     "Credential",
-    "Directory",
     "DirectoryGroup",
     "Disk",
-    "DrillRun",
     "EndedRole",
-    "FactorNotice",
-    "FactorRule",
     "Gauge",
     "GeneralApprovalRule",
     "Grant",
@@ -85,32 +76,20 @@ __all__ = (
     "LogEntry",
     "MaskedNumber",
     "Network",
-    "NightlyDrill",
     "Node",
     "Observed",
-    "OpenIdLinkRequest",
-    "OpenIdProvider",
-    "OpenIdRenewal",
-    "OpenIdRevocation",
     "Operation",
     "Outage",
-    "PairingCode",
-    "PatchingRun",
     "Process",
     "Program",
     "Protection",
-    "QuietHours",
-    "Recording",
     "RefusalCount",
     "RefusedSignIn",
     "Resource",
     "Role",
     "Sample",
     "SavedQuery",
-    "Screen",
     "Secret",
-    "SelfTestRun",
-    "Silence",
     "Source",
     "StaticFile",
     "StoragePool",
@@ -119,9 +98,16 @@ __all__ = (
     "Transition",
     "UnclusteredDisk",
     "UnconfirmedRole",
-    "ValidationRun",
     "VolumeAccess",
-    "Wall",
     "Witness",
     "WrongTries",
 )
+
+if not TYPE_CHECKING:  # so that mypy still refuses unknown names
+
+    def __getattr__(name: str) -> type[Model]:
+        """Return the model of a feature, which scripts may import from here."""
+        model = apps.all_models["clusters"].get(name.lower())
+        if model is None or model.__name__ != name:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        return model

@@ -6,7 +6,7 @@ from clusters.models.cluster import Cluster
 
 
 class UnconfirmedRole(models.Model):
-    """A role that is missing, or whose UUID cannot be read: a stored `clusters.domain.observing.identities.LastSeen`."""
+    """A role that is missing, or whose UUID cannot be read: a stored `LastSeen`."""
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="+", db_index=False)
     role = models.CharField(max_length=255)

@@ -4,16 +4,10 @@ from collections.abc import AsyncIterator, Iterable, Iterator
 
 from asgiref.sync import sync_to_async
 from django.http import Http404, HttpResponseBadRequest, HttpResponseBase, StreamingHttpResponse
-from django.shortcuts import get_object_or_404
 from django.utils import timezone, translation
 from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_safe
 
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
-from clustermgr.maintenance.presenters.patching.report import report_lines
-from clustermgr.maintenance.presenters.validation.lines import report_sheet
-from clustermgr.maintenance.services.patching import run_of as patching_run_of
-from clustermgr.maintenance.services.validation import run_of
 from clusters.presenters.lists.conditions import problem
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
@@ -41,23 +35,6 @@ def moves(request: UserRequest, visit: Visit, kind: str, key: str) -> StreamingH
     """Return when and why an object moved, and where."""
     lines = sheets.move_sheet(visit.cluster, kind, key, request.GET.get("cause", ""))
     return sheet_response(request, f"{visit.cluster.slug}-{key}", lines)
-
-
-@require_safe
-@cluster_view
-def validation(request: UserRequest, visit: Visit, number: int) -> StreamingHttpResponse:
-    """Return the findings of a validation report."""
-    row = get_object_or_404(ValidationRun, cluster=visit.cluster, pk=number)
-    return sheet_response(request, f"{visit.cluster.slug}-validation-{row.pk}", report_sheet(run_of(row)))
-
-
-@require_safe
-@cluster_view
-def patching(request: UserRequest, visit: Visit, number: int) -> StreamingHttpResponse:
-    """Return the nodes of a patching run."""
-    row = get_object_or_404(PatchingRun, cluster=visit.cluster, pk=number)
-    lines = report_lines(patching_run_of(row), visit.names)
-    return sheet_response(request, f"{visit.cluster.slug}-patching-{row.pk}", lines)
 
 
 def sheet_response(request: UserRequest, name: str, lines: Iterable[Line]) -> StreamingHttpResponse:

@@ -9,6 +9,7 @@ from clustermgr import command
 from clustermgr.accounts.services.factors import stored as factors
 from clustermgr.server.backups import postgresql, sqlite
 from tests.audit.stored import new_entries
+from tests.source_code import PRODUCT
 
 ACTS = {
     "addcluster": ("trial --backend simulator", "cluster-changed", "ams --backend simulator"),
@@ -47,7 +48,7 @@ def run(alice, bob, tmp_path, monkeypatch, settings):
 
 
 def test_every_command_is_listed():
-    own = {name for name, app in get_commands().items() if app in ("clusters", "vms")}
+    own = {name for name, app in get_commands().items() if app.startswith(PRODUCT)}
     assert own == {*ACTS, *IN_OWN_TESTS, *WITHOUT_ACT, *command.SERVERS} - {"createsuperuser"}
     assert ACTS.keys() <= command.CHANGING
 

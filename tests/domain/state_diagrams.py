@@ -19,8 +19,8 @@ make only these changes. For real clusters, the console shows every state that t
 
 Nodes, resources and roles can change from `unknown` to every other state. The diagrams leave out these arrows.
 
-This page is generated from `clusters/domain/observing/lifecycle.py` and `clusters/domain/operations.py`. After a change in these
-files, run `.venv/bin/python -m tests.domain.state_diagrams > docs/states.md`.
+This page is generated from `clusters/domain/observing/lifecycle.py` and `clusters/domain/operations.py`.
+After a change in these files, run `.venv/bin/python -m tests.domain.state_diagrams > docs/states.md`.
 """
 
 DIAGRAMS: tuple[tuple[str, str, Mapping[Any, Set[Any]]], ...] = (

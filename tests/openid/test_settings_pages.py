@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 import requests
+from clustermgr.accounts.views.openid.urls import urlpatterns
 from django.contrib.auth import SESSION_KEY
 from django.contrib.auth.models import User
 from django.test import Client
@@ -12,7 +13,6 @@ from django.utils import timezone
 
 from clustermgr.accounts.models import OpenIdLinkRequest, OpenIdProvider
 from clustermgr.accounts.services.openid import provider_secrets
-from clustermgr.accounts.views.openid.urls import urlpatterns
 from clusters.access.signin import PROVED_AT
 from clusters.models import AuditEntry, CompanyAccount, DirectoryGroup, Secret
 from tests.openid.signer import CLIENT_ID, ISSUER, SECRET

@@ -18,7 +18,7 @@ from clusters.models import Cluster
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.sheets import sheets
-from tests.source_code import ROOT
+from tests.source_code import PRODUCT, ROOT
 from tests.test_docs import environment
 
 RELEASED = json.loads((ROOT / "tests/released/f341888.json").read_text(encoding="utf-8"))
@@ -36,7 +36,7 @@ def addresses(patterns, before="/"):
 
 def commands():
     for name, app in get_commands().items():
-        if app in ("clusters", "vms"):
+        if app.startswith(PRODUCT):
             yield name
             for action in load_command_class(app, name).create_parser("manage.py", name)._actions:
                 yield from (f"{name} {option}" for option in action.option_strings or [action.dest])

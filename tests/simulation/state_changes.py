@@ -1,4 +1,4 @@
-"""Checks that nodes, drains, resources and roles change only as the tables of `clusters.domain.observing.lifecycle` allow."""
+"""Checks that nodes, drains, resources and roles change only as the tables of `lifecycle` allow."""
 
 from collections.abc import Mapping
 from typing import Any

@@ -19,7 +19,7 @@ from clusters.domain.commands import StopRole
 from clusters.live import page_views
 from clusters.models import Cluster, Grant, Operation
 from clusters.operations import services
-from tests.source_code import Module, calls, modules
+from tests.source_code import PRODUCT, Module, calls, modules
 from tests.web import sample_cluster
 from tests.web.responses import text
 from tests.web.test_permissions import CLUSTER_ADDRESSES, address
@@ -212,7 +212,7 @@ def test_every_query_for_a_page_names_its_cluster() -> None:
     """Clusters are read by `selectors`, which need an audience."""
     assert not [
         module.at(query)
-        for module in modules("clusters", "vms")
+        for module in modules(*PRODUCT)
         if module.name.startswith(PAGE_MODULES)
         and module.name not in SUPERUSER_MODULES + TOKEN_MODULES + SIGN_IN_MODULES
         for query in queries(module)

@@ -1,4 +1,4 @@
-"""What a version of Windows Server cannot do with virtual machines, in addition to `clusters/domain/versions/features.py`."""
+"""What a version of Windows Server cannot do with virtual machines. `clusters.domain.versions` has the rest."""
 
 from collections.abc import Iterator, Mapping
 

@@ -6,23 +6,24 @@ from django.contrib import admin
 from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters import models
+from clustermgr.accounts import models
 from clusters.admin.names import call
 from clusters.admin.readonly import SeenBySuperusers
+from clusters.models import CompanyAccount, DirectoryGroup, Secret
 
-call(models.CompanyAccount, lazy("company account"), lazy("company accounts"))
-call(models.DirectoryGroup, lazy("mapped group"), lazy("mapped groups"))
+call(CompanyAccount, lazy("company account"), lazy("company accounts"))
+call(DirectoryGroup, lazy("mapped group"), lazy("mapped groups"))
 call(models.Directory, lazy("directory"), lazy("directories"))
 call(models.OpenIdProvider, lazy("OpenID provider"), lazy("OpenID providers"))
 call(models.OpenIdRenewal, lazy("renewal of a sign-in"), lazy("renewals of sign-ins"))
 call(models.OpenIdRevocation, lazy("refresh token to revoke"), lazy("refresh tokens to revoke"))
 call(models.OpenIdLinkRequest, lazy("request to link accounts"), lazy("requests to link accounts"))
-call(models.Secret, lazy("stored secret"), lazy("stored secrets"))
+call(Secret, lazy("stored secret"), lazy("stored secrets"))
 
 
 @admin.register(
-    models.CompanyAccount,
-    models.DirectoryGroup,
+    CompanyAccount,
+    DirectoryGroup,
     models.Directory,
     models.OpenIdProvider,
     models.OpenIdRenewal,
@@ -46,7 +47,7 @@ class SignInTableAdmin(SeenBySuperusers):
         return (page or "").startswith(("auth_user_", "auth_group_")) and super().has_delete_permission(request, obj)
 
 
-@admin.register(models.Secret)
+@admin.register(Secret)
 class SecretAdmin(SignInTableAdmin):
     """Secrets, without their contents."""
 

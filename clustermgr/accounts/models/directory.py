@@ -24,6 +24,9 @@ class Directory(models.Model):
     problem = models.CharField(max_length=40, blank=True)  # of that check
     problem_detail = models.CharField(max_length=300, blank=True)
 
+    class Meta:
+        app_label = "clusters"
+
     def __str__(self) -> str:
         return self.name
 

@@ -9,6 +9,9 @@ class FactorRule(models.Model):
 
     required_for = models.CharField(max_length=20)  # a RequiredFor
 
+    class Meta:
+        app_label = "clusters"
+
     def __str__(self) -> str:
         return self.required_for
 
@@ -18,6 +21,9 @@ class FactorNotice(models.Model):
 
     user = models.OneToOneField(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="factor_notice")
     since = models.DateTimeField()
+
+    class Meta:
+        app_label = "clusters"
 
     def __str__(self) -> str:
         return str(self.user)

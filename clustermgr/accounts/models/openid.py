@@ -18,6 +18,9 @@ class OpenIdProvider(models.Model):
     reports_sign_in_time = models.BooleanField(default=False)  # one of its ID tokens had the claim `auth_time`
     offers_revocation = models.BooleanField(default=False)  # as of its last ID token
 
+    class Meta:
+        app_label = "clusters"
+
     def __str__(self) -> str:
         return self.name
 
@@ -35,6 +38,9 @@ class OpenIdRenewal(models.Model):
     tried_at = models.DateTimeField(null=True)  # None: as soon as possible
     problem = models.CharField(max_length=40, blank=True)  # a `Problem`
 
+    class Meta:
+        app_label = "clusters"
+
     def __str__(self) -> str:
         return str(self.account)
 
@@ -47,6 +53,9 @@ class OpenIdRevocation(models.Model):
     subject = models.CharField(max_length=255)
     created_at = models.DateTimeField()
     tried_at = models.DateTimeField(null=True)
+
+    class Meta:
+        app_label = "clusters"
 
     def __str__(self) -> str:
         return f"{self.subject} at {self.issuer}"
@@ -64,6 +73,7 @@ class OpenIdLinkRequest(models.Model):
     is_separate = models.BooleanField(default=False)  # decided: the person gets a new account
 
     class Meta:
+        app_label = "clusters"
         constraints = [models.UniqueConstraint(fields=["provider", "subject"], name="one_link_request_per_identity")]
 
     def __str__(self) -> str:

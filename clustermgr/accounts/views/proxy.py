@@ -2,7 +2,6 @@
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.urls import path
 from django.views.decorators.http import require_POST, require_safe
 
 from clustermgr.accounts.domain.proxy_sign_in import Person
@@ -29,6 +28,3 @@ def signed_out(request: HttpRequest) -> HttpResponse:
     if url:  # not a redirect: browsers refuse to follow a form to another site
         response["Refresh"] = f"0; url={url}"
     return response
-
-
-urlpatterns = [path("", sign_in, name="proxy-sign-in"), path("signed-out/", signed_out, name="proxy-signed-out")]

@@ -1,4 +1,4 @@
-"""Records that the audit log was changed. `clustermgr.alerts.services.audit_alarms` sends an alert for these entries."""
+"""Records that the audit log was changed. The app `alerts` sends an alert for these entries."""
 
 from collections.abc import Sequence
 from hashlib import sha256

@@ -44,6 +44,7 @@ class Recording(models.Model):
     has_job_failed = models.BooleanField(default=False)
 
     class Meta:
+        app_label = "clusters"
         ordering = ["-id"]
         constraints = [
             models.UniqueConstraint(

@@ -24,6 +24,7 @@ class DrillRun(models.Model):
     earlier_at = models.DateTimeField(null=True)  # the end of their run
 
     class Meta:
+        app_label = "clusters"
         ordering = ["-id"]
         constraints = [
             models.UniqueConstraint(
@@ -42,6 +43,9 @@ class NightlyDrill(models.Model):
     hour = models.PositiveSmallIntegerField()
     last_night = models.DateField()  # the last one that needs no further run
 
+    class Meta:
+        app_label = "clusters"
+
     def __str__(self) -> str:
         return f"{self.cluster} {self.hour:02}:00"
 
@@ -57,6 +61,7 @@ class AcceptedLoss(models.Model):
     accepted_at = models.DateTimeField()
 
     class Meta:
+        app_label = "clusters"
         constraints = [models.UniqueConstraint(fields=["cluster", "key"], name="one_accepted_loss")]
 
     def __str__(self) -> str:

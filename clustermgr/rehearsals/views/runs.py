@@ -2,7 +2,6 @@
 
 from django.http import Http404, HttpResponse, HttpResponseBadRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import path
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -131,14 +130,3 @@ def _original(visit: Visit) -> Cluster | None:
 
 def _show_page(request: UserRequest, visit: Visit) -> HttpResponse:
     return HttpResponseClientRefresh() if request.htmx else redirect("rehearsals", visit.cluster.slug)
-
-
-urlpatterns = [
-    path("", page, name="rehearsals"),
-    path("start/", start, name="rehearsals-start"),
-    path("progress/", progress, name="rehearsals-progress"),
-    path("nights/", nights, name="rehearsals-nights"),
-    path("<int:number>/cancel/", cancel, name="rehearsals-cancel"),
-    path("<int:number>/accept/", accept, name="rehearsals-accept"),
-    path("<int:number>.csv", sheet, name="rehearsals-sheet"),
-]

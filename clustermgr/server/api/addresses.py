@@ -10,16 +10,15 @@ from django.urls import path
 from ninja import NinjaAPI
 from ninja.security import HttpBearer
 
-import clusters.urls  # noqa: F401 (the converter `key`)
 from clusters.api.caller import ApiRequest, Caller, identify
 from clusters.api.problems import Problem
 from clusters.api.routes import ROUTES, Route
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.values.legible import legible
+from clusters.extending import extensions
 
 PREFIX = "api/v1/"
-PACKAGES = ("clusters.api", "vms.api")
 YES = frozenset({"1", "on", "t", "true", "y", "yes"})  # as pydantic reads a flag
 
 
@@ -54,8 +53,8 @@ def _refuse_unknown_parameters(request: HttpRequest, route: Route) -> None:
 
 
 def _import_routes() -> None:
-    for package in PACKAGES:
-        for module in pkgutil.walk_packages(import_module(package).__path__, f"{package}."):
+    for name in (name for extension in extensions() for name in extension.api):
+        for module in pkgutil.walk_packages(getattr(import_module(name), "__path__", ()), f"{name}."):
             import_module(module.name)
 
 

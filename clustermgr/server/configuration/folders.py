@@ -5,7 +5,7 @@ from pathlib import Path
 
 from clustermgr.server.configuration.environment import SettingError, text
 
-PACKAGE = Path(__file__).resolve().parent
+PACKAGE = Path(__file__).resolve().parents[2]
 CHECKOUT = PACKAGE.parent
 DATABASE_FILE, SECRET_KEY_FILE, AUDIT_KEYS_FILE = "console.sqlite3", "secret-key", "audit-keys"  # in `data()`
 

@@ -85,7 +85,7 @@ async def test_ctrl_alt_del_changes_the_picture():
 
 
 async def test_a_long_text_arrives_once_and_in_order_and_is_in_no_log(caplog):
-    caplog.set_level(logging.DEBUG, "vms")
+    caplog.set_level(logging.DEBUG, "clustermgr")
     caplog.set_level(logging.DEBUG, "clusters")
     async with screens() as lab:
         viewer = await lab.open()
@@ -94,7 +94,7 @@ async def test_a_long_text_arrives_once_and_in_order_and_is_in_no_log(caplog):
         await until(lambda: len(lab.guest.typed) >= 400)
         assert lab.guest.typed == "aB" * 200
         assert max(len(sent["ScanCode"]) for sent in lab.inputs()) <= 64
-        assert not [record for record in caplog.records if record.name.startswith(("vms", "clusters"))]
+        assert not [record for record in caplog.records if record.name.startswith(("vms", "clusters", "clustermgr"))]
 
 
 @pytest.mark.parametrize(("moment", "typed"), [("before", ""), ("after", "A")])

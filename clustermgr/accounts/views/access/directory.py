@@ -5,7 +5,7 @@ from typing import Any
 
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import path, reverse
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters, sensitive_variables
@@ -105,6 +105,3 @@ def _render(
     }
     title = _("Active Directory or LDAP")
     return render_access_page(request, "access/directory/page.html", "sign-in", title, content, status_code)
-
-
-urlpatterns = [path("", page, name="directory"), path("remove/", remove, name="directory-remove")]

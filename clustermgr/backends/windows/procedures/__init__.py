@@ -1,4 +1,4 @@
-"""How each command is carried out on a Windows cluster. Those for virtual machines are in `clustermgr.backends.windows.hyperv`."""
+"""How each command is carried out on a Windows cluster. Those for virtual machines are in `hyperv`."""
 
 from importlib import import_module
 
@@ -20,15 +20,15 @@ MODULES = (
     "shares",
     "start_sets",
     "cluster_settings",
-    "drains",
-    "evictions",
-    "failbacks",
+    "nodes.drains",
+    "nodes.evictions",
+    "nodes.failbacks",
     "networks",
-    "node_settings",
-    "node_shutdowns",
-    "node_starts",
-    "node_stops",
-    "node_updates",
+    "nodes.settings",
+    "nodes.shutdowns",
+    "nodes.starts",
+    "nodes.stops",
+    "nodes.updates",
     "updating",
     "validation_report",
     "witnesses",

@@ -13,10 +13,10 @@ MODULES = (
     "deleting",
     "discarding",
     "evacuating",
-    "live_migration",
+    "migrating.live_migration",
     "moving_storage",
     "offline_action",
     "power",
-    "quick_migration",
+    "migrating.quick_migration",
 )  # fmt: skip
 HANDLERS = handlers_in(*(import_module(f"{__name__}.{name}") for name in MODULES))

@@ -1,0 +1,7 @@
+"""The app for accounts."""
+
+from clusters import extending
+
+
+class AccountsConfig(extending.App):
+    name = "clustermgr.accounts"

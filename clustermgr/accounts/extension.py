@@ -1,0 +1,15 @@
+"""What the app for accounts adds to the core."""
+
+from django.db.models.signals import post_delete, pre_delete
+
+from clustermgr.accounts.services.factors import stored as stored_factors
+from clustermgr.accounts.services.openid import provider_secrets
+from clusters.extending import Extension, on
+from clusters.models import CompanyAccount
+
+EXTENSION = Extension(
+    signals=(
+        on(post_delete, stored_factors.delete_secret, sender="mfa.Authenticator"),
+        on(pre_delete, provider_secrets.give_up_with_account, sender=CompanyAccount),
+    ),
+)

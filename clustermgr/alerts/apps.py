@@ -1,0 +1,7 @@
+"""The app for alerts."""
+
+from clusters import extending
+
+
+class AlertsConfig(extending.App):
+    name = "clustermgr.alerts"

@@ -1,0 +1,7 @@
+"""The app for approvals."""
+
+from clusters import extending
+
+
+class ApprovalsConfig(extending.App):
+    name = "clustermgr.approvals"

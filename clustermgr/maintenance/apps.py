@@ -1,0 +1,7 @@
+"""The app for patching, validation and logs."""
+
+from clusters import extending
+
+
+class MaintenanceConfig(extending.App):
+    name = "clustermgr.maintenance"

@@ -1,0 +1,7 @@
+"""The app for the server."""
+
+from clusters import extending
+
+
+class ServerConfig(extending.App):
+    name = "clustermgr.server"

@@ -1,0 +1,5 @@
+"""What the app for the server adds to the core."""
+
+from clusters.extending import Extension
+
+EXTENSION = Extension()

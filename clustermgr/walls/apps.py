@@ -1,0 +1,7 @@
+"""The app for status walls."""
+
+from clusters import extending
+
+
+class WallsConfig(extending.App):
+    name = "clustermgr.walls"

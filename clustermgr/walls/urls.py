@@ -1,0 +1,16 @@
+"""Addresses of walls and screens."""
+
+from django.urls import path
+
+from clustermgr.walls.views import screens, wall, walls
+
+urlpatterns = [
+    path("wall/", screens.screen, name="screen"),
+    path("wall/<slug:slug>/", wall.wall, name="wall"),
+    path("walls/", walls.page, name="walls"),
+    path("walls/save/", walls.save, name="walls-save"),
+    path("walls/delete/", walls.delete, name="walls-delete"),
+    path("walls/find/", walls.find, name="walls-find"),
+    path("walls/approve/", walls.approve, name="walls-approve"),
+    path("walls/revoke/", walls.revoke, name="walls-revoke"),
+]
