@@ -54,7 +54,7 @@ def place_of(browser: int, layout: str, clusters: int, processes: int) -> tuple[
     cluster, place = (0, 0) if layout == "one-page" else divmod(browser, 20)
     overview = f"/clusters/{slug(cluster % clusters)}/"
     page = f"{overview}roles/" if place < 12 else overview if place < 18 else "/"
-    group = "/".join(page.split("/")[:3])  # as in static/js/live.js
+    group = "/".join(page.split("/")[:3])  # as in static/clusters/js/live/live.js
     return page, (crc32(group.encode()) if layout == "by-cluster" else browser) % processes
 
 

@@ -42,7 +42,7 @@ def measure(options: Namespace) -> Figures:
 
     def draw(at: datetime, length: str) -> None:
         bar = present_bar(cluster, past.Moment(at, snapshot, snapshot.seq, at), f"/?bar={length}")
-        render_to_string("back/bar.html", {"bar": bar})
+        render_to_string("history/bar.html", {"bar": bar})
 
     moments = [began + timedelta(days=10 * number + 5) for number in range(7)]
     for length in LENGTHS:

@@ -188,7 +188,7 @@ class Commands:
 
 def _fragment(cluster: int) -> str:
     found = Cluster.objects.get(pk=cluster)
-    return render_to_string("clusters/_line.html", {"cluster": found, "line": present_line(found)})
+    return render_to_string("clusters/start/_line.html", {"cluster": found, "line": present_line(found)})
 
 
 def _served(path: str, times: int) -> float:

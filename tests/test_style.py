@@ -218,7 +218,7 @@ def _text(path: Path) -> str:
 
 
 def test_nothing_moves_for_people_who_prefer_reduced_motion() -> None:
-    sheets = [path.read_text(encoding="utf-8") for path in (ROOT / "static/css").glob("*.css")]
+    sheets = [path.read_text(encoding="utf-8") for path in static_files("*.css")]
     transitions = [value for sheet in sheets for value in re.findall(r"\stransition[\w-]*:([^;]+)", sheet)]
     assert transitions
     assert all("var(--fast)" in value for value in transitions)

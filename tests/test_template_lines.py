@@ -34,5 +34,5 @@ def test_two_texts_on_successive_lines_would_lose_their_space():
 
 
 def test_templates_are_compiled_without_their_line_breaks():
-    source = engines["django"].engine.get_template("clusters/_row.html").source
+    source = engines["django"].engine.get_template("clusters/lists/_row.html").source
     assert "\n" not in source

@@ -141,7 +141,7 @@ def forecast(request: UserRequest, key: str) -> HttpResponse:
         )
     except (Denied, Refused) as refused:
         shown, status = failed_forecast(approval.cluster, refused.message), 403 if isinstance(refused, Denied) else 200
-    return render(request, "clusters/_forecast.html", {"forecast": shown}, status=status)
+    return render(request, "clusters/forecasts/_forecast.html", {"forecast": shown}, status=status)
 
 
 @sensitive_post_parameters("password")

@@ -69,17 +69,19 @@ def _split_board(context: Mapping[str, Any]) -> Split:
     """Split the tiles by node. While the nodes keep their places, only changed ones are sent."""
     board: Board = context["board"]
     shape = (board.width, board.height, board.size, board.names, tuple(node.dom_id for node in board.nodes))
-    pieces = tuple(("wall/_node.svg", "node", node) for node in board.nodes)
-    summary = ("wall/_boardsummary.html", "summary", board.summary)
-    return Split(("wall/_board.html", "board", board), shape, (summary, *pieces))
+    pieces = tuple(("walls/display/_node.svg", "node", node) for node in board.nodes)
+    summary = ("walls/display/_boardsummary.html", "summary", board.summary)
+    return Split(("walls/display/_board.html", "board", board), shape, (summary, *pieces))
 
 
 regions.register(
-    Region("wall-counts", "wall/_counts.html", EVERY_KIND, _presented("heading", present_heading)),
-    Region("wall-strips", "wall/_strips.html", EVERY_KIND, _presented("strips", present_strips)),
-    Region("wall-problems", "wall/_problems.html", EVERY_KIND, _presented("problems", present_problems)),
-    Region("wall-board", "wall/_board.html", EVERY_KIND, _presented("board", present_board), split=_split_board),
-    Region("wall-capacity", "wall/_capacity.html", EVERY_KIND, _presented("meters", present_capacity)),
-    Region("wall-moves", "wall/_moves.html", EVERY_KIND, _presented("moves", present_moves)),
-    Region("wall-planned", "wall/_planned.html", EVERY_KIND, _presented("planned", present_planned)),
+    Region("wall-counts", "walls/display/_counts.html", EVERY_KIND, _presented("heading", present_heading)),
+    Region("wall-strips", "walls/display/_strips.html", EVERY_KIND, _presented("strips", present_strips)),
+    Region("wall-problems", "walls/display/_problems.html", EVERY_KIND, _presented("problems", present_problems)),
+    Region(
+        "wall-board", "walls/display/_board.html", EVERY_KIND, _presented("board", present_board), split=_split_board
+    ),
+    Region("wall-capacity", "walls/display/_capacity.html", EVERY_KIND, _presented("meters", present_capacity)),
+    Region("wall-moves", "walls/display/_moves.html", EVERY_KIND, _presented("moves", present_moves)),
+    Region("wall-planned", "walls/display/_planned.html", EVERY_KIND, _presented("planned", present_planned)),
 )

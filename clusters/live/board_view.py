@@ -30,11 +30,11 @@ def _split(context: Mapping[str, Any]) -> Split:
     """Split the board into its cards. While it has the same nodes, only changed cards are sent."""
     board: NodeBoard = context["board"]
     shape = board.look, board.never_responded, tuple(card.dom_id for card in board.cards)
-    pieces = tuple(("board/_card.html", "card", card) for card in board.cards)
-    return Split(("board/_board.html", "board", board), shape, pieces)
+    pieces = tuple(("clusters/board/_card.html", "card", card) for card in board.cards)
+    return Split(("clusters/board/_board.html", "board", board), shape, pieces)
 
 
 regions.register(
-    Region("node-board", "board/_board.html", KINDS, _board, split=_split),
-    Region("node-count", "board/_count.html", KINDS, _count),
+    Region("node-board", "clusters/board/_board.html", KINDS, _board, split=_split),
+    Region("node-count", "clusters/board/_count.html", KINDS, _count),
 )

@@ -169,7 +169,8 @@ def _break_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> Pa
 
 
 only_strip = _regions_page("strip")
-"""The content of a page whose other statements depend on what is entered: `static/js/current.js` keeps them current."""
+"""The content of a page whose other statements depend on what is entered: `static/clusters/js/live/current.js` keeps
+them current."""
 
 for _kind, _list_kind in KINDS.items():
     register(_list_kind.page, _list_page(_kind))
@@ -243,7 +244,7 @@ _start = _presented("start", lambda clusters: present_start(all_clusters(cluster
 _incident = _stored("incident", Incident.objects, present_incident)
 _patching = _stored("run", PatchingRun.objects, present_run)
 _validation = _stored("report", ValidationRun.objects, present_report)
-GONE = "clusters/_gone.html"
+GONE = "clusters/details/_gone.html"
 
 
 def _split_tree(context: Mapping[str, Any]) -> Split:
@@ -253,17 +254,19 @@ def _split_tree(context: Mapping[str, Any]) -> Split:
     shape = tuple((item.dom_id, item.old, bool(item.children)) for item in items)
     # A line only shows whether it has children. With one child, it stays the same when the others change.
     lines = (replace(item, children=item.children[:1]) if item.children else item for item in items)
-    pieces = tuple(("clusters/_treeline.html", "item", line) for line in lines)
-    return Split(("clusters/_treeitem.html", "item", root), shape, pieces)
+    pieces = tuple(("clusters/frame/_treeline.html", "item", line) for line in lines)
+    return Split(("clusters/frame/_treeitem.html", "item", root), shape, pieces)
 
 
 def _split_operations(context: Mapping[str, Any]) -> Split:
     """Split the pane into its operations. While they are the same ones, only changed ones are sent."""
     pane: Tray = context["tray"]
     # The heading depends only on whether there are any operations.
-    heading = ("clusters/_trayhead.html", "tray", replace(pane, ops=pane.ops[:1]))
-    pieces = tuple(("clusters/_op.html", "op", op) for op in pane.ops)
-    return Split(("clusters/_tray.html", "tray", pane), tuple(op.dom_id for op in pane.ops), (heading, *pieces))
+    heading = ("clusters/operations/_trayhead.html", "tray", replace(pane, ops=pane.ops[:1]))
+    pieces = tuple(("clusters/operations/_op.html", "op", op) for op in pane.ops)
+    return Split(
+        ("clusters/operations/_tray.html", "tray", pane), tuple(op.dom_id for op in pane.ops), (heading, *pieces)
+    )
 
 
 def _rendered_on_change(name: str, template: str, variable: str, present: Callable[[Any], object]) -> Region:
@@ -276,62 +279,79 @@ def _rendered_on_change(name: str, template: str, variable: str, present: Callab
 
 
 regions.register(
-    Region("strip", "clusters/_strip.html", EVERY_KIND, _presented("strip", present_strip)),
+    Region("strip", "clusters/frame/_strip.html", EVERY_KIND, _presented("strip", present_strip)),
     Region(
         "tray",
-        "clusters/_tray.html",
+        "clusters/operations/_tray.html",
         frozenset({"operation", "role", "incident", SOURCE}),
         _presented("tray", tray),
         split=_split_operations,
     ),
-    _rendered_on_change("notices", "clusters/_notices.html", "notices", notices),
-    _rendered_on_change("closed-tree", "clusters/_treeitem.html", "item", cluster_line),
-    Region("tree", "clusters/_treeitem.html", EVERY_KIND, _presented("item", cluster_item), split=_split_tree),
-    Region("line", "clusters/_line.html", EVERY_KIND, _presented("line", present_line)),
-    Region("start-strip", "clusters/_startstrip.html", EVERY_KIND, _start, personal=True),
-    Region("start-head", "clusters/_starthead.html", EVERY_KIND, _start, personal=True),
-    Region("start-columns", "clusters/_startcols.html", EVERY_KIND, _start, personal=True),
-    Region("overview", "clusters/_overview.html", EVERY_KIND, _presented("overview", present_overview)),
-    Region("details", "clusters/_details.html", EVERY_KIND, _details, otherwise="clusters/_nodetails.html"),
-    Region("selection", "clusters/_nodetails.html", EVERY_KIND, _selection),
-    Region("item", "clusters/_item.html", EVERY_KIND, _details, otherwise="clusters/_removed.html"),
-    Region("speed", "clusters/_speed.html", frozenset({"cluster", "fault"}), _panel),
+    _rendered_on_change("notices", "clusters/frame/_notices.html", "notices", notices),
+    _rendered_on_change("closed-tree", "clusters/frame/_treeitem.html", "item", cluster_line),
+    Region("tree", "clusters/frame/_treeitem.html", EVERY_KIND, _presented("item", cluster_item), split=_split_tree),
+    Region("line", "clusters/start/_line.html", EVERY_KIND, _presented("line", present_line)),
+    Region("start-strip", "clusters/start/_startstrip.html", EVERY_KIND, _start, personal=True),
+    Region("start-head", "clusters/start/_starthead.html", EVERY_KIND, _start, personal=True),
+    Region("start-columns", "clusters/start/_startcols.html", EVERY_KIND, _start, personal=True),
+    Region("overview", "clusters/overview/_overview.html", EVERY_KIND, _presented("overview", present_overview)),
+    Region(
+        "details", "clusters/details/_details.html", EVERY_KIND, _details, otherwise="clusters/details/_nodetails.html"
+    ),
+    Region("selection", "clusters/details/_nodetails.html", EVERY_KIND, _selection),
+    Region("item", "clusters/details/_item.html", EVERY_KIND, _details, otherwise="clusters/frame/_removed.html"),
+    Region("speed", "clusters/faults/_speed.html", frozenset({"cluster", "fault"}), _panel),
     Region(
         "recorder",
-        "recordings/_recorder.html",
+        "rehearsals/recordings/_recorder.html",
         frozenset({"operation", "cluster"}),
         _presented("recorder", present_recorder),
     ),
-    Region("faults-on", "clusters/_faulton.html", frozenset({"fault"}), _panel),
-    Region("topology", "clusters/_topology.svg", EVERY_KIND, _panel),
-    Region("power-cut", "clusters/_powercut.html", frozenset({"node"}), _power_cut),
-    Region("log", "clusters/_log.html", frozenset({"event", SOURCE}), _panel),
-    Region("incident", "incidents/_incident.html", EVERY_KIND, _incident, otherwise=GONE),
-    Region("patching", "patching/_run.html", frozenset({"patching", "node"}), _patching, otherwise=GONE),
+    Region("faults-on", "clusters/faults/_faulton.html", frozenset({"fault"}), _panel),
+    Region("topology", "clusters/faults/_topology.svg", EVERY_KIND, _panel),
+    Region("power-cut", "clusters/faults/_powercut.html", frozenset({"node"}), _power_cut),
+    Region("log", "clusters/faults/_log.html", frozenset({"event", SOURCE}), _panel),
+    Region("incident", "clusters/incidents/_incident.html", EVERY_KIND, _incident, otherwise=GONE),
+    Region("patching", "maintenance/patching/_run.html", frozenset({"patching", "node"}), _patching, otherwise=GONE),
     Region(
         "updating",
-        "patching/_updating.html",
+        "maintenance/patching/_updating.html",
         frozenset({"cluster", "limits", "patching", SOURCE}),
         _presented("updating", present_updating),
     ),
-    Region("validation", "validation/_report.html", frozenset({"validation"}), _validation, otherwise=GONE),
+    Region("validation", "maintenance/validation/_report.html", frozenset({"validation"}), _validation, otherwise=GONE),
     Region(
         "dependency-report",
-        "clusters/_dependencies.html",
+        "clusters/roles/_dependencies.html",
         frozenset({"resource", "role", "set"}),
         _dependency_report,
         otherwise=GONE,
     ),
-    Region("rules", "placement/_rules.html", EVERY_KIND, _presented("rules", present_rules)),
+    Region("rules", "clusters/placement/_rules.html", EVERY_KIND, _presented("rules", present_rules)),
     Region(
-        "sites", "placement/_sites.html", frozenset({"node", "cluster", "limits"}), _presented("sites", present_sites)
+        "sites",
+        "clusters/placement/_sites.html",
+        frozenset({"node", "cluster", "limits"}),
+        _presented("sites", present_sites),
     ),
     Region(
         "start-sets",
-        "placement/_sets.html",
+        "clusters/placement/_sets.html",
         frozenset({"set", "role", "limits"}),
         _presented("start_order", present_start_order),
     ),
-    Region("handover", "clusters/_handover.html", EVERY_KIND, _presented("sections", present_handover), personal=True),
-    Region("incidents", "incidents/_list.html", frozenset({"incident", "cluster", SOURCE}), _incidents, personal=True),
+    Region(
+        "handover",
+        "clusters/reports/_handover.html",
+        EVERY_KIND,
+        _presented("sections", present_handover),
+        personal=True,
+    ),
+    Region(
+        "incidents",
+        "clusters/incidents/_list.html",
+        frozenset({"incident", "cluster", SOURCE}),
+        _incidents,
+        personal=True,
+    ),
 )

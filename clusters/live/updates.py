@@ -238,7 +238,7 @@ def _render_list_changes(
 def render_list(cluster: Cluster, page_list: PageList) -> tuple[list[str], str]:
     """Return the whole list as a new page shows it, and the token of its rows."""
     listed = list_page(cluster, page_list.spec)
-    html = render_to_string("clusters/_list.html", {"cluster": cluster, "list": listed})
+    html = render_to_string("clusters/lists/_list.html", {"cluster": cluster, "list": listed})
     return [html], ROW_TOKENS.store(tuple(row.id for row in listed.rows))
 
 
@@ -253,7 +253,9 @@ def _render_rows(view: View, cluster: Cluster, kind: str, keys: list[str]) -> di
         content = (row.pk, row.seq) if isinstance(row, LogEntry | Operation) else row
         cache_key = (cluster.pk, kind, content, names_digest, view.language)
         if cache_key not in _ROWS:
-            _ROWS[cache_key] = render_cached("clusters/_row.html", "row", present_row(kind, row, names, cluster.slug))
+            _ROWS[cache_key] = render_cached(
+                "clusters/lists/_row.html", "row", present_row(kind, row, names, cluster.slug)
+            )
             if len(_ROWS) > MAX_ROWS:
                 _ROWS.popitem(last=False)
         rendered[key] = _ROWS[cache_key]
@@ -264,4 +266,4 @@ def _render_list_edges(cluster: Cluster, page_list: PageList, window: Window, me
     """Return what surrounds the rows: quick filters with counts, the number of matches, and hints about the order."""
     around = edge(cluster, page_list.spec, window.matching, len(window.keys))
     context = {"cluster": cluster, "list": around, "merged": merged}
-    return [render_to_string(f"clusters/_{name}.html", context) for name in ("chips", "count", "resort", "more")]
+    return [render_to_string(f"clusters/lists/_{name}.html", context) for name in ("chips", "count", "resort", "more")]

@@ -15,7 +15,7 @@ from clusters.access import signin
 register = template.Library()
 
 
-@register.inclusion_tag("registration/confirm/fields.html", takes_context=True)
+@register.inclusion_tag("accounts/confirm/fields.html", takes_context=True)
 def confirm_identity(context: template.Context) -> dict[str, Any]:
     """Ask in the way in which the person signed in. People with a password can always use that instead."""
     request = context["request"]
@@ -27,7 +27,7 @@ def confirm_identity(context: template.Context) -> dict[str, Any]:
         name = "passkey"
     else:
         name = "code" if factor == checks.CODE and stored.APP in kinds else "password"
-    return {"request": request, "template": f"registration/confirm/{name}.html"}
+    return {"request": request, "template": f"accounts/confirm/{name}.html"}
 
 
 @register.simple_tag(takes_context=True)

@@ -10,7 +10,7 @@ from clusters.presenters.pages.copy_origin import origin_of
 register = template.Library()
 
 
-@register.inclusion_tag("copies/band.html", takes_context=True)
+@register.inclusion_tag("rehearsals/copies/band.html", takes_context=True)
 def copy_band(context: template.Context) -> dict[str, Any]:
     """Say which cluster was copied, and when."""
     cluster, user = context["cluster"], context["user"]

@@ -23,7 +23,8 @@ manages_access = superusers_only(
 def render_access_page(
     request: UserRequest, template: str, tab: str, title: str, content: Mapping[str, Any], status: int = 200
 ) -> HttpResponse:
-    """Render a template that extends access/base.html. `tab` names the current tab in access/tabs.html."""
+    """Render a template that extends accounts/access/base.html. `tab` names the current tab in
+    accounts/access/tabs.html."""
     parents = () if title == _("Access") else (Crumb(_("Access"), reverse("access")),)
     crumbs = (Crumb(_("Clusters"), reverse("start")), *parents, Crumb(title))
     context = {"crumbs": crumbs, "themes": themes(), "tab": tab, "title": title, **content}

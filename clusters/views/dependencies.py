@@ -19,4 +19,4 @@ def report(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     crumbs += [Crumb(shown.name, shown.href)] if shown else []
     crumbs.append(Crumb(_("Dependencies")))
     status = 200 if shown else 404
-    return render_page(request, visit, "clusters/dependencies.html", crumbs, {"report": shown}, status)
+    return render_page(request, visit, "clusters/roles/dependencies.html", crumbs, {"report": shown}, status)

@@ -26,7 +26,7 @@ def document(request: UserRequest, name: str) -> HttpResponse:
         "document": found,
         "contents": contents(name),
     }
-    return render(request, "documents/document.html", context)
+    return render(request, "clusters/documents/document.html", context)
 
 
 @signed_in

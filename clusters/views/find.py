@@ -35,7 +35,9 @@ def find(request: UserRequest) -> HttpResponse:
     query = text.strip()
     masked = find_masked(searcher.clusters, query)
     if request.htmx:
-        return render(request, "_hits.html", _hits(searcher, text, masked, request.GET.getlist("recent")))
+        return render(
+            request, "clusters/search/_hits.html", _hits(searcher, text, masked, request.GET.getlist("recent"))
+        )
     results = find_all(searcher.clusters, query, MAX_ON_PAGE)
     to_do = [result.hit for group in things_to_do(searcher, text) for result in group.results]
     context = {
@@ -47,7 +49,7 @@ def find(request: UserRequest) -> HttpResponse:
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Find"))),
         "themes": themes(),
     }
-    return render(request, "find.html", context)
+    return render(request, "clusters/search/find.html", context)
 
 
 def _hits(searcher: Searcher, text: str, masked: tuple[Hit, ...], recent: list[str]) -> dict[str, object]:

@@ -44,7 +44,7 @@ class UserRequest(HttpRequest):
 
 
 OPENED_COOKIE = "opened"
-"""The ids of the clusters that the user has opened in the tree (`static/js/panes.js`)."""
+"""The ids of the clusters that the user has opened in the tree (`static/clusters/js/frame/panes.js`)."""
 
 ClusterView = Callable[..., HttpResponseBase]
 
@@ -199,12 +199,12 @@ def render_denial(request: HttpRequest, title: str, text: str, status: int = 403
     """Show a page that says why the user has no access, and who can help."""
     crumbs = (Crumb(_("Clusters"), reverse("start")), Crumb(_("No access")))
     context = {"crumbs": crumbs, "themes": themes(), "title": title, "text": text}
-    return render(request, "clusters/noright.html", context, status=status)
+    return render(request, "clusters/frame/noright.html", context, status=status)
 
 
 def refusal(request: UserRequest, message: Any, names: Names | None = None, status: int = 409) -> HttpResponse:
     """Show in the dialog why an action was refused."""
-    return render(request, "clusters/_refused.html", {"reason": sentence(message, names)}, status=status)
+    return render(request, "clusters/frame/_refused.html", {"reason": sentence(message, names)}, status=status)
 
 
 def undo_refusal(request: UserRequest, total: int, reasons: Mapping[str, Sequence[str]]) -> HttpResponse:
@@ -213,4 +213,4 @@ def undo_refusal(request: UserRequest, total: int, reasons: Mapping[str, Sequenc
     context: dict[str, Any] = {"reasons": reasons} if total > 1 else {"reason": next(iter(reasons))}
     if failed < total:
         context["title"] = _("Undone: %(done)s. Not undone: %(failed)s.") % {"done": total - failed, "failed": failed}
-    return render(request, "clusters/_refused.html", context, status=409)
+    return render(request, "clusters/frame/_refused.html", context, status=409)

@@ -34,7 +34,7 @@ def listing(request: UserRequest) -> HttpResponse:
         "periods": PERIODS,
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Incidents"))),
     }
-    return render(request, "incidents/list.html", context)
+    return render(request, "clusters/incidents/list.html", context)
 
 
 @require_safe
@@ -56,7 +56,7 @@ def incident(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
         "may_acknowledge": not acknowledging.refusal(row, visit.audience),
         "max_note": acknowledging.MAX_NOTE,
     }
-    return render_page(request, visit, "incidents/incident.html", crumbs, context)
+    return render_page(request, visit, "clusters/incidents/incident.html", crumbs, context)
 
 
 @require_POST

@@ -33,7 +33,7 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
         reason = _(
             "This page was opened before you signed in, so nothing was changed. Reload the page, then try again."
         )
-        return render(request, "clusters/_refused.html", {"reason": reason}, status=403)
+        return render(request, "clusters/frame/_refused.html", {"reason": reason}, status=403)
     return render(request, "403_csrf.html", status=403)
 
 
@@ -44,7 +44,7 @@ def _login_response(request: HttpRequest) -> HttpResponse:
         # Only path and query, so that the header cannot redirect to another site after the sign-in.
         page = urlsplit(request.headers.get("HX-Current-URL", ""))
         sign_in = redirect_to_login(f"{page.path}?{page.query}" if page.query else page.path or "/")
-        return render(request, "clusters/_signedout.html", {"sign_in_url": sign_in.url}, status=401)
+        return render(request, "clusters/frame/_signedout.html", {"sign_in_url": sign_in.url}, status=401)
     # The page is loaded again, which redirects to the sign-in page and back.
     return HttpResponse(status=401, headers={"HX-Refresh": "true"})
 

@@ -55,14 +55,14 @@ def answer(request: HttpRequest, visit: Visit, view: View) -> HttpResponseBase:
     is_part = "HX-Request" in request.headers
     if request.method not in ("GET", "HEAD") or (is_part and name not in PAGES | PARTS | READINGS):
         reason = _("Nothing can be changed at an earlier moment. Return to now first.")
-        return render(request, "clusters/_refused.html", {"reason": reason}, status=409)
+        return render(request, "clusters/frame/_refused.html", {"reason": reason}, status=409)
     if name in READINGS - {"node-roles"}:
-        return render(request, "back/noreadings.html", {"is_shown": name in ("readings", "usage")})
+        return render(request, "clusters/past/noreadings.html", {"is_shown": name in ("readings", "usage")})
     try:
         return _show(request, visit, view)
     except NotThen as reason:
         now = with_moment(request.get_full_path(), None)
-        return render(request, "back/notthen.html", {"reason": reason, "now": now}, status=reason.status)
+        return render(request, "clusters/past/notthen.html", {"reason": reason, "now": now}, status=reason.status)
 
 
 def _show(request: HttpRequest, visit: Visit, view: View) -> HttpResponseBase:

@@ -36,7 +36,7 @@ def start(request: UserRequest) -> HttpResponse:
     context["copies"] = [(copy, origin_of(copy, audience)) for copy in readable if copy.is_copy]
     context |= {"off": selectors.disabled_clusters(request.user), "crumbs": (Crumb(_("Clusters")),)}
     context["expiring_tokens"] = list(token_lists.expiring_for(request.user, timezone.now()))
-    return render(request, "clusters/start.html", context)
+    return render(request, "clusters/start/start.html", context)
 
 
 @require_safe
@@ -49,7 +49,7 @@ def cluster(request: UserRequest, visit: Visit) -> HttpResponse:
         "selected": "self",
         "menu": actions_of(request, visit, "cluster", ["self"]),
     }
-    return render_page(request, visit, "clusters/cluster.html", (), context)
+    return render_page(request, visit, "clusters/overview/cluster.html", (), context)
 
 
 @require_safe
@@ -73,7 +73,7 @@ def listing(request: UserRequest, visit: Visit, kind: str) -> HttpResponse:
     if kind == "event":
         context["saved_queries"] = saved_queries(visit.user, visit.cluster)
     rows = [row.id for row in content.rows]
-    return render_page(request, visit, "clusters/list.html", (Crumb(content.title),), context, rows=rows)
+    return render_page(request, visit, "clusters/lists/list.html", (Crumb(content.title),), context, rows=rows)
 
 
 @require_safe
@@ -85,7 +85,7 @@ def item(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpRespons
     crumbs = page, Crumb(details.name if details else _("Gone"))
     menu = actions_of(request, visit, kind, [key] if details else [])
     context = {"details": details, "kind": kind, "selected": key, "menu": menu}
-    return render_page(request, visit, "clusters/item.html", crumbs, context, status=200 if details else 404)
+    return render_page(request, visit, "clusters/details/item.html", crumbs, context, status=200 if details else 404)
 
 
 @require_safe
@@ -94,7 +94,7 @@ def branch(request: UserRequest, visit: Visit) -> HttpResponse:
     """Return the cluster with all lines below it in the tree."""
     at = positions.now([visit.cluster.pk])  # lets the page recognise a frame that is newer than this answer
     context = {"item": cluster_item(visit.cluster), "at": positions.write(at)}
-    return render(request, "clusters/branch.html", context)
+    return render(request, "clusters/frame/branch.html", context)
 
 
 @require_safe
@@ -121,4 +121,4 @@ def selection(request: UserRequest, visit: Visit) -> HttpResponse:
         context["details"] = opened_details(visit.cluster, kind, selected[0], options.get("tab", ""), options)
     elif selected:
         context["selection"] = detail.present_selection(visit.cluster, kind, selected)
-    return render(request, "clusters/selection.html", context)
+    return render(request, "clusters/lists/selection.html", context)

@@ -28,7 +28,7 @@ def readings(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpRes
     shown = presenter.readings(visit.cluster, Key(kind, key), now)
     if shown is None:
         raise Http404
-    return render(request, "clusters/_readings.html", {"readings": shown, "at": at})
+    return render(request, "clusters/details/_readings.html", {"readings": shown, "at": at})
 
 
 @require_safe
@@ -41,7 +41,7 @@ def usage(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpRespon
     shown = present_usage(visit.cluster, Key(kind, key), now, request.GET.get("span", ""))
     if shown is None:
         raise Http404
-    return render(request, "clusters/_usage.html", {"usage": shown})
+    return render(request, "clusters/details/_usage.html", {"usage": shown})
 
 
 @require_safe
@@ -53,7 +53,9 @@ def roles_on_node(request: UserRequest, visit: Visit, node: str) -> HttpResponse
         return HttpResponse(status=204)
     if state_of(visit.cluster).find(Node, node) is None:
         raise Http404
-    return render(request, "clusters/_noderoles.html", {"roles": node_roles(visit.cluster, node, now), "at": at})
+    return render(
+        request, "clusters/details/_noderoles.html", {"roles": node_roles(visit.cluster, node, now), "at": at}
+    )
 
 
 def _is_current(request: UserRequest, at: datetime | None, now: datetime) -> bool:

@@ -24,7 +24,7 @@ def handover(request: UserRequest) -> HttpResponse:
         "sections": present_handover(all_clusters(clusters)),
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Handover"))),
     }
-    return render(request, "clusters/handover.html", context)
+    return render(request, "clusters/reports/handover.html", context)
 
 
 @require_safe
@@ -33,4 +33,4 @@ def audit(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the operations of a period with old and new values."""
     operations = Crumb(_("Operations"), reverse("operations", args=[visit.cluster.slug]))
     context = {"audit": present_audit(visit.cluster, parse_spec("operation", request.GET))}
-    return render_page(request, visit, "clusters/audit.html", (operations, Crumb(_("Audit"))), context)
+    return render_page(request, visit, "clusters/reports/audit.html", (operations, Crumb(_("Audit"))), context)

@@ -7,7 +7,7 @@ import pytest
 from tests.source_code import ROOT
 
 pytestmark = pytest.mark.browser
-SCRIPT = ROOT / "static/js/morph.js"
+SCRIPT = ROOT / "static/clusters/js/live/morph.js"
 MORPH = """([before, after]) => {
   document.body.innerHTML = `<main>${before}</main>`;
   const fresh = read(`<main>${after}</main>`);

@@ -1,4 +1,5 @@
-"""A simulated browser: its page is a tree that updates change, as `static/js/live.js` changes a real page.
+"""A simulated browser: its page is a tree that updates change, as `static/clusters/js/live/live.js` changes a real
+page.
 
 It loads pages through Django's test client."""
 

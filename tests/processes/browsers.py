@@ -1,4 +1,4 @@
-"""An open page. It keeps its connection through nginx as `static/js/live.js` does."""
+"""An open page. It keeps its connection through nginx as `static/clusters/js/live/live.js` does."""
 
 import asyncio
 import re

@@ -44,7 +44,7 @@ def new(installation, tmp_path):
         shutil.copytree(ROOT / name, tree / name)
     shutil.copy(ROOT / "manage.py", tree)
     (tree / "pyproject.toml").write_text(f'[project]\nversion = "{NEW_VERSION}"\n')
-    with (tree / "static/css/base.css").open("a") as sheet:
+    with (tree / "static/clusters/css/frame/base.css").open("a") as sheet:
         sheet.write(NEW_RULE)
     folder.mkdir()
     for name in ("secret-key", "audit-keys"):
@@ -164,7 +164,7 @@ def _version(page):
 
 
 def _style_sheet(page):
-    return re.search(r"/static/css/base\.\w+\.css", page)[0]
+    return re.search(r"/static/clusters/css/frame/base\.\w+\.css", page)[0]
 
 
 def _directly(process, path):

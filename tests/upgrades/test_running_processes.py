@@ -21,7 +21,7 @@ from tests.upgrades.conftest import other_process
 from tests.web.test_hostile_names import HOSTILE, dangerous_markup
 
 NEWER = Difference(unknown=("clusters.0003_third",))
-SHEET = "css/base.0123456789ab.css"
+SHEET = "clusters/css/frame/base.0123456789ab.css"
 
 
 @pytest.fixture(autouse=True)
@@ -104,13 +104,13 @@ async def test_notifications_of_a_newer_version_are_ignored():
 
 def test_a_shared_file_is_served_until_a_week_after_its_version(db, client, settings, monkeypatch):
     settings.REDIS_URL = "redis://127.0.0.1"
-    storage = SimpleNamespace(hashed_files={"css/base.css": SHEET}, open=lambda name: BytesIO(b"p{}"))
+    storage = SimpleNamespace(hashed_files={"clusters/css/frame/base.css": SHEET}, open=lambda name: BytesIO(b"p{}"))
     monkeypatch.setattr(shared_files, "staticfiles_storage", storage)
     shared_files.share()
     response = client.get(f"/static/{SHEET}")
     assert (response.content, response["Content-Type"]) == (b"p{}", "text/css; charset=utf-8")
     assert "immutable" in response["Cache-Control"]
-    for hashed_files, status in (({"css/base.css": SHEET}, 200), ({}, 404)):
+    for hashed_files, status in (({"clusters/css/frame/base.css": SHEET}, 200), ({}, 404)):
         StaticFile.objects.update(used_at=timezone.now() - timedelta(days=8))
         storage.hashed_files = hashed_files
         shared_files.share()

@@ -62,7 +62,7 @@ def test_the_name_column_cannot_be_hidden(bob: Client, kind: str) -> None:
 
 
 def test_the_style_sheet_can_hide_every_column() -> None:
-    rules = (ROOT / "static/css/widths.css").read_text()
+    rules = (ROOT / "static/clusters/css/frame/widths.css").read_text()
     most = max(len(kind.columns) for kind in KINDS.values())
     assert all(f"[data-hidden~='{number}'] .row > .cell:nth-child({number})" in rules for number in range(1, most + 1))
 

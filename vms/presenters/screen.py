@@ -33,7 +33,7 @@ TITLES = {
 
 @dataclass(frozen=True, slots=True)
 class Screen:
-    """The content of `vms/_machine.html`. `state` is on, off, simulated or refused."""
+    """The content of `vms/screen/_machine.html`. `state` is on, off, simulated or refused."""
 
     name: str
     state: str

@@ -23,4 +23,4 @@ def _machine(cluster: Cluster, region: PageRegion, audience: Audience) -> Mappin
 
 
 page_views.register("machine-screen", _page, framed=False)
-regions.register(Region("machine", "vms/_machine.html", EVERY_KIND, _machine, personal=True))
+regions.register(Region("machine", "vms/screen/_machine.html", EVERY_KIND, _machine, personal=True))

@@ -58,7 +58,7 @@ def summary(request: UserRequest, visit: Visit) -> HttpResponse:
     if not request.POST.get("name", "").strip():
         form.errors.pop("name", None)  # not entered yet, and no mistake: the page says "Enter a name."
     context = {"cluster": visit.cluster, "form": form, "new": new, "is_update": True}
-    return render(request, "vms/newupdate.html", context | _commands(request, visit, new))
+    return render(request, "vms/new/newupdate.html", context | _commands(request, visit, new))
 
 
 def _show(request: UserRequest, visit: Visit, form: NewMachineForm, status: int = 200) -> HttpResponse:
@@ -73,7 +73,7 @@ def _show(request: UserRequest, visit: Visit, form: NewMachineForm, status: int 
         "token": request.POST.get("token", "")[:40] or uuid4().hex,
         "may_create": visit.tier >= Tier.OPERATOR,
     }
-    return render_page(request, visit, "vms/newmachine.html", crumbs, context, status)
+    return render_page(request, visit, "vms/new/newmachine.html", crumbs, context, status)
 
 
 def _commands(request: UserRequest, visit: Visit, new: NewMachine) -> dict[str, object]:

@@ -42,7 +42,7 @@ def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
         "novnc": _novnc_address(),
         "install_command": f"{_program()} installnovnc",
     }
-    response = render_page(request, visit, "vms/screen.html", crumbs, context, status=200 if screen else 404)
+    response = render_page(request, visit, "vms/screen/screen.html", crumbs, context, status=200 if screen else 404)
     # noVNC draws some parts of the picture from data: addresses, and the mouse pointer of the machine.
     return allow_also(response, "img-src", "data:")
 

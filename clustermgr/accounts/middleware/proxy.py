@@ -43,7 +43,7 @@ def _without_name(request: HttpRequest, flaw: Flaw, respond: Respond) -> HttpRes
     if request.path_info == "/metrics" or request.path_info.startswith("/wall/"):
         return respond(request)
     log.warning("A request from the proxy was refused: %s.", flaw)
-    return render(request, "registration/proxy/unnamed.html", status=403)
+    return render(request, "accounts/proxy/unnamed.html", status=403)
 
 
 def _for_person(request: HttpRequest, person: Person, respond: Respond) -> HttpResponseBase:

@@ -41,7 +41,7 @@ def delete(request: UserRequest, number: int) -> HttpResponse:
     program = _program(number)
     if request.method != "POST":
         valid = token_lists.valid(timezone.now()).filter(owner=program.user).order_by("name")
-        return render(request, "tokens/_delete.html", {"program": program, "tokens": valid})
+        return render(request, "accounts/tokens/_delete.html", {"program": program, "tokens": valid})
     account_log.record(request.user, program, account_log.DELETION)
     programs.delete(program)
     return redirect("tokens")

@@ -14,7 +14,7 @@ def sign_in(request: HttpRequest) -> HttpResponse:
     """Sign in the person whom the proxy names."""
     person = named_in_request(request)
     if not isinstance(person, Person):
-        return render(request, "registration/proxy/direct.html", status=403)
+        return render(request, "accounts/proxy/direct.html", status=403)
     return accounts.sign_in(request, person, request.POST.get("next", ""))
 
 
@@ -24,7 +24,7 @@ def signed_out(request: HttpRequest) -> HttpResponse:
     if request.user.is_authenticated:
         return redirect("start")
     url = proxy_settings().sign_out_url
-    response = render(request, "registration/proxy/signedout.html", {"sign_out_url": url})
+    response = render(request, "accounts/proxy/signedout.html", {"sign_out_url": url})
     if url:  # not a redirect: browsers refuse to follow a form to another site
         response["Refresh"] = f"0; url={url}"
     return response

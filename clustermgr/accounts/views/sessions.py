@@ -22,7 +22,7 @@ def page(request: UserRequest) -> HttpResponse:
         "is_local": company_accounts.is_local(request.user),
         "lines": [line(session) for session in sessions.list_sessions(request.user, request.session.session_key)],
     }
-    return render(request, "registration/sessions.html", context)
+    return render(request, "accounts/signin/sessions.html", context)
 
 
 @signed_in

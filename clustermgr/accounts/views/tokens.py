@@ -68,7 +68,7 @@ def end(request: UserRequest, number: int) -> HttpResponse:
     """Ask whether to end a token, and end it."""
     token = get_object_or_404(token_lists.visible(request.user), pk=number)
     if request.method != "POST":
-        return render(request, "tokens/_end.html", {"token": token})
+        return render(request, "accounts/tokens/_end.html", {"token": token})
     tokens.end(token, timezone.now())
     account_log.record(request.user, token, account_log.CHANGE, "ended_at")
     return redirect("tokens")
@@ -86,7 +86,7 @@ def show(request: UserRequest, content: Mapping[str, Any], status: int = 200) ->
         "programs": program_lines() if permissions.may_configure(user) else (),
         **content,
     }
-    return render(request, "tokens/page.html", context, status=status)
+    return render(request, "accounts/tokens/page.html", context, status=status)
 
 
 def _owner(user: User, account: int | None) -> User:

@@ -142,7 +142,7 @@ def _host_keys(request: UserRequest, draft: Draft, at: WizardStep) -> HttpRespon
     context = {"hosts": _ssh_hosts(draft), "error": error, "step": at, "ready": not draft.unconfirmed()}
     context["unreachable"] = connection.host_names(draft.unreachable_nodes())
     if request.htmx:
-        return render(request, "reach/_hostkeys.html", context)
+        return render(request, "connections/_hostkeys.html", context)
     return render_step(request, draft, at, status=status, extra=context)
 
 
@@ -181,5 +181,5 @@ def _tests(request: UserRequest, draft: Draft, at: WizardStep) -> HttpResponse:
     context |= {"run": address(at), "next": address(step_after(draft, at))}
     context["left_out"] = ", ".join(forms.missing_nodes(draft))
     if request.htmx:
-        return render(request, "reach/_findings.html", context)
+        return render(request, "connections/_findings.html", context)
     return render_step(request, draft, at, extra=context)

@@ -61,7 +61,7 @@ def test(request: UserRequest, slug: str) -> HttpResponse:
     except BackendError as problem:
         context["error"] = sentence(problem.message)
     if request.htmx:
-        return render(request, "reach/_findings.html", context)
+        return render(request, "connections/_findings.html", context)
     return _show(request, cluster, context)
 
 
@@ -180,7 +180,7 @@ def remove(request: UserRequest, slug: str) -> HttpResponse:
         "needs_password": signin.is_password_entry_old(request),
         "keys": [credential.public for credential in cluster.credentials.all() if credential.public],
     }
-    template = "copies/delete.html" if cluster.is_copy else "reach/remove.html"
+    template = "rehearsals/copies/delete.html" if cluster.is_copy else "connections/remove.html"
     return render(request, template, context, status=422 if error and request.method == "POST" else 200)
 
 
@@ -210,7 +210,7 @@ def _show(request: UserRequest, cluster: Cluster, extra: Mapping[str, object], s
         "run": reverse("connection-tests", args=[cluster.slug]),
         **extra,
     }
-    return render(request, "reach/connection.html", context, status=status)
+    return render(request, "connections/connection.html", context, status=status)
 
 
 def _ssh_details(cluster: Cluster) -> dict[str, object]:

@@ -31,7 +31,7 @@ def page(request: UserRequest, slug: str) -> HttpResponse:
         sections, error = self_tests.results(row)
         context |= {"groups": result_groups(sections), "summary": summary(sections), "error": sentence(error)}
         context |= _progress(row)
-    return render(request, "reach/selftest.html", context)
+    return render(request, "connections/selftest.html", context)
 
 
 @require_safe
@@ -44,7 +44,7 @@ def progress(request: UserRequest, slug: str) -> HttpResponse:
         return redirect("connection-self-test", slug)
     if row is None or row.ended_at:
         return HttpResponseClientRefresh()
-    return render(request, "reach/_selftestprogress.html", {"cluster": cluster, **_progress(row)})
+    return render(request, "connections/_selftestprogress.html", {"cluster": cluster, **_progress(row)})
 
 
 @require_POST

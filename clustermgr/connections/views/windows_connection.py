@@ -21,7 +21,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import UserRequest
 
-FINDINGS = "reach/windows/_findings.html"
+FINDINGS = "connections/windows/_findings.html"
 
 
 def draft_of(cluster: Cluster) -> Draft:

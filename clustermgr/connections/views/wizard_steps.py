@@ -142,7 +142,7 @@ def render_step(
         **(form.shown() if form else {}),
         **(extra or {}),
     }
-    folder = "reach/windows" if is_windows else "reach"
+    folder = "connections/windows" if is_windows else "connections"
     return render(request, f"{folder}/{at.name.replace('-', '')}.html", context, status=status)
 
 

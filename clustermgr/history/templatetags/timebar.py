@@ -10,7 +10,7 @@ from clusters.models import Cluster
 register = template.Library()
 
 
-@register.inclusion_tag("back/bar.html")
+@register.inclusion_tag("history/bar.html")
 def time_bar(request: HttpRequest, cluster: Cluster, moment: Moment) -> dict[str, Bar]:
     """Draw the time bar of a page that shows the cluster at an earlier moment."""
     return {"bar": present_bar(cluster, moment, request.get_full_path())}

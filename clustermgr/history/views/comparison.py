@@ -24,7 +24,7 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         context |= {"comparison": compared, "typed": compared.typed, "link": link}
     except NotComparable as problem:
         context |= {"problem": str(problem), "typed": (choice.since, choice.until)}
-    return render_page(request, visit, "back/compare.html", (Crumb(_("What has changed")),), context)
+    return render_page(request, visit, "history/compare.html", (Crumb(_("What has changed")),), context)
 
 
 @require_safe

@@ -26,4 +26,4 @@ def begin(request: UserRequest, visit: Visit) -> HttpResponse:
 @cluster_view
 def now(request: UserRequest, visit: Visit) -> HttpResponse:
     """Return the state of the cluster now."""
-    return render(request, "back/present.html", {"present": present_state(load_state_once(visit.cluster))})
+    return render(request, "clusters/past/present.html", {"present": present_state(load_state_once(visit.cluster))})

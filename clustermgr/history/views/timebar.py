@@ -58,4 +58,4 @@ def of_all_clusters(request: UserRequest) -> HttpResponse:
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Look back"))),
         "themes": themes(),
     }
-    return render(request, "back/clusters.html", context)
+    return render(request, "history/clusters.html", context)

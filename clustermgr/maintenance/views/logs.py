@@ -30,7 +30,7 @@ def page(request: UserRequest, visit: Visit) -> HttpResponseBase:
     context = {"periods": periods(), "minutes": minutes, "error": error, "refusal": sentence(visit.refusal)}
     content = {**context, "progress": None if visit.refusal else _progress(visit)}
     crumbs = [Crumb(_("Download cluster logs"))]
-    return render_page(request, visit, "logs/page.html", crumbs, content, status=409 if error else 200)
+    return render_page(request, visit, "maintenance/logs/page.html", crumbs, content, status=409 if error else 200)
 
 
 @require_safe
@@ -43,7 +43,7 @@ def progress(request: UserRequest, visit: Visit) -> HttpResponse:
     found = _progress(visit)
     if found is None or found.version == request.GET.get("version"):
         return HttpResponse(status=204)
-    return render(request, "logs/_progress.html", {"cluster": visit.cluster, "progress": found})
+    return render(request, "maintenance/logs/_progress.html", {"cluster": visit.cluster, "progress": found})
 
 
 @require_POST

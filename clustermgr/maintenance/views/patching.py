@@ -57,7 +57,7 @@ def plan(request: UserRequest, visit: Visit) -> HttpResponse:
         "at_time": AT_TIME,
         "return_minutes": RETURN_MINUTES,
     }
-    return render_page(request, visit, "patching/plan.html", crumbs, context, status=409 if error else 200)
+    return render_page(request, visit, "maintenance/patching/plan.html", crumbs, context, status=409 if error else 200)
 
 
 def _start(request: UserRequest, visit: Visit) -> PatchingRun:
@@ -107,7 +107,7 @@ def run(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     crumbs = (Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug])),
               Crumb(_("Patch nodes"), reverse("patching", args=[visit.cluster.slug])),
               Crumb(_("Run %(number)s") % {"number": number}))  # fmt: skip
-    return render_page(request, visit, "patching/run.html", crumbs, context)
+    return render_page(request, visit, "maintenance/patching/run.html", crumbs, context)
 
 
 @require_POST

@@ -41,7 +41,9 @@ def plan(request: UserRequest, visit: Visit) -> HttpResponse:
         "disk": request.POST.get("disk", ""),
     }
     crumbs = [Crumb(_("Validate cluster"))]
-    return render_page(request, visit, "validation/plan.html", crumbs, context, status=409 if error else 200)
+    return render_page(
+        request, visit, "maintenance/validation/plan.html", crumbs, context, status=409 if error else 200
+    )
 
 
 def _start(request: UserRequest, visit: Visit) -> ValidationRun:
@@ -69,7 +71,9 @@ def report(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     row = get_object_or_404(ValidationRun, cluster=visit.cluster, pk=number)
     plan = Crumb(_("Validate cluster"), reverse("validation", args=[visit.cluster.slug]))
     context = {"report": present_report(visit.cluster, row)}
-    return render_page(request, visit, "validation/report.html", (plan, Crumb(_("Validation report"))), context)
+    return render_page(
+        request, visit, "maintenance/validation/report.html", (plan, Crumb(_("Validation report"))), context
+    )
 
 
 @require_safe

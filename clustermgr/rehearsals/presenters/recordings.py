@@ -40,7 +40,7 @@ class StepLine:
 
 @dataclass(frozen=True, slots=True)
 class Recorder:
-    """The content of `recordings/_recorder.html`, with the last steps."""
+    """The content of `rehearsals/recordings/_recorder.html`, with the last steps."""
 
     slug: str
     is_recording: bool = False

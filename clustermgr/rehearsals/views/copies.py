@@ -77,7 +77,9 @@ def reset(request: UserRequest, visit: Visit) -> HttpResponse:
         except Refused as refused:
             error = sentence(refused.message)
     content = {"error": error, "refusal": sentence(visit.refusal)}
-    return render_page(request, visit, "copies/reset.html", [Crumb(_("Reset copy"))], content, 409 if error else 200)
+    return render_page(
+        request, visit, "rehearsals/copies/reset.html", [Crumb(_("Reset copy"))], content, 409 if error else 200
+    )
 
 
 def _may_add_nights(visit: Visit) -> bool:
@@ -129,7 +131,9 @@ def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 2
         "may_create": permissions.may_configure(visit.user),
         **(_contents(state) if state.nodes() else {}),
     }
-    return render_page(request, visit, "copies/copy.html", [Crumb(_("Copy as a simulated cluster"))], content, status)
+    return render_page(
+        request, visit, "rehearsals/copies/copy.html", [Crumb(_("Copy as a simulated cluster"))], content, status
+    )
 
 
 def _contents(state: State) -> dict[str, Any]:

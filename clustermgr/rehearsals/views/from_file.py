@@ -46,6 +46,6 @@ def page(request: UserRequest) -> HttpResponse:
         "max_bytes": MAX_BYTES,
         "too_large": sentence(TOO_LARGE),
     }
-    response = render(request, "copies/file.html", context, status=422 if form.errors else 200)
+    response = render(request, "rehearsals/copies/file.html", context, status=422 if form.errors else 200)
     give_ticket(response, address)
     return response

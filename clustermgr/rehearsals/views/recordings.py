@@ -45,7 +45,7 @@ def listing(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the recordings of a cluster and of its copies."""
     rows = recordings.of_cluster(visit.cluster).filter(cluster__in=_readable_owners(visit))
     context = {"recordings": [present_listed(row) for row in rows.defer("evaluation")]}
-    return render_page(request, visit, "recordings/list.html", [Crumb(_("Recorded rehearsals"))], context)
+    return render_page(request, visit, "rehearsals/recordings/list.html", [Crumb(_("Recorded rehearsals"))], context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -70,7 +70,9 @@ def page(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
         "name": request.POST.get("name", row.name), "repeated_on": _repeated_on(row, visit),
     }  # fmt: skip
     crumbs = Crumb(_("Recorded rehearsals"), reverse("recordings", args=[slug])), Crumb(row.name or _("Recording"))
-    return render_page(request, visit, "recordings/recording.html", crumbs, context, status=409 if error else 200)
+    return render_page(
+        request, visit, "rehearsals/recordings/recording.html", crumbs, context, status=409 if error else 200
+    )
 
 
 @require_safe

@@ -40,7 +40,7 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         "original": _original(visit),
         **_progress(visit),
     }
-    return render_page(request, visit, "drills/page.html", [Crumb(_("Rehearsals"))], context)
+    return render_page(request, visit, "rehearsals/page.html", [Crumb(_("Rehearsals"))], context)
 
 
 @require_POST
@@ -56,7 +56,7 @@ def start(request: UserRequest, visit: Visit) -> HttpResponse:
 def progress(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the progress, or load the page again when the run has ended."""
     context = {"cluster": visit.cluster, **_progress(visit)}
-    return render(request, "drills/_progress.html", context) if context["open_run"] else HttpResponseClientRefresh()
+    return render(request, "rehearsals/_progress.html", context) if context["open_run"] else HttpResponseClientRefresh()
 
 
 @require_POST
@@ -75,7 +75,7 @@ def nights(request: UserRequest, visit: Visit) -> HttpResponse:
     if request.method != "POST":
         nightly = NightlyDrill.objects.filter(cluster=visit.cluster).first()
         context = {"cluster": visit.cluster, "nightly": nightly, "hour": nightly.hour if nightly else USUAL_HOUR}
-        return render(request, "drills/_nights.html", {**context, "hours": HOURS.values()})
+        return render(request, "rehearsals/_nights.html", {**context, "hours": HOURS.values()})
     hour = "" if "off" in request.POST else request.POST.get("hour", "?").strip()
     if hour and hour not in HOURS:
         return HttpResponseBadRequest(_("Choose an hour from 0 to 23."), content_type="text/plain; charset=utf-8")
@@ -95,7 +95,7 @@ def accept(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     try:
         if request.method != "POST":
             context = {"loss": outcome_sentence(drill_runs.loss_in(row, key)), "href": request.get_full_path()}
-            return render(request, "drills/_accept.html", context)
+            return render(request, "rehearsals/_accept.html", context)
         if "withdraw" in request.POST:
             drill_runs.withdraw(row, key, visit.user)
         else:

@@ -40,7 +40,7 @@ def _without_token(request: HttpRequest) -> HttpResponse | None:
         return HttpResponse(schema_text(), "application/json")
     if name == "docs":
         # For the icons in the style sheet of the viewer.
-        return allow_also(HttpResponse(render_to_string("api/docs.html")), "img-src", "data:")
+        return allow_also(HttpResponse(render_to_string("server/apidocs.html")), "img-src", "data:")
     if name in VIEWER_FILES:
         content = (VIEWER_FOLDER / Path(name).name).read_bytes()
         return HttpResponse(content, f"{VIEWER_FILES[name]}; charset=utf-8", headers={"Cache-Control": "max-age=3600"})

@@ -29,4 +29,4 @@ def health(request: UserRequest) -> HttpResponse:
         "has_several_versions": len({process.version for process in processes if not process.has_fault}) > 1,
         "faults": sum(part.has_fault for part in parts) + sum(process.has_fault for process in processes),
     }
-    return render(request, "health.html", page)
+    return render(request, "server/health.html", page)

@@ -20,7 +20,7 @@ from clusters.presenters.words import counts, states
 WIDTH, MIN_WIDTH, MAX_WIDTH, LIST_WIDTH = 1796, 460, 1240, 836
 HEIGHT, MIN_HEIGHT, TEXT_HEIGHT = 928, 300, 422
 """The drawing gets what the list of problems and all lines of text leave of the screen. They need more or less by the
-factor for all sizes. `static/css/wall.css` has the same widths."""
+factor for all sizes. `static/walls/css/wall.css` has the same widths."""
 MIN_NODE_ICON = 26
 NOWHERE = ""
 """The column of roles without a node."""
@@ -29,7 +29,7 @@ UNNAMED = "–"
 
 @dataclass(frozen=True, slots=True)
 class NodeTiles:
-    """The column of one node (`wall/_node.svg`)."""
+    """The column of one node (`walls/display/_node.svg`)."""
 
     dom_id: str
     x: int
@@ -59,7 +59,7 @@ class ClusterName:
 
 @dataclass(frozen=True, slots=True)
 class Board:
-    """All tiles (`wall/_board.html`)."""
+    """All tiles (`walls/display/_board.html`)."""
 
     width: int
     height: int

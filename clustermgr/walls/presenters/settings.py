@@ -9,7 +9,7 @@ from clustermgr.walls.models import Wall
 PIXELS = 576.6
 """The font size on a screen of 1920 pixels is this × metres ÷ inches. Capitals then have 16 arc minutes."""
 DRAWN_FOR = 52
-"""The font size for which the sizes in `static/css/wall.css` are written: 55 inches at 5 metres."""
+"""The font size for which the sizes in `static/walls/css/wall.css` are written: 55 inches at 5 metres."""
 
 FAR = 1.5
 

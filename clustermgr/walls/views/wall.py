@@ -42,4 +42,6 @@ def _show(request: HttpRequest, view: View) -> HttpResponse:
     at = positions.now(view.clusters)  # first, so that the websocket sends again what changes meanwhile
     clusters = load_states_once(selectors.clusters(view.audience).filter(pk__in=view.clusters))
     with translation.override(view.language):
-        return render(request, "wall/wall.html", {**context_of_wall(view, clusters), "at": render_position(at)})
+        return render(
+            request, "walls/display/wall.html", {**context_of_wall(view, clusters), "at": render_position(at)}
+        )

@@ -35,7 +35,7 @@ class DialogObject:
 
 @dataclass(frozen=True, slots=True)
 class Dialog:
-    """The content of `clusters/_dialog.html`."""
+    """The content of `clusters/actions/_dialog.html`."""
 
     title: str
     subtitle: str

@@ -10,8 +10,8 @@ from clusters.presenters.actions.menu import Menu, MenuGroup, MenuItem
 WORKING = frozenset({"history", "dependency-report"})
 """The lines that open a page with a past."""
 REPLACED = frozenset({"look-back", "copy", "changes-friday", "changes-yesterday", "changes-week"})
-"""The lines that `back/actions.html` has for this moment."""
-REASON_ID = "earlier"  # `back/actions.html` shows the reason once
+"""The lines that `clusters/past/actions.html` has for this moment."""
+REASON_ID = "earlier"  # `clusters/past/actions.html` shows the reason once
 
 
 def earlier_menu(menu: Menu) -> Menu:

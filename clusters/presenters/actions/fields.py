@@ -22,7 +22,7 @@ from clusters.presenters.words.sentences import sentence
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """A field of the dialog. `widget` says how `pieces/field.html` draws it."""
+    """A field of the dialog. `widget` says how `clusters/pieces/field.html` draws it."""
 
     name: str
     label: str

@@ -62,7 +62,7 @@ class MenuGroup:
 
 @dataclass(frozen=True, slots=True)
 class Menu:
-    """The content of `clusters/_actions.html` and `clusters/menu.html`."""
+    """The content of `clusters/actions/_actions.html` and `clusters/actions/menu.html`."""
 
     title: str
     state: str

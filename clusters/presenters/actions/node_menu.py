@@ -30,7 +30,7 @@ class Target:
 
 @dataclass(frozen=True, slots=True)
 class NodeMenu:
-    """What `clusters/targets.html` draws. `reason` says why the action itself is refused."""
+    """What `clusters/actions/targets.html` draws. `reason` says why the action itself is refused."""
 
     title: str
     memory: str  # that the role needs

@@ -68,7 +68,8 @@ class Section:
 
 @dataclass(frozen=True, slots=True)
 class Properties:
-    """The content of `properties/form.html`. `pages` are labels and addresses of settings with a page of their own."""
+    """The content of `clusters/properties/form.html`. `pages` are labels and addresses of settings with a page of
+    their own."""
 
     title: str
     subtitle: str

@@ -39,7 +39,7 @@ class Answer:
 
 @dataclass(frozen=True, slots=True)
 class Answers:
-    """The content of `board/answers.html`. `reason` says why the roles cannot be moved at all."""
+    """The content of `clusters/board/answers.html`. `reason` says why the roles cannot be moved at all."""
 
     title: str
     reason: str

@@ -33,7 +33,7 @@ MAX_LETTERS: Mapping[Look, int] = {Look.SQUARES: 10, Look.PATTERNS: 6}
 
 @dataclass(frozen=True, slots=True)
 class NodeBoard:
-    """The content of `board/_board.html`. `never_responded` is set if the cluster has never responded."""
+    """The content of `clusters/board/_board.html`. `never_responded` is set if the cluster has never responded."""
 
     name: str  # of the cluster
     look: Look

@@ -31,8 +31,8 @@ MAX_CARDS = 1024
 
 @dataclass(frozen=True, slots=True)
 class NodeCard:
-    """The content of `board/_card.html`. The card of roles without a node has no `href`. `label` is the name as far as
-    it fits, and `facts` disappear one by one where there is no room.
+    """The content of `clusters/board/_card.html`. The card of roles without a node has no `href`. `label` is the
+    name as far as it fits, and `facts` disappear one by one where there is no room.
 
     `machines` are the roles as tiles, and `drawing` the same as a pattern with this height.
     """

@@ -16,7 +16,7 @@ MB_IN_GB = 1024
 
 @dataclass(frozen=True, slots=True)
 class Gauge:
-    """The content of `pieces/gauge.html`. `hint` says what a failure of another node would add."""
+    """The content of `clusters/pieces/gauge.html`. `hint` says what a failure of another node would add."""
 
     meter: Meter
     hint: str = ""

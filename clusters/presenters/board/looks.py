@@ -27,7 +27,7 @@ LABELS: Mapping[str, Promise] = {
 
 @dataclass(frozen=True, slots=True)
 class LookChoice:
-    """A line of `board/tiles.html`."""
+    """A line of `clusters/board/tiles.html`."""
 
     look: str
     label: str

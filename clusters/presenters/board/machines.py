@@ -22,7 +22,7 @@ from clusters.presenters.words.states import StateMark
 
 @dataclass(frozen=True, slots=True)
 class MachineTile:
-    """The content of `board/_machine.html`.
+    """The content of `clusters/board/_machine.html`.
 
     `room` is what the tile needs when the page is loaded: "" for one line, "tall" for two, "wide" for two across the
     card.

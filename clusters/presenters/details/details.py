@@ -65,7 +65,7 @@ class Tab:
 
 @dataclass(frozen=True, slots=True)
 class Details:
-    """The content of `clusters/_details.html`. `body` is the value for `template`."""
+    """The content of `clusters/details/_details.html`. `body` is the value for `template`."""
 
     kind: str
     id: str

@@ -80,7 +80,7 @@ class Resume:
 
 @dataclass(frozen=True, slots=True)
 class Draining:
-    """The content of `clusters/_draining.html`. `percent` is None if no drain is in progress.
+    """The content of `clusters/details/_draining.html`. `percent` is None if no drain is in progress.
 
     Of a drain that stopped, `stayed` has the roles that could not leave, and `incident` the address of its incident.
     """

@@ -73,7 +73,7 @@ class Tick:
 
 @dataclass(frozen=True, slots=True)
 class Timeline:
-    """The coordinates of the timeline (`clusters/_timeline.svg`)."""
+    """The coordinates of the timeline (`clusters/details/_timeline.svg`)."""
 
     height: int
     bottom: int
@@ -104,7 +104,7 @@ class Reason:
 
 @dataclass(frozen=True, slots=True)
 class History:
-    """The content of `clusters/_history.html`."""
+    """The content of `clusters/details/_history.html`."""
 
     name: str
     answer: str

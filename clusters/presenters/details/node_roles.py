@@ -39,7 +39,7 @@ class RoleUse:
 
 @dataclass(frozen=True, slots=True)
 class NodeRoles:
-    """The content of `clusters/_noderoles.html`, without the measures that the cluster does not report."""
+    """The content of `clusters/details/_noderoles.html`, without the measures that the cluster does not report."""
 
     count: int
     rows: tuple[RoleUse, ...]

@@ -39,7 +39,7 @@ from clusters.presenters.words.sentences import sentence
 
 @dataclass(frozen=True, slots=True)
 class NodeSummary:
-    """The content of `clusters/_node.html`. The page of the node requests its roles from the address `roles`.
+    """The content of `clusters/details/_node.html`. The page of the node requests its roles from the address `roles`.
 
     Only this page calls the method.
     """
@@ -251,7 +251,7 @@ def _is_shared(subject: Subject) -> bool:
 
 add_tabs(
     "node",
-    TabSpec("summary", lazy("Summary"), "clusters/_node.html", node_summary),
+    TabSpec("summary", lazy("Summary"), "clusters/details/_node.html", node_summary),
     TabSpec("roles", lazy("Roles"), TABLE, node_roles),
     CONNECTIONS,
     TabSpec("disks", lazy("Disks"), TABLE, node_disks),

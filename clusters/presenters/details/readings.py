@@ -43,7 +43,7 @@ class Curve:
 
 @dataclass(frozen=True, slots=True)
 class Readings:
-    """The content of `clusters/_readings.html`. `old_since` is the time of the last reading, if it is old."""
+    """The content of `clusters/details/_readings.html`. `old_since` is the time of the last reading, if it is old."""
 
     curves: tuple[Curve, ...]
     facts: tuple[Fact, ...]

@@ -37,7 +37,7 @@ MAX_EVENTS = 50
 
 @dataclass(frozen=True, slots=True)
 class RoleSummary:
-    """The content of `clusters/_role.html`. Only the page of the role calls the method."""
+    """The content of `clusters/details/_role.html`. Only the page of the role calls the method."""
 
     facts: Facts
     subject: Subject
@@ -268,11 +268,11 @@ def event_table(subject: Subject) -> Table:
 
 add_tabs(
     "role",
-    TabSpec("summary", lazy("Summary"), "clusters/_role.html", role_summary),
+    TabSpec("summary", lazy("Summary"), "clusters/details/_role.html", role_summary),
     TabSpec("resources", lazy("Resources"), TABLE, resources),
     TabSpec("shares", lazy("File shares"), TABLE, file_shares, is_file_server),
     TabSpec("where", lazy("Possible nodes"), TABLE, possible_nodes),
     TabSpec("why", lazy("Placement"), TABLE, reasons, has_reasons),
-    TabSpec("history", lazy("History"), "clusters/_history.html", history),
+    TabSpec("history", lazy("History"), "clusters/details/_history.html", history),
     TabSpec("events", lazy("Events"), TABLE, event_table),
 )

@@ -11,8 +11,8 @@ from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, Note, Table, TableRow
 from clusters.presenters.words.fields import value_word
 
-TABLE = "clusters/_table.html"
-FACTS = "clusters/_facts.html"
+TABLE = "clusters/details/_table.html"
+FACTS = "clusters/details/_facts.html"
 
 
 @dataclass(frozen=True, slots=True)

@@ -67,7 +67,7 @@ class Marker:
 
 @dataclass(frozen=True, slots=True)
 class Usage:
-    """The content of `clusters/_usage.html`.
+    """The content of `clusters/details/_usage.html`.
 
     `at` is the time of the last reading, and `old_since` the same if it is old. `empty` says why there are no lanes.
     """

@@ -50,7 +50,7 @@ class RuleRow:
 
 @dataclass(frozen=True, slots=True)
 class AffinityRules:
-    """The content of `placement/_rules.html`. `refusal` says why the cluster can have no rules."""
+    """The content of `clusters/placement/_rules.html`. `refusal` says why the cluster can have no rules."""
 
     rows: tuple[RuleRow, ...]
     broken: int

@@ -67,7 +67,7 @@ class Summary:
 
 @dataclass(frozen=True, slots=True)
 class SettingsPage:
-    """The content of `clusters/networksettings.html`. A part that cannot be changed has the reason."""
+    """The content of `clusters/networks/networksettings.html`. A part that cannot be changed has the reason."""
 
     network: Network
     connected: str

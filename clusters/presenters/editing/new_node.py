@@ -37,7 +37,7 @@ class NodeChoice:
 
 @dataclass(frozen=True, slots=True)
 class NewNode:
-    """The content of `clusters/newnode.html`. `memory` is in gigabytes, unless the user entered a unit."""
+    """The content of `clusters/nodes/newnode.html`. `memory` is in gigabytes, unless the user entered a unit."""
 
     entered: AddNode
     memory: str

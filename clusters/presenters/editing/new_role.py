@@ -38,7 +38,7 @@ class RoleChoice:
 
 @dataclass(frozen=True, slots=True)
 class NewRole:
-    """The content of `roles/newrole.html`. `errors` are by field; `runs` is what was entered for each type."""
+    """The content of `clusters/roles/newrole.html`. `errors` are by field; `runs` is what was entered for each type."""
 
     entered: CreateRole
     runs: Mapping[str, str]

@@ -27,7 +27,7 @@ FIELD = "preferred_owners"
 
 @dataclass(frozen=True, slots=True)
 class PreferredOwners:
-    """The content of `placement/owners.html`. `dialog` has the field with the nodes in their order."""
+    """The content of `clusters/placement/owners.html`. `dialog` has the field with the nodes in their order."""
 
     role: Role
     dialog: Dialog

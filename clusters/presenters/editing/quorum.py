@@ -79,8 +79,8 @@ class Voter:
 
 @dataclass(frozen=True, slots=True)
 class QuorumPage:
-    """The content of `quorum/settings.html` and `quorum/update.html`. `seen` contains the settings that the page shows
-    as the present ones. `wrong` is the refusal, and `wrong_field` the field that causes it."""
+    """The content of `clusters/quorum/settings.html` and `clusters/quorum/update.html`. `seen` contains the settings
+    that the page shows as the present ones. `wrong` is the refusal, and `wrong_field` the field that causes it."""
 
     entered: SetWitness
     seen: str

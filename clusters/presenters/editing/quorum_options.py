@@ -55,7 +55,7 @@ class Option:
 
 @dataclass(frozen=True, slots=True)
 class ShownQuorum:
-    """The content of `quorum/shown.html`. `reason` says why the console cannot change the options."""
+    """The content of `clusters/quorum/shown.html`. `reason` says why the console cannot change the options."""
 
     info: ClusterInfo | None
     options: tuple[Option, ...]

@@ -20,7 +20,7 @@ class NodeSite:
 
 @dataclass(frozen=True, slots=True)
 class Sites:
-    """The content of `placement/_sites.html`. `refusal` says why the cluster has no sites."""
+    """The content of `clusters/placement/_sites.html`. `refusal` says why the cluster has no sites."""
 
     nodes: tuple[NodeSite, ...]
     empty: tuple[str, ...]  # sites without nodes

@@ -34,7 +34,7 @@ class SetCard:
 
 @dataclass(frozen=True, slots=True)
 class StartOrder:
-    """The content of `placement/_sets.html`. `refusal` says why the cluster can have no sets."""
+    """The content of `clusters/placement/_sets.html`. `refusal` says why the cluster can have no sets."""
 
     sets: tuple[SetCard, ...]
     others: int  # roles in no set

@@ -78,7 +78,7 @@ class ForecastLine:
 
 @dataclass(frozen=True, slots=True)
 class Outcomes:
-    """The content of `pieces/outcomes.html`.
+    """The content of `clusters/forecasts/outcomes.html`.
 
     `has_durations` means that the duration of each move is known, and `is_node_gone` that the node is no longer in the
     cluster afterwards.
@@ -97,7 +97,8 @@ class Outcomes:
 
 @dataclass(frozen=True, slots=True)
 class ForecastPanel:
-    """The content of `clusters/_forecast.html`: the forecast, or an error with the console's own `estimate`."""
+    """The content of `clusters/forecasts/_forecast.html`: the forecast, or an error with the console's own
+    `estimate`."""
 
     key: str
     slug: str

@@ -32,7 +32,7 @@ class NodeReason:
 
 @dataclass(frozen=True, slots=True)
 class PlacementReasons:
-    """The content of `clusters/_placementreasons.html`."""
+    """The content of `clusters/forecasts/_placementreasons.html`."""
 
     role: str
     dom_id: str

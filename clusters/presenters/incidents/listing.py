@@ -60,7 +60,7 @@ class IncidentLine:
 
 @dataclass(frozen=True, slots=True)
 class IncidentList:
-    """The content of `incidents/_list.html`."""
+    """The content of `clusters/incidents/_list.html`."""
 
     headline: str
     open: tuple[IncidentLine, ...]

@@ -70,7 +70,7 @@ class Meter:
 
 @dataclass(frozen=True, slots=True)
 class Facts:
-    """The content of `clusters/_facts.html`: notes, two columns of facts, and meters.
+    """The content of `clusters/details/_facts.html`: notes, two columns of facts, and meters.
 
     `readings` is the address of the processor and memory use, which pages request and show in the third column. The
     page of the object itself shows all measures instead, from the address `usage`. `properties` is the address of the
@@ -96,7 +96,7 @@ class TableRow:
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """The content of `clusters/_table.html`."""
+    """The content of `clusters/details/_table.html`."""
 
     label: str
     heads: tuple[str, ...]

@@ -1,4 +1,5 @@
-"""The lists of the console. A column shows fields of the listed object. Its width is in `static/css/list.css`."""
+"""The lists of the console. A column shows fields of the listed object. Its width is in
+`static/clusters/css/lists/list.css`."""
 
 from collections.abc import Callable
 from typing import Any

@@ -57,7 +57,7 @@ class Edge:
 
 @dataclass(frozen=True, slots=True)
 class ListPage:
-    """The content of `clusters/_list.html`."""
+    """The content of `clusters/lists/_list.html`."""
 
     spec: ListSpec
     kind: str

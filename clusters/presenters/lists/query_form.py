@@ -67,7 +67,7 @@ class Tag:
 
 @dataclass(frozen=True, slots=True)
 class QueryForm:
-    """The content of `clusters/_query.html`. Operations have only a period."""
+    """The content of `clusters/lists/_query.html`. Operations have only a period."""
 
     periods: tuple[Option, ...]
     since: str

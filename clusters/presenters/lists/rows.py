@@ -16,7 +16,7 @@ from clusters.presenters.words.names import Names
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """The content of `clusters/_row.html`."""
+    """The content of `clusters/lists/_row.html`."""
 
     dom_id: str
     kind: str

@@ -73,7 +73,7 @@ def _figure(subject: Subject, name: str, value: str) -> Fact:
 
 @dataclass(frozen=True, slots=True)
 class EventDetails:
-    """The content of `clusters/_event.html`. `text` is what *Copy* copies."""
+    """The content of `clusters/details/_event.html`. `text` is what *Copy* copies."""
 
     facts: Facts
     text: str
@@ -130,4 +130,4 @@ add_tabs(
         empty=lazy("No changes recorded yet."),
     ),
 )
-add_tabs("event", TabSpec("summary", lazy("General"), "clusters/_event.html", event_details))
+add_tabs("event", TabSpec("summary", lazy("General"), "clusters/details/_event.html", event_details))

@@ -29,7 +29,7 @@ class Reason:
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """The content of `clusters/_outcome.html`."""
+    """The content of `clusters/operations/_outcome.html`."""
 
     title: str
     reasons: tuple[Reason, ...]

@@ -69,7 +69,8 @@ class Undo:
 
 @dataclass(frozen=True, slots=True)
 class Tray:
-    """The content of `clusters/_tray.html`. The counts are of all operations, as on the page of operations."""
+    """The content of `clusters/operations/_tray.html`. The counts are of all operations, as on the page of
+    operations."""
 
     slug: str
     ops: tuple[Op, ...]

@@ -39,7 +39,7 @@ class AuditLine:
 
 @dataclass(frozen=True, slots=True)
 class Audit:
-    """The content of `clusters/audit.html`."""
+    """The content of `clusters/reports/audit.html`."""
 
     lines: tuple[AuditLine, ...]
     total: int

@@ -125,7 +125,7 @@ class Speed:
 
 @dataclass(frozen=True, slots=True)
 class BreakPanel:
-    """The content of `clusters/break.html` that does not depend on the selected object."""
+    """The content of `clusters/faults/break.html` that does not depend on the selected object."""
 
     slug: str
     speeds: tuple[Speed, ...]

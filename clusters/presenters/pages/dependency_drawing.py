@@ -2,7 +2,7 @@
 
 Each resource is in the column before its first dependent, so that everything that it needs is on its left. A line over
 several columns gets an empty place in each of them. One unit of the drawing is 1/16 of the text size of the page, as in
-`static/css/dependencies.css`.
+`static/clusters/css/pages/dependencies.css`.
 """
 
 from collections.abc import Mapping, Sequence

@@ -34,7 +34,7 @@ class Card:
 
 @dataclass(frozen=True, slots=True)
 class Picture:
-    """The content of `pieces/dependencies.html`. An empty place in a column is None.
+    """The content of `clusters/pieces/dependencies.html`. An empty place in a column is None.
 
     A role with long chains is shown as a list, which fits on every page.
     """
@@ -54,7 +54,7 @@ class Picture:
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """The content of `clusters/_dependencies.html`."""
+    """The content of `clusters/roles/_dependencies.html`."""
 
     name: str
     href: str

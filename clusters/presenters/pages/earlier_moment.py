@@ -31,7 +31,7 @@ class PresentState:
 
 @dataclass(frozen=True, slots=True)
 class Band:
-    """The content of `back/band.html`."""
+    """The content of `clusters/past/band.html`."""
 
     when: str
     clock: str

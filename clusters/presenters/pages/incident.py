@@ -77,7 +77,7 @@ class Risk:
 
 @dataclass(frozen=True, slots=True)
 class IncidentDetails:
-    """The content of `incidents/_incident.html`."""
+    """The content of `clusters/incidents/_incident.html`."""
 
     number: int
     title: str

@@ -47,7 +47,7 @@ class Notice:
 
 @dataclass(frozen=True, slots=True)
 class Notices:
-    """The content of `clusters/_notices.html`. `count` also counts those that are not listed."""
+    """The content of `clusters/frame/_notices.html`. `count` also counts those that are not listed."""
 
     slug: str
     name: str

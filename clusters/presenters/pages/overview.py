@@ -45,7 +45,7 @@ again every few seconds. `vms` adds its own."""
 
 @dataclass(frozen=True, slots=True)
 class Overview:
-    """The content of the overview (`clusters/_overview.html`)."""
+    """The content of the overview (`clusters/overview/_overview.html`)."""
 
     line: ClusterLine
     facts: Facts

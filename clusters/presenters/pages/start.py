@@ -46,7 +46,7 @@ class NodeBox:
 
 @dataclass(frozen=True, slots=True)
 class ClusterLine:
-    """The line of one cluster (`clusters/_line.html`)."""
+    """The line of one cluster (`clusters/start/_line.html`)."""
 
     dom_id: str
     cluster: int  # id, by which the browser finds the time of the last observation

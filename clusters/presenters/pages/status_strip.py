@@ -26,7 +26,7 @@ LONG_INTERVAL_S = 2
 
 @dataclass(frozen=True, slots=True)
 class Strip:
-    """The content of the strip (`clusters/_strip.html`)."""
+    """The content of the strip (`clusters/frame/_strip.html`)."""
 
     slug: str
     href: str

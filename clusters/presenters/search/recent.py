@@ -1,4 +1,5 @@
-"""The objects and pages that the user had open last. The browser remembers their addresses (`static/js/recent.js`)."""
+"""The objects and pages that the user had open last. The browser remembers their addresses
+(`static/clusters/js/frame/recent.js`)."""
 
 from collections.abc import Iterable, Iterator
 

@@ -44,7 +44,7 @@ def menu(request: UserRequest, visit: Visit, kind: str = "", key: str = "") -> H
     ids = [key, *request.GET.getlist("also")] if key else selected_ids(request, visit.cluster, kind)
     submenu = request.GET.get("submenu", "")
     context = {"menu": actions_of(request, visit, kind, ids, pane=False, submenu=submenu), "cluster": visit.cluster}
-    return render(request, "clusters/menu.html", context)
+    return render(request, "clusters/actions/menu.html", context)
 
 
 @require_safe
@@ -55,7 +55,7 @@ def targets(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
     nodes = node_menu(visit.cluster, requested, keys[0], visit.rights) if opens_node_menu(requested, keys) else None
     if nodes is None:
         raise Http404
-    return render(request, "clusters/targets.html", {"menu": nodes})
+    return render(request, "clusters/actions/targets.html", {"menu": nodes})
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -81,7 +81,7 @@ def _new_dialog(request: UserRequest, visit: Visit, action: Action, keys: Sequen
     shown = _with_password(request, shown)
     matching = total_if_too_many(request, visit.cluster, keys[0].kind)
     context = {"dialog": shown, "cluster": visit.cluster, "total_matching": matching}
-    return render(request, "clusters/_dialog.html", context)
+    return render(request, "clusters/actions/_dialog.html", context)
 
 
 def _with_password(request: UserRequest, shown: Dialog) -> Dialog:
@@ -125,7 +125,9 @@ def plan(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
     node = visit.names.get(keys[0].id, keys[0].id)
     page = Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug]))
     context = {"node": node, "dialog": dialog(visit.cluster, requested, keys, visit.rights, uuid4().hex)}
-    return render_page(request, visit, "clusters/plan.html", (page, Crumb(action_title(requested, node))), context)
+    return render_page(
+        request, visit, "clusters/actions/plan.html", (page, Crumb(action_title(requested, node))), context
+    )
 
 
 def _is_forecast_outdated(request: UserRequest, cluster: Cluster) -> bool:
@@ -214,4 +216,4 @@ def _dialog_again(request: UserRequest, visit: Visit, action: Action, keys: Sequ
     entered = reordered(dict(posted.lists())) if {"up", "down"} & posted.keys() else dict(posted.lists())
     shown = with_values(refill(shown, entered), action, visit.state, keys, posted)
     shown = _with_password(request, shown)
-    return render(request, "clusters/_dialog.html", {"dialog": shown, "cluster": visit.cluster}, status=422)
+    return render(request, "clusters/actions/_dialog.html", {"dialog": shown, "cluster": visit.cluster}, status=422)

@@ -72,10 +72,10 @@ def _show(request: UserRequest, visit: Visit, calls: Sequence[Call], note: str =
     # A page and a dialog above it can both show commands.
     place = "page" if request.headers.get("HX-Target") == "page-command" else "dialog"
     context = {**commands_context(request, visit, calls, note), "place": place}
-    return render(request, "clusters/_commands.html", context, status=200 if visit.has_actions else 403)
+    return render(request, "clusters/actions/_commands.html", context, status=200 if visit.has_actions else 403)
 
 
 def commands_context(request: UserRequest, visit: Visit, calls: Sequence[Call], note: str) -> dict[str, object]:
-    """Return the values of `clusters/_commands.html`, except for its `place`."""
+    """Return the values of `clusters/actions/_commands.html`, except for its `place`."""
     texts = command_texts(request.build_absolute_uri(reverse("start")), visit.cluster.slug, calls) if calls else ()
     return {"texts": texts, "note": note}

@@ -57,7 +57,7 @@ def _board(request: UserRequest, visit: Visit) -> HttpResponse:
         "details": opened_details(visit.cluster, Role.kind, selected[0], "") if len(selected) == 1 else None,
         "menu": actions_of(request, visit, Role.kind, selected),
     }
-    return render_page(request, visit, "board/page.html", (Crumb(title),), context)
+    return render_page(request, visit, "clusters/board/page.html", (Crumb(title),), context)
 
 
 @signed_in
@@ -80,7 +80,7 @@ def answers(request: UserRequest, visit: Visit) -> HttpResponse:
     found = present_answers(visit.cluster, request.GET.getlist("key")[:MAX_OBJECTS], visit.rights)
     if found is None:
         raise Http404
-    return render(request, "board/answers.html", {"answers": found})
+    return render(request, "clusters/board/answers.html", {"answers": found})
 
 
 @require_safe
@@ -98,4 +98,4 @@ def processors(request: UserRequest, visit: Visit) -> HttpResponse:
     version = sha256(repr(shown).encode()).hexdigest()[:16]
     if version == request.GET.get("at"):
         return HttpResponse(status=204)
-    return render(request, "board/processors.html", {"nodes": shown, "version": version})
+    return render(request, "clusters/board/processors.html", {"nodes": shown, "version": version})

@@ -40,7 +40,7 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
         "guest": str(selected or ""),
         "forecast": power_cut(visit.cluster, state, chosen),
     }
-    return render_page(request, visit, "clusters/break.html", (Crumb(_("Break panel")),), context)
+    return render_page(request, visit, "clusters/faults/break.html", (Crumb(_("Break panel")),), context)
 
 
 @require_safe
@@ -51,7 +51,7 @@ def faults(request: UserRequest, visit: Visit) -> HttpResponse:
         raise Http404
     target = _target(request)
     block = possible_faults(visit.cluster, target.kind, target.id, visit.rights)
-    return render(request, "clusters/_faults.html", {"block": block})
+    return render(request, "clusters/faults/_faults.html", {"block": block})
 
 
 def _target(request: UserRequest) -> Key:

@@ -99,4 +99,4 @@ def _unconfirmed(
         return None
     reason = request.POST.get("reason", "")
     shown = replace(shown, error=error, needs_password=needs_password, typed_name=typed, reason=reason)
-    return render(request, "clusters/_dialog.html", {"dialog": shown, "cluster": visit.cluster}, status=422)
+    return render(request, "clusters/actions/_dialog.html", {"dialog": shown, "cluster": visit.cluster}, status=422)

@@ -66,7 +66,9 @@ def node_failure(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     if node is None:
         raise Http404
     if request.method != "POST":
-        return render_page(request, visit, "clusters/lost.html", (Crumb(_("If this node fails")),), {"node": node})
+        return render_page(
+            request, visit, "clusters/forecasts/lost.html", (Crumb(_("If this node fails")),), {"node": node}
+        )
     if denied := visit.refusal:
         return _render_forecast(request, failed_forecast(visit.cluster, denied), status=403)
     if node.state not in (NodeState.UP, NodeState.PAUSED):
@@ -116,7 +118,7 @@ def next_loss(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpRespon
 def age(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpResponse:
     """Show whether the forecast is still valid."""
     forecast = present_forecast(visit.cluster, stored, timezone.now())
-    return render(request, "clusters/_forecastage.html", {"forecast": forecast})
+    return render(request, "clusters/forecasts/_forecastage.html", {"forecast": forecast})
 
 
 @require_POST
@@ -134,7 +136,7 @@ def why(request: UserRequest, visit: Visit, stored: Inquiry, role: str) -> HttpR
     reasons = placement_reasons(visit.cluster, forecast, role) if forecast else None
     if reasons is None:
         raise Http404
-    return render(request, "clusters/_placementreasons.html", {"reasons": reasons})
+    return render(request, "clusters/forecasts/_placementreasons.html", {"reasons": reasons})
 
 
 def _is_incomplete(action: Action, commands: Sequence[Command], answers: Mapping[str, str], state: State) -> bool:
@@ -155,4 +157,4 @@ def _request_forecast(request: UserRequest, visit: Visit, commands: Sequence[Com
 
 
 def _render_forecast(request: UserRequest, forecast: ForecastPanel, status: int = 200) -> HttpResponse:
-    return render(request, "clusters/_forecast.html", {"forecast": forecast}, status=status)
+    return render(request, "clusters/forecasts/_forecast.html", {"forecast": forecast}, status=status)

@@ -45,7 +45,7 @@ def partly_refused(
 ) -> HttpResponse:
     """Show on the page, below the list, what was refused. `dialog_href` is the action's dialog for these objects."""
     shown = present_outcome(action, requested, refused, names_of(state_of(cluster)), dialog_href)
-    response = render(request, "clusters/_outcome.html", {"outcome": shown})
+    response = render(request, "clusters/operations/_outcome.html", {"outcome": shown})
     response["HX-Retarget"], response["HX-Reswap"] = "#outcome", "outerHTML"
     return response
 

@@ -61,7 +61,7 @@ def changes(request: UserRequest, visit: Visit) -> HttpResponse:
     network = _network(request, state)
     stored = stored_settings(state, network)
     summary = summarize(state, network, _posted(request.POST, stored, SEEN), _posted(request.POST, stored))
-    return render(request, "clusters/_networkchanges.html", {"summary": summary})
+    return render(request, "clusters/networks/_networkchanges.html", {"summary": summary})
 
 
 def _network(request: UserRequest, state: State) -> Network:
@@ -126,4 +126,6 @@ def _show(
         "errors": errors,
         "token": uuid4().hex,
     }
-    return render_page(request, visit, "clusters/networksettings.html", crumbs, context, status=409 if errors else 200)
+    return render_page(
+        request, visit, "clusters/networks/networksettings.html", crumbs, context, status=409 if errors else 200
+    )

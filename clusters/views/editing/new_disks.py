@@ -62,4 +62,4 @@ def _show(request: UserRequest, visit: Visit, selected: frozenset[str] = frozens
         "error": error,
         "token": uuid4().hex[:30],
     }
-    return render_page(request, visit, "clusters/newdisks.html", crumbs, context, status=409 if error else 200)
+    return render_page(request, visit, "clusters/storage/newdisks.html", crumbs, context, status=409 if error else 200)

@@ -38,7 +38,7 @@ def checks(request: UserRequest, visit: Visit) -> HttpResponse:
     """Return the results of the checks for what is entered now."""
     visit.require_operator()
     results = present_checks(visit.state, _entered(request.POST, visit.state))
-    return render(request, "clusters/_nodechecks.html", {"checks": results})
+    return render(request, "clusters/nodes/_nodechecks.html", {"checks": results})
 
 
 def _entered(posted: QueryDict, state: State) -> AddNode:
@@ -74,4 +74,4 @@ def _show(request: UserRequest, visit: Visit, entered: AddNode, memory: str, err
         "error": error,
         "token": uuid4().hex,
     }
-    return render_page(request, visit, "clusters/newnode.html", crumbs, context, status=409 if error else 200)
+    return render_page(request, visit, "clusters/nodes/newnode.html", crumbs, context, status=409 if error else 200)

@@ -44,7 +44,7 @@ def summary(request: UserRequest, visit: Visit) -> HttpResponse:
     """Return the resources and the errors for what is entered now."""
     visit.require_operator()
     shown = present_new_role(visit.state, *_entered(request.POST))
-    return render(request, "roles/newroleupdate.html", {"page": shown, "is_update": True})
+    return render(request, "clusters/roles/newroleupdate.html", {"page": shown, "is_update": True})
 
 
 def _entered(posted: QueryDict) -> tuple[CreateRole, Mapping[str, str]]:
@@ -69,4 +69,4 @@ def _show(request: UserRequest, visit: Visit, shown: NewRole, error: str = "", s
         "error": error,
         "token": request.POST.get("token", "")[:40] or uuid4().hex,
     }
-    return render_page(request, visit, "roles/newrole.html", crumbs, context, status)
+    return render_page(request, visit, "clusters/roles/newrole.html", crumbs, context, status)

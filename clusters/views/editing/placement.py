@@ -76,4 +76,4 @@ def _show(request: UserRequest, visit: Visit, role: Role | None, error: str = ""
         context["may_save"] = not visit.action_refusal(ACTION.name, Key("role", role.id))
         context["owners"] = replace(owners, dialog=with_requested_value(shown, visit.cluster, role.id))
     crumbs = [Crumb(_("Placement and start order"))]
-    return render_page(request, visit, "placement/page.html", crumbs, context, status)
+    return render_page(request, visit, "clusters/placement/page.html", crumbs, context, status)

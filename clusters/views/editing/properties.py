@@ -60,7 +60,7 @@ def _show(
     token = form_token(posted.get("token", ""))[:40] or uuid4().hex
     shown = present_properties(visit.cluster, keys, visit.rights, token, posted, error, wrong)
     context = {"properties": shown, "cluster": visit.cluster}
-    return render(request, "properties/form.html", context, status=422 if error else 200)
+    return render(request, "clusters/properties/form.html", context, status=422 if error else 200)
 
 
 def _apply(request: UserRequest, visit: Visit, keys: Sequence[Key]) -> HttpResponse:

@@ -28,7 +28,7 @@ def listing(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show all protections of the cluster, also those of objects that it no longer has."""
     lines = protection_lines(visit.cluster, visit.state)
     context = {"cluster": visit.cluster, "protections": lines, "may_switch": not visit.refusal}
-    return render(request, "protections/list.html", context)
+    return render(request, "clusters/protections/list.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -39,7 +39,9 @@ def protect(request: UserRequest, visit: Visit) -> HttpResponse:
     key = _requested_key(request)
     if request.method != "POST":
         name = visit.cluster.name if key == CLUSTER else name_of(visit.state, key)
-        return render(request, "protections/on.html", {"cluster": visit.cluster, "name": name, "kind": key.kind})
+        return render(
+            request, "clusters/protections/on.html", {"cluster": visit.cluster, "name": name, "kind": key.kind}
+        )
     try:
         protecting.switch_on(visit.cluster, key, visit.user, request.POST.get("reason", ""))
     except services.Refused as refused:
@@ -69,7 +71,7 @@ def unprotect(request: UserRequest, visit: Visit) -> HttpResponse:
         "needs_password": needs_password,
         "needs_approval": approvals.is_needed(visit.cluster, Risk.DESTROYS),
     }
-    return render(request, "protections/off.html", context, status=422 if error else 200)
+    return render(request, "clusters/protections/off.html", context, status=422 if error else 200)
 
 
 def _requested_key(request: UserRequest) -> Key:

@@ -49,14 +49,14 @@ def changes(request: UserRequest, visit: Visit) -> HttpResponse:
     visit.require_operator()
     state = visit.state
     context = {"page": present_quorum(state, _entered(state, request.POST)), "is_update": True}
-    return render(request, "quorum/update.html", context)
+    return render(request, "clusters/quorum/update.html", context)
 
 
 def _show_options(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the settings of a cluster that the console cannot change."""
     status = 409 if request.method == "POST" else 200
     context = {"page": present_options(visit.state)}
-    return render_page(request, visit, "quorum/shown.html", [Crumb(_("Quorum"))], context, status)
+    return render_page(request, visit, "clusters/quorum/shown.html", [Crumb(_("Quorum"))], context, status)
 
 
 def _entered(state: State, posted: QueryDict) -> SetWitness:
@@ -85,4 +85,4 @@ def _show(request: UserRequest, visit: Visit, settings: SetWitness, error: str =
         "reason": request.POST.get("reason", ""),
         "token": uuid4().hex,
     }
-    return render_page(request, visit, "quorum/settings.html", [Crumb(_("Configure quorum"))], context, status)
+    return render_page(request, visit, "clusters/quorum/settings.html", [Crumb(_("Configure quorum"))], context, status)

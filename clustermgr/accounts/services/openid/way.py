@@ -22,4 +22,4 @@ def _error(request: HttpRequest) -> str:
     return _("Confirm that it is you first.") if signin.is_password_entry_old(request) else ""
 
 
-WAY = CompanyWay(_is_configured, _buttons, Confirmation("openid/confirm_field.html", _error))
+WAY = CompanyWay(_is_configured, _buttons, Confirmation("accounts/openid/confirm_field.html", _error))

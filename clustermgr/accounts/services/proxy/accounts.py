@@ -48,7 +48,7 @@ def follow_changes(request: HttpRequest, person: Person) -> bool:
 
 def refusal(request: HttpRequest, person: Person) -> HttpResponse:
     """Return the page for a person without access. It does not say whether the account is disabled."""
-    return render(request, "registration/proxy/refused.html", {"person": person}, status=403)
+    return render(request, "accounts/proxy/refused.html", {"person": person}, status=403)
 
 
 def _admitted(person: Person) -> User | None:

@@ -28,5 +28,5 @@ def _confirmation_error(request: HttpRequest) -> str:
 WAY = CompanyWay(
     lambda: bool(proxy_settings().networks),
     lambda: [Button(_("your company account"), reverse("proxy-sign-in"))],
-    Confirmation("registration/confirm/proxy.html", _confirmation_error),
+    Confirmation("accounts/confirm/proxy.html", _confirmation_error),
 )

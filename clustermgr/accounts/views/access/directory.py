@@ -43,7 +43,7 @@ def page(request: UserRequest) -> HttpResponse:
         suggest(request, SOURCE, (group for step in steps for group in step.lines))
         result = {"form": form, "tested": True, "results": results, "saved": results and form.is_saved() and stored}
         if request.htmx:  # only the result, so that the entered password stays in its field
-            return render(request, "access/directory/_test.html", result)
+            return render(request, "accounts/directory/_test.html", result)
         return _render(request, stored, form, result)
     if not form.is_valid():
         return _render(request, stored, form, status_code=422)
@@ -72,7 +72,9 @@ def remove(request: UserRequest) -> HttpResponse:
         "confirmation_errors": [error] if error else [],
     }
     title = _("Remove the directory")
-    return render_access_page(request, "access/directory/remove.html", "sign-in", title, content, 422 if error else 200)
+    return render_access_page(
+        request, "accounts/directory/remove.html", "sign-in", title, content, 422 if error else 200
+    )
 
 
 @sensitive_variables()
@@ -104,4 +106,4 @@ def _render(
         **(more or {}),
     }
     title = _("Active Directory or LDAP")
-    return render_access_page(request, "access/directory/page.html", "sign-in", title, content, status_code)
+    return render_access_page(request, "accounts/directory/page.html", "sign-in", title, content, status_code)

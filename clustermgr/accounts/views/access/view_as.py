@@ -26,7 +26,9 @@ def start(request: UserRequest) -> HttpResponse:
             return redirect("start")
         error = _why_not(person, name)
     content = {"name": name, "errors": [error] if error else [], "names": suggested_users()}
-    return render_access_page(request, "access/viewas.html", "access", _("View as"), content, 422 if error else 200)
+    return render_access_page(
+        request, "accounts/access/viewas.html", "access", _("View as"), content, 422 if error else 200
+    )
 
 
 @signed_in
@@ -61,7 +63,11 @@ def ended(request: HttpRequest) -> HttpResponse:
 def _explain(request: HttpRequest, title: str, text: str) -> HttpResponse:
     if not request.headers.get("HX-Request"):
         return render_denial(request, title, text)
-    template = "clusters/_refused.html" if request.headers.get("HX-Target") == DIALOG else "access/notinview.html"
+    template = (
+        "clusters/frame/_refused.html"
+        if request.headers.get("HX-Target") == DIALOG
+        else "accounts/access/notinview.html"
+    )
     return render(request, template, {"title": title, "reason": text}, status=403)
 
 

@@ -39,7 +39,7 @@ def page(request: HttpRequest) -> HttpResponse:
     wanted = request.GET.get("with", "")
     shown = wanted if wanted in offered else next(iter(usable or offered), "code")
     context = {"name": user.username, "shown": shown, "offered": offered, "error": error}
-    return render(request, "registration/factor.html", {**context, "next": waiting.login.redirect_url})
+    return render(request, "accounts/signin/factor.html", {**context, "next": waiting.login.redirect_url})
 
 
 @require_POST

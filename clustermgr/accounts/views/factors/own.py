@@ -162,4 +162,4 @@ def _show(request: UserRequest, content: Mapping[str, Any], status: int = 200) -
         "page_address": _page_address(request),
         **content,
     }
-    return render(request, "registration/factors.html", context, status=status)
+    return render(request, "accounts/signin/factors.html", context, status=status)

@@ -122,7 +122,7 @@ def leave(request: HttpRequest, provider: OpenIdProvider, url: str) -> HttpRespo
 
     Not a redirect: browsers apply `form-action` to every further redirect, and providers pass people on to others.
     """
-    response = render(request, "openid/leaving.html", {"provider": provider, "url": url})
+    response = render(request, "accounts/openid/leaving.html", {"provider": provider, "url": url})
     response["Refresh"] = f"0; url={url}"
     return response
 
@@ -147,7 +147,9 @@ def _settings_page(
 
 def _page(request: UserRequest, name: str, title: str, content: dict[str, Any], is_refused: bool) -> HttpResponse:
     content["needs_password"] = signin.is_password_entry_old(request)
-    return render_access_page(request, f"openid/{name}.html", "sign-in", title, content, 422 if is_refused else 200)
+    return render_access_page(
+        request, f"accounts/openid/{name}.html", "sign-in", title, content, 422 if is_refused else 200
+    )
 
 
 def _confirmation_error(request: UserRequest) -> str:

@@ -47,7 +47,7 @@ def confirm(request: UserRequest) -> HttpResponse:
     if (provider := enabled.get(account.source)) is None:
         raise Http404
     if request.method != "POST":
-        return render(request, "openid/confirm.html", {"provider": provider})
+        return render(request, "accounts/openid/confirm.html", {"provider": provider})
     return _begin(request, provider, Purpose.CONFIRM)
 
 
@@ -125,7 +125,7 @@ def _finish_confirmation(
         raise NotConfirmed(Problem.NOT_FRESH)
     signin.remember_confirmation(request)
     sign_out.remember(request, provider, identity)
-    return render(request, "openid/confirmed.html")
+    return render(request, "accounts/openid/confirmed.html")
 
 
 def _refusal(
@@ -134,4 +134,6 @@ def _refusal(
     """Say why. What the provider sent is only logged, because the page is open to everybody."""
     log.warning("a sign-in at the OpenID provider %r failed: %s", provider.name, refusal)
     content = {"text": SENTENCES[refusal.problem], "confirms": purpose is Purpose.CONFIRM, "next": next_url}
-    return render(request, "openid/refused.html", content, status=503 if refusal.problem in ABOUT_THE_PROVIDER else 403)
+    return render(
+        request, "accounts/openid/refused.html", content, status=503 if refusal.problem in ABOUT_THE_PROVIDER else 403
+    )

@@ -43,7 +43,7 @@ class Happening:
 
 @dataclass(frozen=True, slots=True)
 class Around:
-    """The content of `back/around.html`."""
+    """The content of `history/around.html`."""
 
     happenings: tuple[Happening, ...]
     has_later: bool
@@ -109,7 +109,7 @@ def _happening(subject: Subject, steps: list[Step], moment: datetime) -> Happeni
 
 
 TAB = TabSpec(
-    "around", lazy("Before and after"), "back/around.html", around, lambda subject: bool(moment_of(subject.cluster))
+    "around", lazy("Before and after"), "history/around.html", around, lambda subject: bool(moment_of(subject.cluster))
 )
 for kind in STATES:
     TABS.setdefault(kind, []).insert(0, TAB)

@@ -78,7 +78,7 @@ class Group:
 
 @dataclass(frozen=True, slots=True)
 class ComparisonPage:
-    """The content of `back/compare.html`. `choice` has both moments as times, so that its address stays the same."""
+    """The content of `history/compare.html`. `choice` has both moments as times, so that its address stays the same."""
 
     choice: Choice
     typed: tuple[str, str]

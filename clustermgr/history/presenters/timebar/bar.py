@@ -1,4 +1,4 @@
-"""The time bar of a page of an earlier moment (`back/timebar.html`)."""
+"""The time bar of a page of an earlier moment (`history/timebar.html`)."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -79,7 +79,7 @@ class Content:
 
 @dataclass(frozen=True, slots=True)
 class Bar:
-    """The content of `back/timebar.html`. `figures` are for its script, and `places` for its drawing."""
+    """The content of `history/timebar.html`. `figures` are for its script, and `places` for its drawing."""
 
     scene: Scene
     content: Content

@@ -34,7 +34,7 @@ class ClusterThen:
 
 @dataclass(frozen=True, slots=True)
 class ClustersThen:
-    """The content of `back/clusters.html`."""
+    """The content of `history/clusters.html`."""
 
     bar: bar.Bar
     lines: Sequence[ClusterThen]

@@ -38,7 +38,7 @@ class LastRun:
 
 @dataclass(frozen=True, slots=True)
 class UpdatingPanel:
-    """The content of `patching/_updating.html`. Without the role, there is no `start_href`."""
+    """The content of `maintenance/patching/_updating.html`. Without the role, there is no `start_href`."""
 
     mark: StateMark
     text: str

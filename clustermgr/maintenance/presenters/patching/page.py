@@ -59,7 +59,7 @@ class Happening:
 
 @dataclass(frozen=True, slots=True)
 class RunDetails:
-    """The content of `patching/_run.html`."""
+    """The content of `maintenance/patching/_run.html`."""
 
     title: str
     summary: str

@@ -64,8 +64,8 @@ class EarlierRun:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """The content of `patching/plan.html`. `against_command` says why the patch command cannot run, and `lacks_command`
-    whether none is set. `uses_windows_update`: the command is a scheduled task of the nodes."""
+    """The content of `maintenance/patching/plan.html`. `against_command` says why the patch command cannot run, and
+    `lacks_command` whether none is set. `uses_windows_update`: the command is a scheduled task of the nodes."""
 
     nodes: tuple[PlannedNode, ...]
     can_restart: bool

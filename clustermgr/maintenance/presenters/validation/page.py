@@ -57,7 +57,7 @@ class EarlierReport:
 
 @dataclass(frozen=True, slots=True)
 class ValidationPlan:
-    """The content of `validation/plan.html`."""
+    """The content of `maintenance/validation/plan.html`."""
 
     groups: tuple[TestGroup, ...]
     nodes: str

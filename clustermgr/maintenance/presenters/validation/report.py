@@ -75,7 +75,7 @@ class Section:
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """The content of `validation/_report.html`."""
+    """The content of `maintenance/validation/_report.html`."""
 
     title: str
     mark: StateMark

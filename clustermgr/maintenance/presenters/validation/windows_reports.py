@@ -41,7 +41,7 @@ class Attempt:
 
 @dataclass(frozen=True, slots=True)
 class WindowsReports:
-    """The content of `validation/windows.html`. `refusal` says why no report can be created."""
+    """The content of `maintenance/validation/windows.html`. `refusal` says why no report can be created."""
 
     create_href: str
     refusal: str
