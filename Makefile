@@ -4,6 +4,8 @@ PYTHON ?= python3
 HOST ?= 127.0.0.1
 PORT ?= 8000
 VERB ?= up
+PART :=
+PARTS = $(sort $(shell find tests -name 'test_*.py' | cut -d / -f 2) $(patsubst tests/%/__init__.py,%,$(wildcard tests/backends/*/__init__.py)))
 BIN := .venv/bin
 NOVNC := static/novnc/LICENSE.txt
 export HOST PORT
@@ -19,8 +21,10 @@ run: .venv/.runtime $(NOVNC) ## install what is missing, then start the console 
 
 install: .venv/.development $(NOVNC) ## make .venv with everything that running, testing and checking need
 
-test: .venv/.development $(NOVNC) ## what shows that it works: fast tests, no browser, no server, no root
-	$(BIN)/pytest -q -n auto --dist worksteal
+test: .venv/.development $(NOVNC) ## fast tests: no browser, no server, no root; PART=walls runs one folder of tests/
+	@find "tests/$(PART)" -name 'test_*.py' 2>/dev/null | grep -q . || \
+		{ echo "There is no part '$(PART)'. Choose one of these, or a folder in one: $(PARTS)" >&2; exit 2; }
+	$(BIN)/pytest -q -n auto --dist worksteal tests/$(PART)
 
 check: .venv/.development ## lint, format, types, layers, style, documents, PowerShell syntax, migrations
 	$(BIN)/ruff check .
@@ -28,8 +32,8 @@ check: .venv/.development ## lint, format, types, layers, style, documents, Powe
 	$(BIN)/python .ci/templates --check
 	$(BIN)/oxfmt --check static
 	$(BIN)/mypy
-	$(BIN)/pytest -q tests/test_architecture.py tests/test_style.py tests/test_docs.py tests/test_translations.py \
-		tests/test_wording.py tests/test_behaviours.py tests/powershell/test_syntax.py
+	$(BIN)/pytest -q tests/project/test_architecture.py tests/project/test_style.py tests/project/test_docs.py tests/project/test_translations.py \
+		tests/project/test_wording.py tests/project/test_behaviours.py tests/powershell/test_syntax.py
 	$(BIN)/python manage.py makemigrations --check --dry-run
 
 bench: .venv/.development ## measure: every benchmark prints its figures as JSON
@@ -43,10 +47,11 @@ full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, rea
 	EXAMPLES=30 .ci/powershell $(BIN)/pytest -q -rs -m clients tests/clients
 	.ci/powershell $(BIN)/pytest -q -rs -m thorough tests/released
 	.ci/servers $(BIN)/pytest -q -m servers --ignore tests/powershell
-	.ci/servers $(BIN)/pytest -q -n auto --dist worksteal tests/web tests/live tests/ledger tests/api tests/audit tests/approvals \
-		tests/factors tests/openid
+	.ci/servers $(BIN)/pytest -q -n auto --dist worksteal tests/*/pages tests/*/api tests/*/live tests/clusters/admin \
+		tests/clusters/ledger tests/clusters/operations tests/server/backups tests/auditlog tests/approvals \
+		tests/accounts/factors tests/accounts/openid
 	$(BIN)/python .ci/quickstart.py git
-	$(BIN)/pytest -q -n auto --dist worksteal -m browser tests/browser tests/live
+	$(BIN)/pytest -q -n auto --dist worksteal -m browser tests/*/browser tests/backends/*/browser tests/clusters/live
 	$(BIN)/pytest -q -m lab tests/lab tests/contract tests/servers
 	$(BIN)/pytest -q -s -rs -m processes tests/processes
 	$(BIN)/pytest -q -rs -m container tests/container
@@ -71,7 +76,7 @@ winlab: .venv/.development ## start a simulated cluster that answers like Window
 	@touch .venv/.runtime $@
 
 # The extra `ldap`, which is compiled (.ci/packages installs what it needs), and an OpenID provider for the tests.
-.venv/.sign-in: .venv/.development tests/openid/provider/package-lock.json
+.venv/.sign-in: .venv/.development tests/accounts/openid/provider/package-lock.json
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check django-auth-ldap==5.4.0 python-ldap==3.4.8
 	@.ci/openid
 	@touch $@

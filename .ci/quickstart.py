@@ -26,7 +26,7 @@ from queue import Empty, Queue
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))
 
-from tests.free_ports import free_port  # noqa: E402 (needs the path)
+from tests.support.free_ports import free_port  # noqa: E402 (needs the path)
 
 # Only a fault takes so long, or a very busy computer.
 INSTALL_SECONDS = 1200

@@ -38,7 +38,7 @@ from clusters.ledger.pace import Pace
 from clusters.models import Cluster
 from clusters.operations import services
 from clusters.presenters.sheets.sheets import csv_text
-from tests.migrated_database import with_database
+from tests.support.migrated_database import with_database
 
 AT = datetime.now(UTC).replace(microsecond=0) - timedelta(days=3)
 

@@ -9,7 +9,7 @@ from django.utils import translation
 from hypothesis import HealthCheck, settings
 from pytest_django import DjangoDbBlocker
 
-pytest_plugins = ["tests.chromium", "tests.lab.lab_cluster"]
+pytest_plugins = ["tests.support.chromium", "tests.fixtures.browser", "tests.lab.lab_cluster"]
 
 # Each run tries the same examples, and a busy computer fails no test.
 settings.register_profile("repeatable", derandomize=True, deadline=None, suppress_health_check=[HealthCheck.too_slow])

@@ -6,7 +6,7 @@ from clustermgr.settings import *
 from clustermgr.settings import CHANNEL_LAYERS, DATABASES, MIDDLEWARE, REDIS_URL, STORAGES
 
 STORAGES = {**STORAGES, "staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}}
-MIDDLEWARE = ["tests.audit.unrecorded.demand_entries", *MIDDLEWARE]
+MIDDLEWARE = ["tests.auditlog.unrecorded.demand_entries", *MIDDLEWARE]
 STATIC_ROOT = None  # WhiteNoise would read all collected files again for each client of a test
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 

@@ -10,7 +10,7 @@ from clustermgr.backends.windows.vnc.requests import KeyEvent, PointerEvent
 from clustermgr.backends.windows.vnc.server import MAX_EVENTS, VncServer
 from clustermgr.backends.windows.vnc.updates import Picture
 from clusters.contract.backend import Refused
-from tests.vnc_viewer import Viewer, key, pointer, strokes
+from tests.support.vnc_viewer import Viewer, key, pointer, strokes
 
 COLOURS = Picture(5, 1, struct.pack("<5H", 0xF800, 0x07E0, 0x001F, 0xFFFF, 0x8410))
 

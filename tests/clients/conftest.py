@@ -6,8 +6,8 @@ from dataclasses import dataclass
 
 import pytest
 
-from tests.console_process import Console
-from tests.migrated_database import with_database
+from tests.support.console_process import Console
+from tests.support.migrated_database import with_database
 
 CREATE_TOKENS = """
 from django.contrib.auth.models import User

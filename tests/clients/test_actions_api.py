@@ -6,8 +6,8 @@ from urllib.request import Request, urlopen
 
 import pytest
 
-from tests.alerts.conftest import webhook
-from tests.alerts.test_signed_webhooks import SECRET, is_genuine
+from tests.alerts.delivery.conftest import webhook
+from tests.alerts.delivery.test_signed_webhooks import SECRET, is_genuine
 
 __all__ = ("webhook",)
 pytestmark = pytest.mark.clients

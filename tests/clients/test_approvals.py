@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from tests.approvals.running_console import cluster_with_approval
+from tests.approvals.requests.running_console import cluster_with_approval
 from tests.clients.ansible_collection.cluster_api import ClusterApi
 from tests.clients.ansible_collection.control_node import ControlNode
 from tests.clients.command_line.program import SECONDS, environment_with_program

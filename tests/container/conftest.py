@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.container.programs import attempt, run
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 BASE, TAG = "localhost/clustermgr-test-base", "test"
 IMAGE = f"localhost/clustermgr:{TAG}"

@@ -10,8 +10,8 @@ from django.conf import settings
 
 from clustermgr.rehearsals.domain.setup_files import MAX_BYTES
 from clustermgr.server.web_server.request_size import FILE_ADDRESS
-from tests.source_code import ROOT
-from tests.test_packages import pins
+from tests.project.test_packages import pins
+from tests.support.source_code import ROOT
 
 
 def text(name):

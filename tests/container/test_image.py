@@ -12,7 +12,7 @@ from tests.container.conftest import IMAGE, IMAGES, PRIVATE_FILES, build
 from tests.container.programs import SECONDS, attempt, inspect, is_healthy, log, run
 from tests.container.visits import NODES, pause_a_node, shows_paused, sign_in
 from tests.processes.waiting import wait_until
-from tests.test_packages import pins
+from tests.project.test_packages import pins
 
 pytestmark = [pytest.mark.container, pytest.mark.timeout(3600), pytest.mark.usefixtures("checkout")]
 

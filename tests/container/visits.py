@@ -3,8 +3,8 @@
 import re
 from types import SimpleNamespace
 
-from tests.console_process import REQUEST_SECONDS, Visitor
 from tests.processes.waiting import wait_until
+from tests.support.console_process import REQUEST_SECONDS, Visitor
 
 NODES = "/clusters/amsterdam/nodes/"
 

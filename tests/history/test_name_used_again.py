@@ -19,7 +19,7 @@ from clusters.models import AuditEntry, EndedRole, Grant, Incident, LimitedPermi
 from clusters.operations import undoing
 from clusters.presenters.details.why import transitions
 from tests.history.observed_cluster import ObservedCluster, texts
-from tests.web.responses import text
+from tests.support.responses import text
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -10,7 +10,7 @@ from threading import Event, Thread
 from typing import Any
 
 from clusters.domain import codec
-from tests.ledger.fake_cluster import FakeCluster
+from tests.support.fake_cluster import FakeCluster
 
 TICK_SECONDS = 0.1
 LATE_SECONDS = 0.15

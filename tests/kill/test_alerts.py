@@ -4,7 +4,7 @@ import pytest
 from django.utils import timezone
 
 from clustermgr.alerts.models import AlertMessage
-from tests.alerts.conftest import desk, own_keys, webhook
+from tests.alerts.delivery.conftest import desk, own_keys, webhook
 from tests.kill.console import END_SECONDS, Console, wait_until
 
 __all__ = ("desk", "own_keys", "webhook")

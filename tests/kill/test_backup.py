@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.console_process import Console, Visitor
+from tests.support.console_process import Console, Visitor
 
 pytestmark = pytest.mark.kill
 

@@ -21,7 +21,7 @@ from clusters.models import Claim, Cluster, Ledger, Operation, Transition
 from clusters.operations import services
 from tests.kill.cluster_server import ClusterServer
 from tests.kill.console import END_SECONDS, START_SECONDS, Console, wait_until
-from tests.ledger.fake_cluster import FakeCluster
+from tests.support.fake_cluster import FakeCluster
 
 pytestmark = [pytest.mark.kill, pytest.mark.django_db(transaction=True), pytest.mark.timeout(1800)]
 

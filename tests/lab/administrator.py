@@ -11,7 +11,7 @@ from playwright.sync_api import TimeoutError as TimedOut
 
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.actions.submenus import PROPERTIES
-from tests.browser.choosing import choose
+from tests.support.browser.choosing import choose
 
 MAX_WAIT_MS = 60_000  # for any change of the cluster
 MAX_FORECASTS = 4

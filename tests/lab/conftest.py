@@ -12,10 +12,10 @@ from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.options import transports
 from clusters.contract.backend import Backend
-from tests.chromium import CLICK_AT_ONCE
-from tests.console_process import Console
 from tests.lab.administrator import Administrator
 from tests.lab.lab_cluster import PAUSE_S, Lab
+from tests.support.chromium import CLICK_AT_ONCE
+from tests.support.console_process import Console
 
 TEST_TIMEOUT_S = 300
 MAX_CLEANUP_S = 20  # the settings of a finished move are removed after three seconds, and later during other moves

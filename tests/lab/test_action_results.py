@@ -12,9 +12,9 @@ from clusters.domain.states import NodeState
 from tests.lab.cluster.plan import VOLUME
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
+from tests.lab.machines.test_machine_actions import do, is_clean, machine, names
+from tests.lab.machines.test_queued_migrations import MODERATE, migrating_machines, one_at_a_time  # noqa: F401 (a fixture)
 from tests.lab.test_backend import ended, until
-from tests.lab.test_machine_actions import do, is_clean, machine, names
-from tests.lab.test_queued_migrations import MODERATE, migrating_machines, one_at_a_time  # noqa: F401 (a fixture)
 from vms.domain.commands import LiveMigrate, ShutDownMachine, TurnOffMachine
 from vms.domain.items import Power
 

@@ -7,10 +7,10 @@ import pytest
 
 from tests.clients.ansible_collection.cluster_api import ClusterApi
 from tests.clients.ansible_collection.control_node import ControlNode
-from tests.console_process import Console
 from tests.lab.conftest import HOSTS
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
+from tests.support.console_process import Console
 
 pytestmark = [pytest.mark.lab, pytest.mark.timeout(1200)]
 

@@ -6,8 +6,8 @@ from clusters.domain.commands import SetRole
 from clusters.domain.items import Role
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
+from tests.lab.machines.test_machine_actions import do, has_output, is_clean, names
 from tests.lab.test_backend import ended, until
-from tests.lab.test_machine_actions import do, has_output, is_clean, names
 from vms.domain.commands import LiveMigrate
 
 pytestmark = pytest.mark.lab

@@ -11,8 +11,8 @@ from clusters.domain.items import Node, Role
 from clusters.domain.states import NodeState, RoleState
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
+from tests.lab.machines.test_machine_actions import names
 from tests.lab.test_backend import until
-from tests.lab.test_machine_actions import names
 from vms.domain.commands import LiveMigrate, QuickMigrate
 
 pytestmark = pytest.mark.lab

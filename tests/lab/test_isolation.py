@@ -10,8 +10,8 @@ from clusters.domain.states import NodeState, RoleState
 from tests.lab.administrator import Administrator
 from tests.lab.conftest import HOSTS
 from tests.lab.lab_cluster import Lab
+from tests.lab.machines.test_machine_actions import names
 from tests.lab.test_failures import node, observe_until, role, runs_elsewhere
-from tests.lab.test_machine_actions import names
 
 pytestmark = pytest.mark.lab
 

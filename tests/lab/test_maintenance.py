@@ -8,8 +8,8 @@ from clusters.domain.items import Resource, Role
 from clusters.domain.log import Cause
 from clusters.domain.states import RoleState
 from tests.lab.lab_cluster import Lab
+from tests.lab.machines.test_machine_actions import do
 from tests.lab.test_backend import until
-from tests.lab.test_machine_actions import do
 
 pytestmark = pytest.mark.lab
 

@@ -26,8 +26,8 @@ from clusters.domain.operations import Phase
 from clusters.domain.states import NodeState, Priority, RoleState
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
+from tests.lab.machines.test_machine_actions import do, has_output, is_clean, names
 from tests.lab.test_backend import ended, until
-from tests.lab.test_machine_actions import do, has_output, is_clean, names
 
 pytestmark = pytest.mark.lab
 

@@ -13,13 +13,13 @@ from pathlib import Path
 
 import pytest
 
-from tests.console_process import Console
 from tests.lab.conftest import add_lab
 from tests.lab.lab_cluster import PAUSE_S, Lab
 from tests.lab.storm import rules, weather, world
 from tests.lab.storm.pages import Pages
 from tests.lab.storm.steps import Step, Steps
 from tests.lab.storm.truth import Truth, read_truth
+from tests.support.console_process import Console
 
 pytestmark = [pytest.mark.lab, pytest.mark.thorough, pytest.mark.timeout(3600)]
 

@@ -10,7 +10,7 @@ from tree_sitter import Language, Node, Parser
 
 from clustermgr.backends.windows.endpoint.files import Endpoint, write_endpoint
 from clustermgr.backends.windows.endpoint.roles import SCRIPTS
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 CLIENT = sorted((ROOT / "clients" / "powershell" / "ClusterConsole").iterdir())
 FILES = sorted([*SCRIPTS.iterdir(), *CLIENT, *Path(__file__).parent.rglob("*.ps1")])

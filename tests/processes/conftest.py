@@ -12,7 +12,7 @@ from math import ceil
 
 import pytest
 
-from tests.alerts.receivers import Webhook
+from tests.alerts.delivery.receivers import Webhook
 from tests.processes.callers import Caller
 from tests.processes.installation import OTHER_COMPUTER, Installation, installation
 from tests.processes.services import missing_programs

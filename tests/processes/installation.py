@@ -10,11 +10,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from tests.console_process import Console
-from tests.free_ports import free_port
 from tests.processes.services import SECONDS, Postgresql, Redis, services
 from tests.processes.waiting import wait_until
 from tests.servers.proxy import NGINX, SITE, printed, wait_for
+from tests.support.console_process import Console
+from tests.support.free_ports import free_port
 
 ADDRESS = "127.0.0.1"
 OTHER_COMPUTER = {"DJANGO_SETTINGS_MODULE": "tests.processes.other_computer"}

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Collection, Iterator
 
-from tests.live.simulated_browser import Browser, Element, read
+from tests.clusters.live.simulated_browser import Browser, Element, read
 from tests.processes.browsers import OpenPage
 from tests.processes.callers import Caller
 from tests.processes.conftest import CLUSTERS, Company

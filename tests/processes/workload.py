@@ -9,7 +9,7 @@ from itertools import count, cycle
 from random import Random
 from typing import Any
 
-from tests.alerts.receivers import Webhook
+from tests.alerts.delivery.receivers import Webhook
 from tests.processes.callers import Caller
 from tests.processes.waiting import wait_until
 

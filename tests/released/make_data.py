@@ -19,7 +19,7 @@ from urllib.error import HTTPError
 
 sys.path.insert(0, str(Path.cwd()))  # the released version, before the checkout that this file is in
 
-from tests.console_process import Console, Visitor
+from tests.support.console_process import Console, Visitor
 
 SAMPLE_KEY = "A" * 43 + "="  # 32 zero bytes
 ROWS = """

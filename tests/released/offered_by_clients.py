@@ -13,7 +13,7 @@ from tests.clients.ansible_collection.control_node import ControlNode
 from tests.clients.command_line import PACKAGE
 from tests.clients.powershell import programs
 from tests.released.offered_by_console import OF, REQUIRED
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 COLLECTION = "clustermgr.console"
 

@@ -17,7 +17,7 @@ from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.sheets import sheets
 from tests.released import test_names as names
-from tests.source_code import PRODUCT, ROOT
+from tests.support.source_code import PRODUCT, ROOT
 
 OF = " | "
 """Between an address or a command, and one of its parts."""

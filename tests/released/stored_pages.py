@@ -10,7 +10,7 @@ from django.conf import settings
 from django.contrib.auth.models import User
 from django.test import Client
 
-from tests.web.responses import text
+from tests.support.responses import text
 
 
 def print_missing(commit, folder):

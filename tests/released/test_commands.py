@@ -5,7 +5,7 @@ import json
 import pytest
 
 from clusters.domain import codec
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 STORED = json.loads((ROOT / "tests/released/e4b3dc7e-commands.json").read_text(encoding="utf-8"))
 """One command of each class, with a value in every field, as the released version stored it."""

@@ -4,11 +4,11 @@ import lzma
 
 import pytest
 
-from tests.console_process import Console, Visitor
-from tests.migrated_database import with_database
 from tests.released.make_data import SAMPLE_KEY
 from tests.released.sqlite_files import lost_rows, rows_of, structure_of
-from tests.source_code import ROOT
+from tests.support.console_process import Console, Visitor
+from tests.support.migrated_database import with_database
+from tests.support.source_code import ROOT
 
 UNUSED = {"django_session", "django_admin_log"}
 

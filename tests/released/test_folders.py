@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.collected_files import add_static_files
-from tests.console_process import Console
-from tests.migrated_database import with_database
 from tests.released.sqlite_files import lost_rows, rows_of, structure_of
+from tests.support.collected_files import add_static_files
+from tests.support.console_process import Console
+from tests.support.migrated_database import with_database
 
 OLDER, NEWEST = "e4b3dc7e", "a0be2a18"
 LAST_SEAL = "153:625282a4.d43a8f95777e15c1b9bc718db58cc0dd456b83f2b7443b87054fc70e8b6e6c26"

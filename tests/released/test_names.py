@@ -18,8 +18,8 @@ from clusters.models import Cluster
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.sheets import sheets
-from tests.source_code import PRODUCT, ROOT
-from tests.test_docs import environment
+from tests.project.test_docs import environment
+from tests.support.source_code import PRODUCT, ROOT
 
 RELEASED = json.loads((ROOT / "tests/released/f341888.json").read_text(encoding="utf-8"))
 

@@ -16,7 +16,7 @@ import pytest
 from clustermgr.backends.simulator.engine import checkpoint
 from clustermgr.backends.windows.acting.journal import Journal
 from clusters.domain import codec
-from tests.source_code import PRODUCT, ROOT, modules
+from tests.support.source_code import PRODUCT, ROOT, modules
 
 WITHOUT_MIGRATION = "01b24dcf"
 """The digest before the first migration with a name such as `0061_data_1a2b3c4d`. Add one instead of changing this."""

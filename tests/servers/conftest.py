@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.console_process import Console, Visitor
 from tests.servers.proxy import only_this_computer  # noqa: F401 (a fixture)
+from tests.support.console_process import Console, Visitor
 
 
 @pytest.fixture(scope="session")

@@ -13,9 +13,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.console_process import Visitor
-from tests.free_ports import free_port
-from tests.source_code import ROOT
+from tests.support.console_process import Visitor
+from tests.support.free_ports import free_port
+from tests.support.source_code import ROOT
 
 PAGE = (ROOT / "docs" / "operations.md").read_text(encoding="utf-8")
 HOST = "console.example.org"

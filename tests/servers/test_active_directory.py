@@ -8,11 +8,11 @@ from uuid import UUID
 import pytest
 
 from clusters.models import ApiToken, CompanyAccount
-from tests.directories import in_browser, people
-from tests.directories.people import WRONG, attempt, check_everybody, map_group, sign_in, steps, user_of
-from tests.directories.samba import DISABLED, DISTRIBUTION_GROUP, Samba
-from tests.directories.server import BASE, PASSWORD
-from tests.factors.steps import create_token, make_old
+from tests.accounts.directories import in_browser, people
+from tests.accounts.directories.people import WRONG, attempt, check_everybody, map_group, sign_in, steps, user_of
+from tests.accounts.directories.samba import DISABLED, DISTRIBUTION_GROUP, Samba
+from tests.accounts.directories.server import BASE, PASSWORD
+from tests.accounts.factors.steps import create_token, make_old
 
 pytestmark = pytest.mark.lab
 NUMBERS = count()

@@ -6,9 +6,9 @@ from urllib.error import HTTPError
 
 import pytest
 
-from tests.approvals.running_console import PASSWORD, cluster_with_approval
+from tests.approvals.requests.running_console import PASSWORD, cluster_with_approval
 from tests.clients.ansible_collection.cluster_api import ClusterApi
-from tests.console_process import Visitor
+from tests.support.console_process import Visitor
 
 pytestmark = pytest.mark.servers
 

@@ -11,7 +11,7 @@ from clustermgr.auditlog.services import checking, sealing
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 from clusters.models import AuditEntry
-from tests.audit.stored import write
+from tests.auditlog.stored import write
 
 pytestmark = [
     pytest.mark.servers,

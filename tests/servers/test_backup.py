@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.console_process import Console
+from tests.support.console_process import Console
 
 pytestmark = pytest.mark.servers
 

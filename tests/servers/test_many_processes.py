@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 from websockets.sync.connection import Connection
 
-from tests.console_process import Console, Visitor
+from tests.support.console_process import Console, Visitor
 
 pytestmark = pytest.mark.servers
 

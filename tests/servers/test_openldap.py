@@ -22,11 +22,20 @@ from clustermgr.accounts.services.directory.problems import DirectoryError
 from clustermgr.accounts.worker import directory as worker
 from clusters.access import signin, tokens
 from clusters.models import AuditEntry, CompanyAccount, GroupGrant, Secret, WrongTries
-from tests.directories import people, relay
-from tests.directories.openldap import OpenLdap
-from tests.directories.people import LOCAL_PASSWORD, WRONG, attempt, check_everybody, map_group, sign_in, steps, user_of
-from tests.directories.server import BASE, PASSWORD
-from tests.web import stored_cluster
+from tests.accounts.directories import people, relay
+from tests.accounts.directories.openldap import OpenLdap
+from tests.accounts.directories.people import (
+    LOCAL_PASSWORD,
+    WRONG,
+    attempt,
+    check_everybody,
+    map_group,
+    sign_in,
+    steps,
+    user_of,
+)
+from tests.accounts.directories.server import BASE, PASSWORD
+from tests.support import stored_cluster
 from tests.winlab.server import certificates
 
 pytestmark = [pytest.mark.servers, pytest.mark.django_db]

@@ -7,10 +7,10 @@ from django.utils import timezone
 
 from clustermgr.accounts.models import Directory
 from clusters.models import CompanyAccount, DirectoryGroup
-from tests.directories import people
-from tests.directories.openldap import OpenLdap
-from tests.directories.people import attempt, last_refusal, map_group, save_mapping, sign_in
-from tests.directories.server import BASE
+from tests.accounts.directories import people
+from tests.accounts.directories.openldap import OpenLdap
+from tests.accounts.directories.people import attempt, last_refusal, map_group, save_mapping, sign_in
+from tests.accounts.directories.server import BASE
 
 pytestmark = [pytest.mark.servers, pytest.mark.django_db]
 IVO, OPS = f"cn=ivo,{BASE}", f"cn=Cluster Ops,{BASE}"

@@ -13,11 +13,11 @@ from typing import Any
 
 import pytest
 
-from tests.console_process import Console
-from tests.free_ports import free_port
+from tests.server.test_monitoring_files import QUERIES, RULES
 from tests.servers.proxy import printed
-from tests.source_code import ROOT
-from tests.test_monitoring_files import QUERIES, RULES
+from tests.support.console_process import Console
+from tests.support.free_ports import free_port
+from tests.support.source_code import ROOT
 
 pytestmark = pytest.mark.servers
 

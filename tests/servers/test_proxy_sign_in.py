@@ -15,8 +15,8 @@ import pytest
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import connect
 
-from tests.console_process import REQUEST_SECONDS, Console
 from tests.servers.proxy import HOST, PAGE, SITE, nginx, printed
+from tests.support.console_process import REQUEST_SECONDS, Console
 
 pytestmark = [pytest.mark.servers, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
 

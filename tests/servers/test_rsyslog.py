@@ -17,8 +17,8 @@ from clustermgr.auditlog.domain.formats import link_in
 from clustermgr.auditlog.forms import ReceiverForm
 from clustermgr.auditlog.services import connections, delivery, sealing
 from clusters.models import AuditReceiver
-from tests.audit.stored import write
-from tests.free_ports import free_port
+from tests.auditlog.stored import write
+from tests.support.free_ports import free_port
 from tests.winlab.server.certificates import PEM, authority, certificate
 
 PROGRAM = shutil.which("rsyslogd", path=f"{os.environ.get('PATH', '')}:/usr/sbin")

@@ -13,7 +13,7 @@ from contextlib import closing
 import pytest
 
 from tests.servers.proxy import HOST, PAGE, SITE, nginx, printed
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 pytestmark = pytest.mark.servers
 

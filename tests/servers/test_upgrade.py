@@ -13,10 +13,10 @@ import pytest
 from websockets.exceptions import ConnectionClosed
 
 from clustermgr.server.middleware.versions import OTHER_VERSION
-from tests.console_process import REQUEST_SECONDS, STOP_SECONDS, Console, Visitor
 from tests.processes.waiting import wait_until
 from tests.servers.proxy import HOST, SITE, nginx, printed
-from tests.source_code import ROOT
+from tests.support.console_process import REQUEST_SECONDS, STOP_SECONDS, Console, Visitor
+from tests.support.source_code import ROOT
 
 pytestmark = [pytest.mark.servers, pytest.mark.thorough]
 

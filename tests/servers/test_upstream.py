@@ -5,8 +5,8 @@ from contextlib import ExitStack
 
 import pytest
 
-from tests.console_process import Console
 from tests.servers.proxy import HOST, SITE, nginx, printed
+from tests.support.console_process import Console
 
 pytestmark = pytest.mark.servers
 

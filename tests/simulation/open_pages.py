@@ -12,7 +12,7 @@ from clusters.access import permissions
 from clusters.ledger import positions, snapshots
 from clusters.live import list_window, page_views, updates
 from clusters.live.updates import Frame, Page
-from tests.live.simulated_browser import Browser, Element
+from tests.clusters.live.simulated_browser import Browser, Element
 
 REGIONS = (
     "strip", "tray", "treebox", "chips", "list-count", "more", "start-head", "start-columns", "main", "details",

@@ -12,8 +12,8 @@ from clustermgr.walls.models import Wall
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.states import NodeState
 from clusters.models import Ledger
-from tests.live.ledger_writer import LedgerWriter, key, role
-from tests.live.simulated_browser import Browser
+from tests.clusters.live.ledger_writer import LedgerWriter, key, role
+from tests.clusters.live.simulated_browser import Browser
 from tests.simulation.open_pages import OpenPage, start_with_empty_caches
 
 ROLES = "/clusters/lab/roles/"

@@ -1,4 +1,4 @@
-"""A simulated cluster survives what tests/domain/quorum_survival.py says, for every choice of failing nodes.
+"""A simulated cluster survives what tests/clusters/domain/quorum/quorum_survival.py says, whichever nodes fail.
 
 Each choice is a scenario: the nodes lose power, and a minute later the quorum is checked.
 """
@@ -10,7 +10,7 @@ from itertools import combinations, permutations
 import pytest
 
 from clustermgr.server.backend_table import run_scenario
-from tests.domain.quorum_survival import SURVIVAL, Row
+from tests.clusters.domain.quorum.quorum_survival import SURVIVAL, Row
 
 SETUP = "cluster profile={profile} nodes={nodes} witness={witness}\n----\nok\n"
 FAILURE = "\nfail power {nodes}\nrun 60s\n----\n"

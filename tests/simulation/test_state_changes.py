@@ -9,7 +9,7 @@ from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.server.backend_table import run_scenario
 from clusters.domain.items import Item, key_of
 from tests.simulation.state_changes import illegal_changes
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 SCENARIOS = sorted((ROOT / "tests" / "scenarios").glob("*.txt"))
 

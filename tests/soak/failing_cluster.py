@@ -6,7 +6,7 @@ from http import HTTPStatus
 from random import Random
 from urllib.error import HTTPError
 
-from tests.console_process import Console, Visitor
+from tests.support.console_process import Console, Visitor
 
 SLUG = "soak"
 NODES, MACHINES = 16, 1000

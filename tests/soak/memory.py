@@ -8,7 +8,7 @@ from statistics import median
 
 from playwright.sync_api import Page
 
-from tests.console_process import Console
+from tests.support.console_process import Console
 
 
 @dataclass(frozen=True)

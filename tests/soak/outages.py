@@ -7,8 +7,8 @@ from random import Random
 
 from playwright.sync_api import Page, expect
 
-from tests.console_process import Console
-from tests.interrupted_connection import Connection
+from tests.support.console_process import Console
+from tests.support.interrupted_connection import Connection
 
 MAX_OUTAGE_SECONDS = 45
 RECOVERY_MILLISECONDS = 240_000

@@ -9,10 +9,10 @@ from random import Random
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.console_process import Console, Visitor
 from tests.soak.failing_cluster import SPEED, FailingCluster
 from tests.soak.memory import Recorder, memory_of_page
 from tests.soak.outages import Outages
+from tests.support.console_process import Console, Visitor
 
 MINUTES = float(os.environ.get("SOAK_MINUTES", "120"))
 SEED = int(os.environ.get("SOAK_SEED", str(Random().randrange(10**6))))

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from clustermgr.server.backend_table import ScenarioError, decoded, run_scenario
 from clusters.domain.items import Node, Resource, VolumeAccess
 from clusters.domain.states import AccessState, NodeState
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 STORY = """# A story — with a dash.
 cluster profile=2025 nodes=2 witness=disk

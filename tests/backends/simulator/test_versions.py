@@ -31,7 +31,7 @@ from clusters.domain.values.priorities import BY_NAME, PRIORITIES
 from clusters.domain.versions.features import known_priorities, missing_feature, not_in_version
 from clusters.domain.versions.profiles import PROFILES
 from clusters.presenters.actions.fields import dialog_field
-from tests.domain.random_values import any_of
+from tests.support.random_values import any_of
 from vms.domain.commands import CreateMachine, MoveStorage, SetMachine
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk
 from vms.domain.items import Power, VirtualMachine

@@ -6,7 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 PROGRAMS = Path(sys.executable).parent
 MAX_SECONDS = 1200

@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 
 from tests.clients.ansible_collection.cluster_api import ClusterApi
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 pytestmark = pytest.mark.clients
 

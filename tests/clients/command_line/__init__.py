@@ -2,7 +2,7 @@
 
 import sys
 
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 PACKAGE = ROOT / "clients" / "ccon"
 sys.path.append(str(PACKAGE))

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from clusters.domain.text import amounts as of_pages
 from tests.clients.command_line.scripted_api import CLUSTER, SCHEMA
-from tests.source_code import imports, modules
+from tests.support.source_code import imports, modules
 
 
 @pytest.mark.parametrize(

@@ -9,8 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from clusters.domain.text.text_files import NotText, text_of
-from tests.saved_forms import SAVED
-from tests.test_text_files import TEXT, UNREADABLE
+from tests.project.test_text_files import TEXT, UNREADABLE
+from tests.support.saved_forms import SAVED
 
 FILES = [*(save(TEXT) for save in SAVED.values()), *(raw for raw, _error, _line in UNREADABLE.values())]
 

@@ -16,7 +16,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from tests.clients.command_line.scripted_api import Answer, ScriptedApi
-from tests.saved_forms import SAVED
+from tests.support.saved_forms import SAVED
 
 
 @pytest.fixture

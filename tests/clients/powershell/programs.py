@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.source_code import ROOT
+from tests.support.source_code import ROOT
 
 FOLDER = Path(__file__).parent
 SECONDS = 600

@@ -13,9 +13,9 @@ from django.urls import reverse
 from clusters.presenters.as_command.quoting import powershell_word
 from tests.clients.powershell.conftest import ODD_ROLE
 from tests.clients.powershell.programs import call, environment, needs_powershell, powershell, run
-from tests.console_process import Visitor
-from tests.source_code import ROOT
-from tests.web.test_as_command import HOSTILE, texts_in
+from tests.clusters.pages.actions.test_as_command import HOSTILE, texts_in
+from tests.support.console_process import Visitor
+from tests.support.source_code import ROOT
 
 pytestmark = pytest.mark.clients
 

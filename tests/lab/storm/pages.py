@@ -8,7 +8,7 @@ import urllib.request
 from http import HTTPStatus
 from urllib.parse import parse_qs, urlencode
 
-from tests.console_process import REQUEST_SECONDS, Console, Visitor
+from tests.support.console_process import REQUEST_SECONDS, Console, Visitor
 
 MAX_OPERATION_S = 240
 NEXT_STEP = re.compile(r'hx-get="/clusters/lab/do/([\w-]+)\?([^"]*)"')

@@ -6,7 +6,7 @@ Cluster Disk 1. N2 has web2, which is in the set "domain".
 
 from clusters.domain.items import Node
 from tests.backends.windows.acting.case import Case
-from tests.backends.windows.example_calls import example_lab
+from tests.backends.windows.lab.example_calls import example_lab
 
 FREE, SERVER, NAME, ADDRESS = "Cluster Disk 1", "File Server (FS)", "FS name", "IP Address of FS"
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from clusters.domain.items import Disk, Node, Role
-from tests.backends.windows.example_calls import VOLUME, example_lab
+from tests.backends.windows.lab.example_calls import VOLUME, example_lab
 from tests.winlab import ids
 from vms.domain.commands import CreateMachine, DiskSource, MoveStorage
 from vms.domain.hardware import VirtualDisk

@@ -15,7 +15,7 @@ from clusters.domain.operations import Phase
 from clusters.domain.states import RoleType, WitnessKind
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.connecting import PATIENCE_S
-from tests.backends.windows.example_calls import PIPELINES
+from tests.backends.windows.lab.example_calls import PIPELINES
 from tests.winlab.lab import READER, Lab
 from vms.domain import screens
 from vms.domain.commands import CreateCheckpoint, SetMachine

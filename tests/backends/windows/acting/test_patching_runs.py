@@ -17,7 +17,7 @@ from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.patched_lab import PatchedLab
 from tests.backends.windows.pages.consoles import Console
 from tests.backends.windows.pages.visible import visible_lines
-from tests.web.responses import text
+from tests.support.responses import text
 from tests.winlab.control import Control
 from tests.winlab.lab import Lab
 from tests.winlab.updates import CUMULATIVE, STACK, Round

@@ -19,7 +19,7 @@ from tests.backends.windows.acting.cases.role_configuration import add, print_ro
 from tests.backends.windows.acting.cases.role_settings import set_resource, set_role
 from tests.backends.windows.acting.configured_lab import FREE, NAME, SERVER, has, named
 from tests.backends.windows.acting.controlled_lab import controlled
-from tests.backends.windows.example_calls import example_lab
+from tests.backends.windows.lab.example_calls import example_lab
 
 pytestmark = pytest.mark.simulation
 

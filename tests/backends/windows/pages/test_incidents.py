@@ -10,7 +10,7 @@ from clusters.domain.states import RoleState
 from clusters.models import Incident, LogEntry
 from tests.backends.windows.lab_comparison import SCENARIOS, lab_of
 from tests.backends.windows.pages.visible import visible_lines
-from tests.live.simulated_browser import read
+from tests.clusters.live.simulated_browser import read
 from tests.winlab.lab import Lab
 
 CLUSTER = "cluster profile=2012R2 nodes=3 witness=share\ncsv vol1 on=N1\nvm web on=N2 csv=vol1\n----\nok\n\n"

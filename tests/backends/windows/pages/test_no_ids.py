@@ -9,8 +9,8 @@ from django.urls import resolve
 from clustermgr.alerts.domain.stages import Stage
 from clustermgr.alerts.services.report import report
 from clusters.models import Grant, Incident
-from tests.live.simulated_browser import read
-from tests.web.responses import text
+from tests.clusters.live.simulated_browser import read
+from tests.support.responses import text
 from tests.winlab.lab import Lab
 
 SCENARIO = """cluster profile=2025 nodes=5 witness=disk

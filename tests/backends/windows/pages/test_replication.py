@@ -4,7 +4,7 @@ import pytest
 
 from clusters.domain.items import Role
 from clusters.models import Incident
-from tests.live.simulated_browser import read
+from tests.clusters.live.simulated_browser import read
 from tests.winlab import mixed
 from tests.winlab.control import Control
 from tests.winlab.lab import Lab

@@ -1,6 +1,6 @@
 """The text that a page shows, in lines that name what they contain."""
 
-from tests.live.simulated_browser import Element, read
+from tests.clusters.live.simulated_browser import Element, read
 
 UNSEEN = frozenset({"head", "script", "style", "template", "svg", "dialog"})
 TIMELINE = "timeline-heading"  # of an incident: it consists of events, which are not compared

@@ -11,7 +11,7 @@ from clusters.domain.items import Disk, Node, Role
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from tests.backends.windows.acting.case import Case
 from tests.backends.windows.acting.configured_lab import FREE, case, has, lacks, named
-from tests.backends.windows.example_calls import example_lab
+from tests.backends.windows.lab.example_calls import example_lab
 
 
 def of(command, disk):

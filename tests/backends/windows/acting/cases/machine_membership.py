@@ -1,6 +1,6 @@
 from clusters.domain.items import Role
 from tests.backends.windows.acting.case import Case
-from tests.backends.windows.example_calls import example_lab
+from tests.backends.windows.lab.example_calls import example_lab
 from vms.domain.commands import AddMachine, RefreshConfiguration, RemoveMachine
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 

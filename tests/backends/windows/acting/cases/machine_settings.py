@@ -2,7 +2,7 @@ from dataclasses import replace
 
 from clusters.domain.items import Disk, Role
 from tests.backends.windows.acting.case import Case
-from tests.backends.windows.example_calls import VOLUME, example_lab
+from tests.backends.windows.lab.example_calls import VOLUME, example_lab
 from tests.winlab import ids
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, NetworkAdapter, NewDisk, SecureBoot, VirtualDisk

@@ -11,7 +11,7 @@ from clusters.domain.commands import (
 )
 from clusters.domain.items import GroupSet
 from tests.backends.windows.acting.configured_lab import case, has, lacks
-from tests.backends.windows.example_calls import example_lab
+from tests.backends.windows.lab.example_calls import example_lab
 
 WITH_RULE = "add-rule apart type=different-nodes roles=web1,web2 strength=enforced"
 WITH_SETS = "add-set data members=db1\nadd-set app members=web1 after=domain"

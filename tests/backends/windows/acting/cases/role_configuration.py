@@ -12,7 +12,7 @@ from clusters.domain.commands import (
 from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.states import RoleType
 from tests.backends.windows.acting.configured_lab import FREE, NAME, SERVER, case, has, lacks, named
-from tests.backends.windows.example_calls import example_lab
+from tests.backends.windows.lab.example_calls import example_lab
 
 WITH_SHARE = "add-share FS share=plans disk=Shares"
 WITH_DISK = f"assign-disk '{FREE}' to=FS\nsettle"

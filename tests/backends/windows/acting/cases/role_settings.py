@@ -2,7 +2,7 @@ from clusters.domain.commands import BringOnline, SetDependencies, SetResource, 
 from clusters.domain.items import Node, Resource, Role
 from tests.backends.windows.acting.case import Case
 from tests.backends.windows.acting.configured_lab import ADDRESS, NAME, SERVER, case, has, named
-from tests.backends.windows.example_calls import example_lab
+from tests.backends.windows.lab.example_calls import example_lab
 
 POLICIES = {
     "restart_action": 1, "restart_threshold": 3, "restart_period_s": 600, "restart_delay_ms": 100,

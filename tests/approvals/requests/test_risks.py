@@ -1,0 +1,166 @@
+"""Approval, dialogs and checks follow the risk that a command has by its content and the state of the machine."""
+
+import re
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+from django.utils import timezone
+
+from clusters.admin.bulk import PREFIX
+from clusters.domain.items import Resource
+from clusters.domain.keys import Key
+from clusters.domain.requests.scopes import Scope
+from clusters.domain.states import ResourceState
+from clusters.models import Approval, Claim, Grant, Operation
+from clusters.operations import protecting
+from tests.approvals.requests.conftest import PAGE, confirmed, decide, outcome_of, with_hardware
+from tests.fixtures.api import user_with
+from tests.support import sample_cluster
+from tests.support.api_client import ApiClient
+from vms.domain.items import OfflineAction
+from vms.models import VirtualMachine
+
+SETTINGS, ACTIONS = "clusters/ams/machines/DC-02/settings", "clusters/ams/actions"
+APPLY = {"objects": ["DC-02"], "checkpoint": "checkpoint-1"}
+STOP = "/clusters/ams/do/stop-machine?kind=role&key=dc-02"
+
+
+@pytest.fixture
+def script(cluster):
+    with_hardware(cluster)
+    return ApiClient(user_with("script", cluster, Grant.Tier.OPERATOR), Scope.ACT)
+
+
+@pytest.fixture
+def only_destroying(rule):
+    rule.level = "destroys"
+    rule.save()
+
+
+def hidden(answer, name):
+    return {name: re.search(rf'name="{name}" value="(\w+)"', answer.text)[1]}
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        {"disks": [{"id": "disk-2", "detach": True}]},
+        {"adapters": [{"id": "adapter-1", "remove": True}]},
+        {"adapters": [{"id": "adapter-1", "vlan": 999}]},
+    ],
+)
+@pytest.mark.parametrize(("status", "risk", "answer"), [("running", "interrupts", 409), ("off", "reversible", 202)])
+def test_the_hardware_of_a_running_machine_needs_approval(script, cluster, body, status, risk, answer):
+    with_hardware(cluster, status=status)
+    check = script.send("PATCH", SETTINGS, body, check="yes").json()
+    assert (check["risk"], check["needs_approval"]) == (risk, answer == 409)
+    assert script.send("PATCH", SETTINGS, body).status_code == answer
+    assert (Approval.objects.count(), Operation.objects.count()) == ((1, 0) if answer == 409 else (0, 1))
+
+
+def test_a_protected_machine_is_not_rolled_back_without_approval(script, cluster, only_destroying):
+    protecting.switch_on(cluster, Key("role", "dc-02"), script.user)
+    check = script.post(f"{ACTIONS}/apply-checkpoint", APPLY, check="yes").json()
+    assert (check["risk"], check["needs_approval"], check["confirm"]) == ("destroys", True, None)
+    request = script.post(f"{ACTIONS}/apply-checkpoint", APPLY).json()["approval"]
+    assert (request["risk"], request["effects"][0]) == ("destroys", check["effects"][0]["detail"])
+    assert not Operation.objects.exists()
+    assert script.post(f"{ACTIONS}/apply-checkpoint", APPLY | {"keep_as": "Before"}).status_code == 202
+
+
+def test_tokens_with_the_scope_act_keep_working(script, cluster, rule):
+    request = script.post(f"{ACTIONS}/apply-checkpoint", APPLY).json()["approval"]
+    decider = ApiClient(user_with("olga", cluster, Grant.Tier.OPERATOR), Scope.ACT)
+    assert not request["destroys"]
+    assert decider.post(f"clusters/ams/approvals/{request['id']}/approve").status_code == 200
+    Operation.objects.all().delete()
+    rule.delete()
+    assert script.post(f"{ACTIONS}/delete-checkpoint", APPLY).status_code == 202
+
+
+def test_a_request_that_has_become_destructive_is_not_carried_out(alice, olga, cluster):
+    alice.post(STOP)
+    approval = Approval.objects.get()
+    with_hardware(cluster, offline_action=OfflineAction.TURN_OFF)
+    assert "more harm than when it was requested" in decide(olga, approval).context["error"]
+    assert (outcome_of(approval), Operation.objects.count()) == ("waiting", 0)
+    alice.post(STOP, {"typed": "DC-02"})
+    assert decide(olga, Approval.objects.latest("pk")).status_code == 302
+
+
+def test_effects_that_change_while_the_dialog_is_open_are_shown_first(alice, olga, cluster):
+    alice.post(STOP)
+    approval = Approval.objects.get()
+    seen = hidden(olga.get(f"{PAGE}{approval.key}/approve"), "details")
+    with_hardware(cluster, offline_action=OfflineAction.SHUT_DOWN_FORCED)
+    again = decide(olga, approval, **seen)
+    assert (again.status_code, Operation.objects.count()) == (422, 0)
+    assert decide(olga, approval, **hidden(again, "details")).status_code == 302
+
+
+def test_a_bulk_edit_waits_if_it_turns_one_machine_off(root, cluster, only_destroying):
+    with_hardware(cluster, offline_action=OfflineAction.TURN_OFF)
+    rows = list(VirtualMachine.objects.filter(key__in=["dc-01", "dc-02"]).values_list("pk", flat=True))
+    fields = {"action": "stop-machine", "_selected_action": rows}
+    assert "DC-02: the offline action is Turn off" in root.post("/admin/vms/virtualmachine/", fields).text
+    fields |= {"agreed": "1", "token": "click", "rows": ",".join(map(str, rows)), f"{PREFIX}-reason": "maintenance"}
+    root.post("/admin/vms/virtualmachine/", fields)
+    assert (Approval.objects.get().names, Operation.objects.count()) == (["DC-01", "DC-02"], 0)
+
+
+def test_a_csv_file_that_takes_memory_from_a_running_machine_waits(root):
+    text = "Name,Memory\nDC-02,1 GB\n"
+    preview = root.post("/admin/vms/virtualmachine/import/", {"file": SimpleUploadedFile("a.csv", text.encode())})
+    assert "DC-02: loses memory while running" in preview.text
+    root.post("/admin/vms/virtualmachine/import/", {"text": text, "agreed": "1", "token": "click"})
+    assert (Approval.objects.count(), Operation.objects.count()) == (1, 0)
+    assert "Memory: 16 GB → 1 GB" in root.get(PAGE).text
+
+
+def test_an_undo_that_takes_memory_from_a_running_machine_waits(alice, cluster):
+    assert alice.post("/clusters/ams/do/set-machine?kind=role&key=dc-02", {"memory_mb": "32768"}).status_code == 204
+    Operation.objects.update(status="succeeded", ended_at=timezone.now())
+    Claim.objects.all().delete()
+    with_hardware(cluster, memory_mb=32768)
+    assert confirmed(alice, f"/clusters/ams/undo/{Operation.objects.get().key}").status_code == 202
+    assert Operation.objects.count() == 1
+
+
+def test_a_dialog_asks_for_the_name_if_the_state_makes_its_action_destructive(alice, cluster, rule):
+    rule.delete()
+    assert 'name="typed"' not in alice.get(STOP).text
+    with_hardware(cluster, offline_action=OfflineAction.TURN_OFF)
+    for answer in (alice.get(STOP), alice.post(STOP), alice.post(STOP, {"typed": "wrong"})):
+        assert 'name="typed"' in answer.text
+        assert "DC-02: the offline action is Turn off" in answer.text
+    assert not Operation.objects.exists()
+    assert alice.post(STOP, {"typed": "DC-02"}).status_code == 204
+
+
+@pytest.mark.parametrize(("keep_as", "status"), [("", 422), ("Before", 204)])
+def test_a_dialog_asks_for_the_name_if_the_answers_make_it_destructive(alice, cluster, rule, keep_as, status):
+    rule.delete()
+    with_hardware(cluster)
+    fields = {"checkpoint": "checkpoint-1", "keep_as": keep_as}
+    answer = alice.post("/clusters/ams/do/apply-checkpoint?kind=role&key=dc-02", fields)
+    assert (answer.status_code, 'name="typed"' in answer.text) == (status, not keep_as)
+
+
+@pytest.mark.parametrize("address", ["do/set-machine", "properties/"])
+def test_a_form_says_what_its_answers_interrupt_before_it_requests_them(alice, rule, address):
+    rule.delete()
+    address = f"/clusters/ams/{address}?kind=role&key=dc-02"
+    fields = {"memory_mb": "1024", "seen-memory_mb": "16384"}
+    warned = alice.post(address, fields)
+    assert "DC-02: loses memory while running" in warned.text
+    assert not Operation.objects.exists()
+    assert alice.post(address, fields | hidden(warned, "effects-read")).status_code == 204
+
+
+def test_the_page_of_a_network_warns_of_roles_that_lose_their_address(alice, cluster):
+    address = Resource("ip", "Address", "sofs-01", "ip-address", ResourceState.ONLINE, setting="10.1.0.50")
+    sample_cluster.store(cluster, instead=(address,))
+    summary = f"{reverse('network-changes', args=['ams'])}?network=net-1"
+    assert "an IP address on this network goes offline" in alice.post(summary, {"use": "cluster"}).text
+    assert "goes offline" not in alice.post(summary, {"name": "Clients"}).text

@@ -1,0 +1,43 @@
+"""The schema is committed, and version 1 only grows."""
+
+import json
+
+import pytest
+from django.test import Client
+
+from tests.clusters.api.committed_schema import FILE, broken_promises
+from tests.support.api_client import schema
+
+
+@pytest.fixture
+def committed():
+    return json.loads(FILE.read_text(encoding="ascii"))
+
+
+def test_no_address_field_or_value_has_disappeared(committed):
+    assert not broken_promises(committed, schema())
+
+
+def test_the_committed_schema_is_current(committed):
+    is_current = committed == schema()
+    assert is_current, "run: .venv/bin/python -m tests.clusters.api.committed_schema"
+
+
+def test_each_kind_of_break_is_noticed(committed):
+    changed = json.loads(json.dumps(committed))
+    classes = changed["components"]["schemas"]
+    del classes["Me"]["properties"]["account"]
+    classes["Scope"]["enum"].remove("destroy")
+    del changed["paths"]["/api/v1/inventory"]
+    changed["paths"]["/api/v1/me"]["get"]["parameters"] = [{"in": "query", "name": "a", "required": True, "schema": {}}]
+    assert {
+        "gone: GET /api/v1/inventory",
+        "gone: GET /api/v1/me 200 application/json account",
+        "gone: GET /api/v1/me 200 application/json scopes * = 'destroy'",
+        "now required: GET /api/v1/me query:a",
+    } <= set(broken_promises(committed, changed))
+
+
+@pytest.mark.parametrize("path", ["openapi.json", "docs", "docs/swagger-ui-bundle.js", "docs/swagger-ui.css"])
+def test_the_schema_and_its_page_need_no_token(path):
+    assert Client().get(f"/api/v1/{path}").status_code == 200

@@ -1,0 +1,30 @@
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.support.browser.choosing import choose
+
+pytestmark = pytest.mark.browser
+
+LOW = (1366, 500)
+SCROLLING = """() => [...document.querySelectorAll('#dialog, #dialog *')].filter((box) =>
+  ['auto', 'scroll'].includes(getComputedStyle(box).overflowY) && box.scrollHeight > box.clientHeight)
+  .map((box) => box.className)"""
+
+
+def test_the_accessible_description_of_a_dialog_is_its_effect(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto("/clusters/amsterdam/roles/MON-02")
+    choose(page, "save")
+    effects = page.locator("#dialog .effects li")
+    effects.first.wait_for()
+    expect(page.locator("#dialog")).to_have_accessible_description(" ".join(effects.all_inner_texts()))
+
+
+def test_a_tall_dialog_has_one_scroll_bar(sign_in: Callable[..., Page]) -> None:
+    page = sign_in(LOW)
+    page.goto("/clusters/amsterdam/roles/MON-02")
+    choose(page, "live-migrate")
+    page.locator("#ask .choice").first.wait_for()
+    assert page.evaluate(SCROLLING) == ["dialog-body"]

@@ -1,0 +1,95 @@
+"""The forecast of a drain agrees with the result, and says when it is outdated."""
+
+from collections.abc import Callable, Iterator
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Page, expect
+
+from tests.support.browser.choosing import choose
+
+pytestmark = pytest.mark.browser
+
+CLUSTER = "/clusters/amsterdam"
+NODE, OTHER = "AMS-HV04", "AMS-HV05"
+PLAN = f"{CLUSTER}/plan/pause-drain?kind=node&key="
+
+
+@pytest.fixture
+def page(sign_in: Callable[..., Page], resumed: Callable[[str, str], None]) -> Iterator[Page]:
+    """The page of an administrator. Its cluster has no random events, and drained nodes are resumed after the test."""
+    page = sign_in()
+    for node in (NODE, OTHER):
+        resumed("amsterdam", node)
+    _press(page, "Random events: on", "Random events: off")
+    yield page
+    page = sign_in()  # the other page may be in any state
+    _press(page, "1×")
+    _press(page, "Random events: off", "Random events: on")
+
+
+def test_a_drain_agrees_with_its_forecast(page: Page) -> None:
+    page.goto(f"{CLUSTER}/nodes/{NODE}")
+    choose(page, "pause-drain")
+    page.wait_for_url(f"**{PLAN}{NODE}")
+    lines = page.locator(".forecast-panel tbody tr")
+    expect(lines.first).to_be_visible()
+    expect(page.locator(".forecast-panel")).to_contain_text("Yes, all roles fit on the other nodes.")
+    expect(page.locator(".forecast-panel")).to_contain_text("cluster (simulator)")
+    assert not Axe().run(page).response["violations"]
+    expected = {line.locator("th").inner_text(): line.locator("td").last.inner_text() for line in lines.all()}
+    page.locator(".action-bar button.primary").click()
+    page.wait_for_url(f"**{CLUSTER}/nodes/**")
+    _press(page, "100×")
+    page.goto(f"{CLUSTER}/nodes/?sel={NODE}")
+    expect(page.locator(f'#rows [data-name="{NODE}"]')).to_contain_text("drained")
+    for role, move in expected.items():
+        page.goto(f"{CLUSTER}/roles/{role}")
+        assert move.startswith(f"{NODE} → ")
+        expect(page.locator("#main")).to_contain_text(move.rpartition(" → ")[2])
+
+
+def test_a_forecast_shows_duration_and_reason_for_each_role(page: Page) -> None:
+    page.goto(PLAN + "AMS-HV06")
+    expect(page.locator(".forecast-panel thead")).to_contain_text("Duration")
+    expect(page.locator(".forecast-panel .aside")).to_contain_text("During the reboot")
+    page.locator(".forecast-panel .why summary").first.click()
+    nodes = page.locator(".forecast-panel .placement-reasons li")
+    expect(nodes.first).to_contain_text("free afterwards")
+    assert nodes.count() == 5
+    assert not Axe().run(page).response["violations"]
+
+
+def test_a_forecast_says_that_the_cluster_has_changed(page: Page, sign_in: Callable[..., Page]) -> None:
+    page.goto(PLAN + "AMS-HV06")
+    expect(page.locator(".forecast-panel tbody tr").first).to_be_visible()
+    other = sign_in()
+    other.goto(f"{CLUSTER}/nodes/{OTHER}")
+    choose(other, "pause")
+    other.locator("#ask button.primary").click()
+    expect(page.locator(".forecast-panel")).to_contain_text("changed since then")
+    page.locator(".forecast-panel").get_by_role("button", name="Update forecast").click()
+    expect(page.locator(".forecast-panel")).not_to_contain_text("changed since then")
+    expect(page.locator(".forecast-panel tbody")).not_to_contain_text(f"→ {OTHER}")
+
+
+def test_choosing_another_target_updates_the_forecast(page: Page) -> None:
+    page.goto(f"{CLUSTER}/roles/MON-01")
+    choose(page, "quick-migrate")
+    forecast = page.locator("#dialog .forecast-panel tbody")
+    expect(forecast).to_contain_text("Quick migration")
+    choice = page.locator("#dialog .choice:has(input:enabled)").last
+    target = choice.locator(".choice-title").inner_text()
+    choice.click()
+    expect(forecast).to_contain_text(f"→ {target}")
+
+
+def _press(page: Page, name: str, after: str = "") -> None:
+    """Press a button on the page that simulates failures, unless it is pressed. `after` is its name after that."""
+    page.goto(f"{CLUSTER}/break/")
+    button = page.locator("#speed").get_by_role("button", name=name, exact=True)
+    done = page.locator("#speed").get_by_role("button", name=after or name, exact=True)
+    done = done if after else done.and_(page.locator("[aria-pressed=true]"))
+    if not done.count():
+        button.click()
+    expect(done).to_be_visible()

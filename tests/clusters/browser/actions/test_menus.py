@@ -1,0 +1,95 @@
+"""The lines of the actions pane, the menus of the tree, and the form "Properties"."""
+
+import re
+from collections.abc import Callable
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Page, expect
+
+from tests.fixtures.browser import NARROW
+
+pytestmark = pytest.mark.browser
+
+ROLE = "/clusters/amsterdam/roles/MON-02"
+
+
+def test_a_line_of_the_pane_opens_its_menu_beside_the_pane(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto(ROLE)
+    power, menu = page.locator("#act-power"), page.locator("#menu")
+    power.click()
+    expect(menu.get_by_role("menuitem", name="Shut down…")).to_be_visible()
+    expect(power).to_have_attribute("aria-expanded", "true")
+    pane, box = page.locator("#actions").bounding_box(), menu.bounding_box()
+    assert pane is not None
+    assert box is not None
+    assert box["x"] + box["width"] <= pane["x"]
+    assert not Axe().run(page).response["violations"]
+    power.click()
+    expect(menu).to_be_hidden()
+    expect(power).to_have_attribute("aria-expanded", "false")
+
+
+def test_the_pane_fits_without_scrolling(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto("/clusters/amsterdam/roles/?sel=MON-02")
+    expect(page.locator("#act-remove")).to_be_in_viewport()
+
+
+def test_submenus_open_on_a_phone_and_lead_back(sign_in: Callable[..., Page]) -> None:
+    page = sign_in(NARROW)
+    page.goto(ROLE)
+    page.locator("#main [data-acts]").first.click()
+    page.locator("#menu-item-power").click()
+    expect(page.locator("#menu-item-turn-off")).to_be_visible()
+    page.locator("#submenu [data-back]").click()
+    expect(page.locator("#menu-item-power")).to_be_visible()
+
+
+def test_the_tree_has_the_menus_of_its_objects(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto(ROLE)
+    menu = page.locator("#menu")
+    for line, item in (("amsterdam", "Patch nodes…"), ("amsterdam-roles", "New virtual machine…")):
+        page.locator(f"#tree-{line}-link").click(button="right")
+        expect(menu.get_by_role("menuitem", name=item)).to_be_visible()
+        page.keyboard.press("Escape")
+        expect(menu).to_be_hidden()
+    node = page.get_by_role("treeitem", name=re.compile("AMS-HV02")).last
+    node.focus()
+    page.keyboard.press("Shift+F10")
+    expect(menu.get_by_role("menuitem").first).to_be_focused()
+    expect(page.locator("#menu-head")).to_contain_text("AMS-HV02")
+    page.keyboard.press("Escape")
+    expect(node).to_be_focused()
+
+
+def test_the_form_counts_changes_and_shows_the_stored_values(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto(ROLE)
+    page.keyboard.press("Alt+Enter")
+    form = page.locator("form.properties")
+    expect(form.locator("[data-apply]")).to_be_disabled()
+    assert not Axe().run(page).response["violations"]
+    priority = form.locator("[name=priority]")
+    before = priority.locator(":checked").text_content() or ""
+    other = "1000" if before != "Low" else "2000"
+    priority.select_option(other)
+    form.locator("[name=anti_affinity]").fill("monitoring")
+    expect(form.locator(".dialog-footer")).to_contain_text("2 changes")
+    expect(form.locator("[data-name=priority] .was")).to_have_text(f"Was: {before}")
+    form.locator("[name=anti_affinity]").fill("")
+    expect(form.locator(".dialog-footer")).to_contain_text("1 change")
+    form.locator("[data-apply]").click()
+    expect(page.locator("#dialog")).to_be_hidden()
+    expect(page.locator("dt:text-is('Priority') + dd")).not_to_have_text(before)
+
+
+def test_a_setting_is_found_by_its_name(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto(ROLE)
+    page.locator("#act-properties").click()
+    page.locator("[data-find-setting]").fill("processors")
+    expect(page.locator("[data-name=cpus]")).to_be_visible()
+    expect(page.locator("[data-name=priority]")).to_be_hidden()

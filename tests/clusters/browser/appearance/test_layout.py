@@ -1,0 +1,57 @@
+"""Alignment of elements, on every width."""
+
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.fixtures.browser import NARROW, WIDE
+
+pytestmark = pytest.mark.browser
+
+TOPS = "elements => elements.map(element => element.getBoundingClientRect().top)"
+RIGHTS_OF_ROWS = """links => Object.values(Object.fromEntries(links.map(link => {
+  const box = link.getBoundingClientRect();
+  return [Math.round(box.top), Math.round(box.right)];
+})))"""
+LEFTS = "elements => elements.map(element => element.getBoundingClientRect().left)"
+
+
+@pytest.mark.parametrize("size", [WIDE, NARROW], ids=["wide", "narrow"])
+def test_the_search_field_and_its_button_are_in_one_line(sign_in: Callable[..., Page], size: tuple[int, int]) -> None:
+    page = sign_in(size)
+    page.goto("/find/?q=prod")
+    assert len({*page.locator(".find-form > *").evaluate_all(TOPS)}) == 1
+
+
+@pytest.mark.parametrize(("size", "rows"), [(WIDE, 1), (NARROW, 3)], ids=["wide", "narrow"])
+def test_the_links_of_the_start_page_are_in_rows_of_equal_width(
+    sign_in: Callable[..., Page], size: tuple[int, int], rows: int
+) -> None:
+    ends = sign_in(size).locator(".start-links .btn").evaluate_all(RIGHTS_OF_ROWS)
+    assert len(ends) == rows
+    assert len({*ends}) == 1
+
+
+def test_states_and_clusters_of_search_results_are_aligned(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto("/find/?q=a")
+    for column in (".state", ".hit > :last-child"):
+        assert len({*page.locator(f".found {column}").evaluate_all(LEFTS)}) == 1
+
+
+def test_a_table_on_a_narrow_screen_keeps_its_aria_roles(sign_in: Callable[..., Page]) -> None:
+    page = sign_in(NARROW)
+    page.goto("/clusters/amsterdam/roles/SQL-PROD-02?tab=where")
+    table = page.get_by_role("table")
+    heads, rows = table.get_by_role("columnheader").count(), table.get_by_role("row").count()
+    assert heads > 1
+    expect(table.get_by_role("cell")).to_have_count(heads * (rows - 1))
+
+
+def test_a_page_without_a_tree_has_a_back_link_on_a_phone(sign_in: Callable[..., Page]) -> None:
+    page = sign_in(NARROW)
+    page.goto("/accounts/password_change/")
+    expect(page.get_by_role("button", name="Open navigation")).to_be_hidden()
+    page.get_by_role("link", name="Back to My sessions").click()
+    page.wait_for_url("**/sessions/")

@@ -1,0 +1,66 @@
+"""A patching run that waits for a person is an incident until somebody decides."""
+
+from dataclasses import replace
+
+import pytest
+from django.contrib.auth.models import User
+from django.urls import reverse
+
+from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run, Stage
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services import patching as runs
+from clusters.domain.items import ClusterInfo, Node
+from clusters.domain.messages import say
+from clusters.incidents.records import incident_of
+from clusters.models import Incident
+from clusters.presenters.incidents.steps import next_steps
+from clusters.presenters.incidents.texts import incident_title
+from tests.clusters.incidents.test_worker import Console
+from tests.fixtures.ledger import LedgerWriter, after
+
+INFO = ClusterInfo("self", "Lab", has_quorum=True, survives=1)
+BEGUN = NodeWork("n1").at(Stage.DRAINING, after(10))
+WAITING = {
+    "drained": (Run((BEGUN.at(Stage.DRAINED, after(20)),), after(0)), "incident-patching-drained"),
+    "a node needs a decision": (
+        Run((replace(BEGUN, needs_person=True, message=say("drain-failed")),), after(0)),
+        "drain-failed",
+    ),
+    "paused by itself": (
+        Run((BEGUN,), after(0), paused=True, message=say("patching-too-many-failed", count=2)),
+        "patching-too-many-failed",
+    ),
+}
+
+
+@pytest.fixture
+def console(books: LedgerWriter) -> Console:
+    found = Console(books)
+    found.see(INFO, Node("n1", "N1"), Node("n2", "N2"), at=0)
+    return found
+
+
+def store(console: Console, alice: User, run: Run) -> PatchingRun:
+    row = runs.start(console.books.cluster, Run((NodeWork("n1"),), after(0)), alice, "", after(1))
+    runs.RUNS.change(row, lambda _: run)
+    return row
+
+
+@pytest.mark.parametrize("name", WAITING)
+def test_a_run_that_waits_for_a_person_is_an_incident(name: str, console: Console, alice: User) -> None:
+    run, summary = WAITING[name]
+    row = store(console, alice, run)
+    assert console.evaluate(30) == ["patching-waits Lab"]
+    incident = incident_of(Incident.objects.get())
+    assert incident.summary.code == summary
+    assert "waiting for an answer" in incident_title(incident)
+    (step,) = next_steps(console.books.cluster, incident, {})
+    assert step.href == reverse("patching-run", args=[console.books.cluster.slug, row.pk])
+    runs.RUNS.change(row, lambda run: replace(DECISIONS["stop"](run, "", after(40)), nodes=(NodeWork("n1"),)))
+    assert console.evaluate(41) == []
+
+
+@pytest.mark.parametrize("run", [Run((BEGUN,), after(0)), Run((BEGUN,), after(0), paused=True)], ids=["busy", "paused"])
+def test_a_run_that_needs_nobody_is_no_incident(run: Run, console: Console, alice: User) -> None:
+    store(console, alice, run)
+    assert console.evaluate(30) == []

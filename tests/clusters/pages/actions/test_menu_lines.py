@@ -1,0 +1,110 @@
+"""Each menu has about nine lines, the same in the actions pane and in the context menu. The rest is in submenus."""
+
+import re
+from dataclasses import replace
+from html import unescape
+
+import pytest
+from django.test import Client
+
+from clusters.domain.actions import registry
+from clusters.domain.actions.definition import Tier
+from clusters.domain.actions.submenus import PROPERTIES
+from clusters.domain.keys import Key
+from clusters.domain.values.traits import Trait
+from clusters.live.list_window import PageList
+from clusters.live.updates import render_list
+from clusters.models import Cluster
+from clusters.presenters.actions.links import BEST
+from clusters.presenters.current_state import state_of
+from clusters.presenters.lists.specification import parse_spec
+from tests.support import sample_cluster
+from tests.support.menus import whole_menu
+
+MACHINE = "/clusters/ams/menu/role/dc-02"
+LINES = [
+    "Connect…", "Power", "Live migration", "Other moves", "Checkpoints", "Properties…", "Why did it move?",
+    "Events and reports", "Remove",
+]  # fmt: skip
+
+
+def lines_of(menu: str) -> list[str]:
+    """Return the texts of the items, without reasons and hints."""
+    texts = re.findall(r'class="(?:action|menu-item)\b[^>]*>.*?<span>([^<]+)', menu, re.DOTALL)
+    return [unescape(text.strip()) for text in texts]
+
+
+def test_a_virtual_machine_has_nine_lines(alice: Client) -> None:
+    assert lines_of(alice.get(MACHINE).content.decode()) == LINES
+
+
+def test_the_pane_has_the_same_lines(alice: Client) -> None:
+    pane = alice.get("/clusters/ams/roles/dc-02").content.decode().partition('id="actions"')[2].partition("</aside>")[0]
+    assert [line.rstrip("…") for line in lines_of(pane)] == [line.rstrip("…") for line in LINES]
+
+
+def test_the_line_power_names_the_first_possible_actions(alice: Client) -> None:
+    assert "<small>Shut down, Save</small>" in alice.get(MACHINE).content.decode()
+
+
+@pytest.mark.parametrize("path", ["node/ams-hv01", "role/sofs-01", "disk/csv-02", "network/net-1"])
+def test_other_objects_have_at_most_ten_lines(alice: Client, path: str) -> None:
+    assert 1 < len(lines_of(alice.get(f"/clusters/ams/menu/{path}").content.decode())) <= 10
+
+
+def test_a_cluster_has_three_more_lines_for_its_history_and_its_copy(alice: Client) -> None:
+    lines = lines_of(alice.get("/clusters/ams/menu/cluster/self").content.decode())
+    added = {"Look back…", "What has changed since Friday?", "Copy as a simulated cluster…"}
+    assert added <= set(lines)
+    assert len(lines) - len(added) <= 10
+
+
+def test_every_action_is_in_the_menu_or_in_a_submenu(alice: Client, cluster: Cluster) -> None:
+    entries = registry.menu(state_of(cluster), [Key("role", "dc-02")], Tier.OPERATOR)
+    actions = [entry.action for entry in entries if entry.action.submenu is not PROPERTIES]
+    names = {action.name for action in actions if not action.name.endswith(BEST)}
+    assert names <= set(re.findall(r'id="menu-item-([a-z-]+)"', whole_menu(alice, MACHINE)))
+
+
+def test_unavailable_actions_keep_their_place_and_say_why(alice: Client) -> None:
+    power = alice.get("/clusters/ams/menu/?kind=role&key=dc-02&submenu=power").content.decode()
+    assert lines_of(power)[1:] == [
+        "Start…", "Shut down…", "Save…", "Pause…", "Resume…", "Take offline…", "Delete saved state…",
+        "Shut down (forced)…", "Reset…", "Turn off…",
+    ]  # fmt: skip
+    assert 'id="menu-item-start-role" tabindex="-1" aria-disabled="true"' in power
+    assert "Like cutting the power." in power
+
+
+def test_actions_of_pacemaker_have_a_line_of_their_own(alice: Client, cluster: Cluster) -> None:
+    info = replace(state_of(cluster).cluster, traits=(Trait.MAINTENANCE, Trait.COUNTS_FAILURES_PER_NODE))
+    sample_cluster.store(cluster, instead=(info,))
+    assert "Pacemaker" in lines_of(alice.get(MACHINE).content.decode())
+    submenu = alice.get("/clusters/ams/menu/?kind=role&key=dc-02&submenu=pacemaker").content.decode()
+    assert lines_of(submenu)[1:] == ["Unmanage…", "Clean up failures…"]
+
+
+def test_a_list_has_a_menu_without_a_selection(alice: Client) -> None:
+    assert lines_of(alice.get("/clusters/ams/menu/?kind=role").content.decode()) == [
+        "New virtual machine…", "Configure role…"
+    ]  # fmt: skip
+
+
+def test_a_new_machine_can_begin_on_a_node(alice: Client) -> None:
+    address = "/clusters/ams/machines/new/?node=ams-hv02"
+    assert address in alice.get("/clusters/ams/menu/node/ams-hv02").content.decode()
+    assert 'value="ams-hv02" selected' in alice.get(address).content.decode()
+
+
+def test_the_menu_of_a_node_says_how_many_roles_it_has(alice: Client, cluster: Cluster) -> None:
+    roles = len(state_of(cluster).roles_on("ams-hv02"))
+    assert f"Up · {roles} roles" in alice.get("/clusters/ams/menu/node/ams-hv02").content.decode()
+
+
+def test_the_list_of_roles_has_a_button_for_a_new_machine(alice: Client, cluster: Cluster) -> None:
+    button = 'href="/clusters/ams/machines/new/"'
+    assert (
+        button in alice.get("/clusters/ams/roles/").content.decode().partition('id="list"')[2].partition("</main>")[0]
+    )
+    whole_list, _token = render_list(cluster, PageList(cluster.pk, parse_spec("role", {})))
+    assert button in "".join(whole_list)

@@ -1,0 +1,144 @@
+"""The page "Placement and start order"."""
+
+import html
+import re
+from dataclasses import replace
+
+from django.contrib.auth.models import User
+from django.test import Client
+
+from clusters.domain import codec
+from clusters.domain.affinity import AffinityRule
+from clusters.domain.commands import SetSite
+from clusters.domain.editing.affinity_changes import rule_of
+from clusters.domain.items import GroupSet, Node, Role
+from clusters.ledger import snapshots
+from clusters.models import Cluster, Operation
+from clusters.operations import services
+from tests.clusters.live.page_updates import update_page
+from tests.clusters.live.simulated_browser import Browser
+from tests.support import sample_cluster
+
+PAGE = "/clusters/ams/placement/?role=dc-02"
+
+
+def seen(page: str) -> list[str]:
+    """Return the stored values that the page sends back."""
+    return re.findall(r'name="seen-preferred_owners" value="([^"]*)"', page)
+
+
+def order(page: str) -> list[str]:
+    """Return the selected nodes in the order of the page."""
+    return re.findall(r'name="preferred_owners" value="([^"]*)"\s+checked', page)
+
+
+def test_a_new_order_is_requested_once_and_shown_while_it_is_saved(alice: Client) -> None:
+    sent = {"preferred_owners": ["ams-hv06", "ams-hv02"], "token": "click"}
+    sent["seen-preferred_owners"] = seen(alice.get(PAGE).content.decode())
+    for _ in range(2):
+        assert alice.post(PAGE, sent)["Location"] == PAGE
+    assert Operation.objects.get().command["values"] == [["preferred_owners", "ams-hv06,ams-hv02"]]
+    page = alice.get(PAGE).content.decode()
+    assert order(page) == ["ams-hv06", "ams-hv02"]
+    assert "This order is being saved." in page
+    assert "ams-hv06,ams-hv02" in seen(page)
+
+
+def test_an_order_that_somebody_else_changed_is_not_overwritten(alice: Client, cluster: Cluster) -> None:
+    shown = seen(alice.get(PAGE).content.decode())
+    role = snapshots.current(cluster.pk).state.find(Role, "dc-02")
+    assert role
+    sample_cluster.store(cluster, instead=(replace(role, preferred_owners=("ams-hv05",)),))
+    sent = {"preferred_owners": ["ams-hv06"], "seen-preferred_owners": shown}
+    answer = alice.post(PAGE, sent)
+    assert answer.status_code == 409
+    assert "Keep the stored value: AMS-HV05" in answer.content.decode()
+    assert not Operation.objects.exists()
+
+
+def test_nodes_can_be_ordered_without_javascript(alice: Client) -> None:
+    answer = alice.post(PAGE, {"preferred_owners": ["ams-hv02", "ams-hv06"], "up": "ams-hv06"})
+    assert order(answer.content.decode()) == ["ams-hv06", "ams-hv02"]
+    assert not Operation.objects.exists()
+
+
+def test_roles_are_found_by_name_in_any_letter_case(alice: Client) -> None:
+    assert 'value="DC-02"' in alice.get("/clusters/ams/placement/?role= dc-02 ").content.decode()
+    assert "No role has this name." in alice.get("/clusters/ams/placement/?role=dc-99").content.decode()
+
+
+def test_a_reader_cannot_save(bob: Client) -> None:
+    assert re.search(r"data-operator disabled>\s*Save preferred owners", bob.get(PAGE).content.decode())
+    assert bob.post(PAGE, {"preferred_owners": ["ams-hv06"]}).status_code == 403
+
+
+def test_a_cluster_without_roles_has_the_page(admin_client: Client) -> None:
+    services.add_cluster("new", "new", "simulator")
+    assert "Save preferred owners" not in admin_client.get("/clusters/new/placement/").content.decode()
+
+
+APART = {"rule_type": "different-nodes", "members": "dc-01, DC-02", "strength": "preferred"}
+NEW_RULE = "/clusters/ams/do/add-affinity-rule?kind=cluster&key=self"
+
+
+def test_a_rule_is_created_and_its_state_shown(alice: Client, cluster: Cluster) -> None:
+    assert alice.post(NEW_RULE, {**APART, "new_name": "DCs", "token": "a"}).status_code == 204
+    command = codec.decode(Operation.objects.get().command)
+    state = snapshots.current(cluster.pk).state
+    rule = rule_of(command, state)
+    sample_cluster.store(cluster, instead=(rule,))
+    page = alice.get("/clusters/ams/placement/").content.decode().partition('id="rules"')[2]
+    assert "DCs" in page
+    assert "DC-01, DC-02" in page
+    nodes = {role.owner for role in (state.find(Role, member) for member in rule.members) if role}
+    assert ("Violated" in page) is (len(nodes) == 1)
+
+
+def test_an_unknown_role_is_named_in_the_dialog(alice: Client) -> None:
+    answer = alice.post(NEW_RULE, {**APART, "members": "dc-01, dc-99", "new_name": "DCs"})
+    assert "No role is called dc-99." in answer.content.decode()
+
+
+def test_a_rule_that_somebody_else_changed_is_not_overwritten(alice: Client, cluster: Cluster) -> None:
+    rule = AffinityRule("DCs", "DCs", members=("dc-01", "dc-02"))
+    sample_cluster.store(cluster, instead=(rule,))
+    address = "/clusters/ams/do/set-affinity-rule?kind=rule&key=DCs"
+    seen = dict(re.findall(r'name="(seen-\w+)" value="([^"]*)"', alice.get(address).content.decode()))
+    assert seen == {"seen-rule_type": "different-nodes", "seen-members": "DC-01,DC-02", "seen-strength": "preferred"}
+    sample_cluster.store(cluster, instead=(replace(rule, members=("dc-01", "ca-01")),))
+    answer = alice.post(address, {**APART, **seen, "strength": "enforced"})
+    assert "DC-01, CA-01" in answer.content.decode()
+    assert not Operation.objects.exists()
+
+
+def test_sets_are_shown_in_their_order_and_created(alice: Client, cluster: Cluster) -> None:
+    apps = GroupSet("Apps", "Apps", ("dc-02",), ("Databases",))
+    sample_cluster.store(cluster, instead=(apps, GroupSet("Databases", "Databases", ("dc-01",), (), "online", 60)))
+    page = alice.get("/clusters/ams/placement/").content.decode().partition('id="start-sets"')[2]
+    assert page.index("Databases") < page.index("Starts after Databases")
+    assert "The next set starts 1 min after all roles are online." in page
+    address = "/clusters/ams/do/add-start-set?kind=cluster&key=self"
+    sent = {"new_name": "Web", "members": "ca-01", "providers": "apps", "trigger": "delay", "startup_delay_s": "2 min"}
+    assert alice.post(address, sent).status_code == 204
+    assert ["startup_delay_s", "120"] in Operation.objects.get().command["values"]
+
+
+def test_the_site_of_a_node_is_changed(alice: Client) -> None:
+    page = alice.get("/clusters/ams/placement/").content.decode().partition('id="sites"')[2]
+    address = html.unescape(re.findall(r'hx-get="([^"]*set-site[^"]*)"', page)[0])
+    assert alice.post(address, {"key": "ams-hv01", "site": " Utrecht "}).status_code == 204
+    assert codec.decode(Operation.objects.get().command) == SetSite("ams-hv01", "Utrecht")
+
+
+def test_an_open_page_shows_new_rules_sets_and_sites(alice: Client, cluster: Cluster) -> None:
+    browser = Browser(alice, "/clusters/ams/placement/")
+    node = snapshots.current(cluster.pk).state.find(Node, "ams-hv01")
+    assert node
+    rule, group = AffinityRule("DCs", "DCs", members=("dc-01", "dc-02")), GroupSet("First", "First", ("dc-01",))
+    sample_cluster.store(cluster, instead=(rule, group, replace(node, site="Utrecht")))
+    update_page(browser, User.objects.get(username="alice"))
+    assert browser.reloads == 0
+    fresh = Browser(alice, browser.address)
+    for region, text in (("rules", "DCs"), ("start-sets", "First"), ("sites", "Utrecht")):
+        assert text in browser.text(region)
+        assert browser.page.find(region) == fresh.page.find(region)

@@ -1,0 +1,129 @@
+"""Pages show one line for each cause. What somebody has acknowledged has no colour."""
+
+from dataclasses import replace
+
+import pytest
+from django.test import Client
+
+from clusters.domain.incidents.incident import AffectedRole, Outcome
+from clusters.domain.items import Disk, Item, Node, Role
+from clusters.domain.messages import say
+from clusters.domain.states import DiskState, NodeState, RoleState
+from clusters.models import Cluster, Incident
+from clusters.presenters.lists.issues import Issue
+from clusters.presenters.lists.summary import summarize
+from clusters.presenters.pages.notices import notices
+from clusters.presenters.pages.tree import cluster_item
+from tests.support import sample_cluster
+from tests.support.sample_cluster import NOON
+from tests.walls.pages.test_wall_problems import add
+
+VOLUMES = ("csv-01", "csv-02", "csv-03", "csv-04")
+MACHINES = ("dc-01", "dc-02", "mon-01", "ca-01")
+
+
+def change(cluster: Cluster, *changed: Item) -> None:
+    """Observe a cluster in which everything is healthy except these objects."""
+    healthy = [
+        replace(item, status="running", severity=0, state=RoleState.ONLINE, drift=())
+        for item in sample_cluster.items()
+        if isinstance(item, Role)
+    ]
+    volumes = [replace(item, state=DiskState.ONLINE) for item in sample_cluster.items() if isinstance(item, Disk)]
+    items = {(item.kind, item.id): item for item in (*healthy, *volumes, *changed)}
+    sample_cluster.store(cluster, instead=tuple(items.values()))
+
+
+def find(kind: type[Item], *ids: str) -> list[Item]:
+    return [item for item in sample_cluster.items() if isinstance(item, kind) and item.id in ids]
+
+
+def issues(cluster: Cluster) -> list[Issue]:
+    return [issue for issue in summarize(cluster).issues if issue.kind != "cluster"]
+
+
+def lose_node(cluster: Cluster, state: NodeState = NodeState.DOWN, **more: object) -> Incident:
+    """A node fails, and four machines do not run because of it."""
+    (node,) = find(Node, "ams-hv05")
+    failed = [replace(role, state=RoleState.FAILED, status="failed", severity=4) for role in find(Role, *MACHINES)]
+    change(cluster, replace(node, state=state), *failed)
+    roles = tuple(AffectedRole(key, key.upper(), Outcome.FAILED, "ams-hv05", NOON) for key in MACHINES)
+    return add(cluster, "node-down", "ams-hv05", say("incident-node-down"), roles=roles, **more)
+
+
+def lose_path(cluster: Cluster, **more: object) -> None:
+    """A node loses its path to all volumes."""
+    change(cluster, *(replace(disk, state=DiskState.REDIRECTED) for disk in find(Disk, *VOLUMES)))
+    for volume in VOLUMES:
+        add(cluster, "volume-redirected", volume, say("incident-volume-redirected", nodes="ams-hv01"), **more)
+
+
+def test_machines_that_failed_with_their_node_are_one_line(cluster: Cluster) -> None:
+    lose_node(cluster)
+    (issue,) = issues(cluster)
+    assert (issue.name, issue.mark.word) == ("AMS-HV05", "Down")
+    assert issue.text.endswith("4 roles are affected.")
+    assert summarize(cluster).issue_count == 1
+
+
+def test_machines_that_still_do_not_run_after_the_return_of_their_node_are_one_line(cluster: Cluster) -> None:
+    lose_node(cluster, NodeState.UP)
+    (issue,) = issues(cluster)
+    assert issue.kind == "role"
+    assert issue.text.endswith("3 roles are affected.")
+
+
+def test_a_lost_path_is_one_line_with_the_node_that_lost_it(cluster: Cluster, alice: Client) -> None:
+    lose_path(cluster)
+    (issue,) = issues(cluster)
+    assert (issue.name, issue.href) == ("AMS-HV01", "/clusters/ams/nodes/ams-hv01")
+    assert issue.text == "No direct path to 4 volumes: CSV-01, CSV-02, CSV-03, CSV-04."
+    assert "No direct path to 4 volumes" in alice.get("/").content.decode()
+
+
+def test_a_lost_path_colours_the_line_of_a_node_with_an_acknowledged_incident(cluster: Cluster) -> None:
+    (node,) = find(Node, "ams-hv01")
+    redirected = [replace(disk, state=DiskState.REDIRECTED) for disk in find(Disk, *VOLUMES)]
+    change(cluster, replace(node, state=NodeState.ISOLATED), *redirected)
+    isolated = add(cluster, "node-isolated", "ams-hv01", say("incident-node-isolated"), acknowledged=True)
+    Incident.objects.filter(pk=isolated.pk).update(acknowledged_by_name="alice")
+    assert [issue.seen_by for issue in issues(cluster) if issue.id == "ams-hv01"] == ["alice"]
+    for volume in VOLUMES:
+        add(cluster, "volume-redirected", volume, say("incident-volume-redirected", nodes="ams-hv01"))
+    (issue,) = issues(cluster)
+    assert (issue.id, issue.seen_by) == ("ams-hv01", "")
+
+
+def test_a_lost_path_is_one_notification(cluster: Cluster) -> None:
+    lose_path(cluster)
+    (notice,) = notices(cluster).found
+    assert notice.title == "AMS-HV01: no direct path to 4 volumes"
+    assert notice.text == "CSV-01, CSV-02, CSV-03, CSV-04"
+
+
+def test_an_acknowledged_failure_no_longer_colours_the_pages(cluster: Cluster, bob: Client) -> None:
+    incident = lose_node(cluster)
+    assert summarize(cluster).page_mark.tone == "crit"
+    Incident.objects.filter(pk=incident.pk).update(acknowledged_by_name="alice", acknowledged_at=NOON)
+    summary = summarize(cluster)
+    assert (summary.page_mark.tone, summary.page_mark.word) == ("calm", summary.mark.word)
+    assert {summary.node_mark(node).tone for node in summary.nodes if node.id == "ams-hv05"} == {"calm"}
+    badges = {item.badge.tone for item in cluster_item(cluster).children if item.badge}
+    assert badges <= {"calm", "work"}
+    assert "Acknowledged by alice" in bob.get("/").content.decode()
+
+
+@pytest.mark.parametrize("address", ["acknowledge/", "{}/acknowledge/"])
+def test_one_click_clears_all_notifications_of_a_cause(cluster: Cluster, alice: Client, address: str) -> None:
+    lose_path(cluster)
+    first = Incident.objects.order_by("pk")[0].pk
+    path = f"/clusters/ams/incidents/{address.format(first)}"
+    assert alice.post(path, headers={"HX-Request": "true"}).status_code == 204
+    assert notices(cluster).found == ()
+    assert set(Incident.objects.values_list("acknowledged_by_name", "ended_at")) == {("alice", None)}
+
+
+def test_readers_cannot_clear_notifications(cluster: Cluster, bob: Client) -> None:
+    lose_path(cluster)
+    assert bob.post("/clusters/ams/incidents/acknowledge/").status_code == 403
+    assert len(notices(cluster).found) == 1

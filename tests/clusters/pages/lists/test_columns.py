@@ -1,0 +1,98 @@
+"""Users choose the columns of lists. The choice applies to all their browsers, and to nobody else."""
+
+import re
+from dataclasses import replace
+from itertools import product
+
+import pytest
+from django.contrib.auth.models import User
+from django.test import Client
+
+from clusters.models import HiddenColumns
+from clusters.presenters.lists.kinds import KINDS
+from clusters.presenters.lists.rows import present_row
+from tests.support import sample_cluster
+from tests.support.source_code import ROOT
+
+
+def hidden_columns(browser: Client, path: str = "roles") -> str:
+    """Return the numbers of the columns that the page hides."""
+    found = re.search(r'data-hidden="([^"]*)"', browser.get(f"/clusters/ams/{path}/").content.decode())
+    assert found
+    return found[1].strip()
+
+
+def choose_columns(browser: Client, kind: str, *shown: str) -> int:
+    return browser.post(f"/columns/{kind}/", {"column": shown}).status_code
+
+
+def test_all_columns_are_shown_by_default(bob: Client) -> None:
+    assert hidden_columns(bob) == ""
+
+
+def test_columns_that_are_not_selected_are_hidden(bob: Client) -> None:
+    assert choose_columns(bob, "role", "status", "owner", "priority", "information") == 204
+    assert hidden_columns(bob) == "3 6 8"  # type, memory, tags
+
+
+def test_a_choice_applies_to_one_list_and_one_user(alice: Client, bob: Client) -> None:
+    choose_columns(bob, "role")
+    assert (hidden_columns(bob, "nodes"), hidden_columns(alice)) == ("", "")
+
+
+def test_a_choice_applies_to_all_browsers_of_a_user(bob: Client) -> None:
+    choose_columns(bob, "role", "status")
+    other = Client()
+    other.force_login(User.objects.get(username="bob"))
+    assert hidden_columns(other) == hidden_columns(bob) != ""
+
+
+def test_a_choice_can_be_reset(bob: Client) -> None:
+    choose_columns(bob, "role")
+    choose_columns(bob, "role", *(column.name for column in KINDS["role"].columns))
+    assert hidden_columns(bob) == ""
+    assert HiddenColumns.objects.count() == 1
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_name_column_cannot_be_hidden(bob: Client, kind: str) -> None:
+    choose_columns(bob, kind)
+    columns = KINDS[kind].columns
+    assert HiddenColumns.objects.get().names == [column.name for column in columns if column.css != "name"]
+
+
+def test_the_style_sheet_can_hide_every_column() -> None:
+    rules = (ROOT / "static/clusters/css/frame/widths.css").read_text()
+    most = max(len(kind.columns) for kind in KINDS.values())
+    assert all(f"[data-hidden~='{number}'] .row > .cell:nth-child({number})" in rules for number in range(1, most + 1))
+
+
+def test_every_cell_has_the_class_of_its_column() -> None:
+    for item in sample_cluster.items():
+        if item.kind in KINDS:
+            cells = present_row(item.kind, item, {}, "ams").cells
+            assert [cell.css for cell in cells] == [column.css for column in KINDS[item.kind].columns]
+
+
+def test_cells_depend_only_on_the_fields_that_their_column_names() -> None:
+    items = [item for item in sample_cluster.items() if item.kind in KINDS]
+    pairs = [(one, other) for one, other in product(items, repeat=2) if one.kind == other.kind]
+    columns = {kind: [column for column in KINDS[kind].columns if column.fields] for kind in KINDS}
+    assert columns["role"]
+    for one, other in pairs:
+        for column in columns[one.kind]:
+            mixed = replace(other, **{field: getattr(one, field) for field in column.fields})
+            assert column.cell(mixed, {}) == column.cell(one, {}), column.name
+
+
+def test_a_list_that_does_not_exist_has_no_columns(bob: Client) -> None:
+    assert choose_columns(bob, "grant") == 404
+
+
+def test_a_get_request_changes_no_columns(bob: Client) -> None:
+    assert bob.get("/columns/role/").status_code == 405
+
+
+def test_a_user_who_is_not_signed_in_changes_no_columns(db: None) -> None:
+    choose_columns(Client(), "role")
+    assert not HiddenColumns.objects.exists()

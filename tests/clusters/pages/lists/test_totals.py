@@ -1,0 +1,33 @@
+import re
+
+from django.test import Client
+
+from clusters.domain.operations import Status
+from clusters.models import Cluster, Operation
+from tests.support import sample_cluster
+
+MANY = ("app-prod-01", "app-prod-02", "app-prod-03", "app-prod-05", "dc-01", "dc-02", "ca-01", "dev-01", "mon-01")
+
+
+def test_the_counts_of_role_states_add_up_to_the_total(alice: Client, cluster: Cluster) -> None:
+    words = ("starting", "stopping", "saving", "waiting", "paused")
+    more = [item for word in words for item in sample_cluster.machine(f"X-{word}", "ams-hv01", status=word, severity=1)]
+    sample_cluster.store(cluster, instead=tuple(more))
+    for page in ("/", "/clusters/ams/"):
+        counts = re.search(r"(\d+) roles: ([^<]+)", alice.get(page).content.decode())
+        assert counts
+        assert int(counts[1]) == sum(map(int, re.findall(r"\d+", counts[2]))), counts[0]
+
+
+def test_operations_are_counted_beyond_the_shown_ones(alice: Client) -> None:
+    for name in MANY:
+        alice.post(f"/clusters/ams/do/set-priority?kind=role&key={name}", {"priority": "1000", "token": name})
+    assert Operation.objects.filter(status=Status.QUEUED).count() == len(MANY)
+    work = alice.get("/").content.decode().partition('id="work"')[2]
+    assert f'<span class="muted">{len(MANY)}</span>' in work
+
+
+def test_the_tree_shows_new_errors_as_a_badge(alice: Client) -> None:
+    line = alice.get("/clusters/ams/").content.decode().partition('id="tree-ams-events-link"')[2].partition("</a>")[0]
+    assert "2 errors in the last 24 hours" in line
+    assert 'class="tree-count"' not in line

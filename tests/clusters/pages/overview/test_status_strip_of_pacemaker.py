@@ -1,0 +1,46 @@
+"""The status strip of a Pacemaker cluster: maintenance mode, lost quorum and unreachable nodes."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from django.test import Client
+
+from clusters import models
+from clusters.domain.items import Role
+from clusters.domain.messages import say
+from clusters.ledger import positions, snapshots
+from clusters.models import Cluster
+from tests.support import sample_cluster
+
+
+def shown(reader: Client) -> str:
+    return reader.get("/clusters/ams/roles/").content.decode().partition('id="main"')[0]
+
+
+def test_maintenance_mode_is_the_headline_without_worse_problems(bob: Client, cluster: Cluster) -> None:
+    state = snapshots.current(cluster.pk).state
+    roles = (replace(role, status="running", severity=2) for role in state.all(Role))
+    info = replace(state.cluster, hint=say("cluster-maintenance-mode"))
+    assert "The cluster is in maintenance mode</a>" not in shown(bob)
+    sample_cluster.store(cluster, instead=(info, *roles))
+    assert "The cluster is in maintenance mode</a>" in shown(bob)
+
+
+@pytest.mark.parametrize(("code", "expected"), [
+    ("no-view-with-quorum", "Quorum lost: 1 of 3 votes"), ("unreachable", "Quorum unknown"),
+])  # fmt: skip
+def test_a_lost_quorum_differs_from_an_unknown_one(code: str, expected: str, bob: Client, cluster: Cluster) -> None:
+    info = snapshots.current(cluster.pk).state.cluster
+    sample_cluster.store(cluster, instead=(replace(info, has_quorum=False, votes=3, votes_present=1, votes_needed=2),))
+    failing = {"failing_since": sample_cluster.NOON, "error": {"code": code, "params": []}}
+    models.Source.objects.update_or_create(cluster=cluster, name="engine", defaults=failing)
+    assert expected in shown(bob)
+
+
+def test_an_unreachable_node_does_not_change_the_age_of_the_data(cluster: Cluster) -> None:
+    for name, seen, failing in (("node1", 60, None), ("node2", 0, sample_cluster.NOON)):
+        times = {"seen_at": sample_cluster.NOON + timedelta(seconds=seen), "failing_since": failing}
+        models.Source.objects.update_or_create(cluster=cluster, name=name, defaults=times)
+    models.Source.objects.exclude(name__startswith="node").delete()
+    assert positions.ages([cluster.pk]) == {cluster.pk: sample_cluster.NOON + timedelta(minutes=1)}

@@ -1,0 +1,75 @@
+"""Pages mark data that may be outdated."""
+
+import pytest
+from django.test import Client
+
+from clusters import models
+from clusters.domain.items import Disk
+from clusters.domain.states import DiskState, DiskUse
+from clusters.models import Cluster
+from tests.support import sample_cluster
+
+
+def fail(cluster: Cluster, source: str) -> None:
+    """Let one source of the cluster be outdated."""
+    models.Source.objects.update_or_create(
+        cluster=cluster, name=source, defaults={"failing_since": sample_cluster.NOON}
+    )
+
+
+def test_data_of_a_cluster_that_responds_is_not_marked(bob: Client) -> None:
+    assert "is-old" not in bob.get("/").content.decode()
+    assert "is-old" not in bob.get("/clusters/ams/roles/").content.decode()
+
+
+@pytest.mark.parametrize("page", ["roles/", "nodes/", "roles/sql-prod-02", "", "break/"])
+def test_data_of_a_cluster_that_does_not_respond_is_marked(bob: Client, cluster: Cluster, page: str) -> None:
+    fail(cluster, "engine")
+    shown = bob.get(f"/clusters/ams/{page}").content.decode()
+    assert 'class="strip is-old"' in shown
+    assert shown.index('id="strip"') < shown.index(
+        'id="main"'
+    )  # the styles of the elements after the strip depend on it
+
+
+def test_outdated_figures_are_in_brackets(bob: Client, cluster: Cluster) -> None:
+    fail(cluster, "engine")
+    assert "(6 of 6 up)" in bob.get("/").content.decode()
+
+
+def test_the_quorum_of_a_cluster_that_does_not_respond_is_unknown(bob: Client, cluster: Cluster) -> None:
+    fail(cluster, "engine")
+    shown = bob.get("/clusters/ams/").content.decode()
+    assert "Quorum unknown" in shown
+    assert "Survives" not in shown
+    assert "Witness OK" not in shown
+
+
+def test_one_unreachable_node_does_not_mark_the_whole_cluster(bob: Client, cluster: Cluster) -> None:
+    fail(cluster, "ams-hv01")
+    shown = bob.get("/clusters/ams/roles/").content.decode()
+    assert "Partly unreachable since" in shown
+    assert "No response since" not in shown
+    assert "is-old" not in shown
+
+
+def test_a_partly_unreachable_cluster_is_counted_separately(bob: Client, cluster: Cluster) -> None:
+    fail(cluster, "ams-hv01")
+    shown = bob.get("/").content.decode()
+    assert "1 cluster is partly unreachable" in shown
+    assert "1 cluster does not respond" not in shown
+
+
+def test_the_timeline_is_empty_before_the_first_observation(bob: Client) -> None:
+    shown = bob.get("/clusters/ams/roles/dc-01?tab=history&period=day").content.decode()
+    assert 'class="earlier-stay" x="1000.0"' in shown  # it was seen for the first time just now
+
+
+def test_the_timeline_begins_at_the_first_known_move(bob: Client) -> None:
+    shown = bob.get("/clusters/ams/roles/sql-prod-02?tab=history&period=day").content.decode()
+    assert 'class="earlier-stay" x="120.0"' in shown
+
+
+def test_a_disk_of_unknown_size_shows_no_free_space(alice: Client, cluster: Cluster) -> None:
+    sample_cluster.store(cluster, instead=(Disk("files", "Files", DiskState.ONLINE, DiskUse.ROLE),))
+    assert "free of" not in alice.get("/clusters/ams/disks/?q=Files").content.decode()

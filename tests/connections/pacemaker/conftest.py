@@ -1,0 +1,1 @@
+from tests.fixtures.connections import key, keys_file, lab, node, real_cluster, superuser  # noqa: F401

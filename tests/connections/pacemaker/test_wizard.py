@@ -1,0 +1,393 @@
+"""The wizard that adds clusters, step by step."""
+
+import re
+from pathlib import Path
+
+import asyncssh
+import pytest
+from django.contrib.auth.models import User
+from django.test import Client
+from django.urls import reverse
+
+from clusters.contract.ssh import keys
+from clusters.credentials import of_clusters as credentials
+from clusters.forms.time_zones import own_zone
+from clusters.models import Cluster, Credential, Ledger
+from clusters.operations import connections
+from tests.backends.pacemaker.ssh_node import HOST, USER, Node
+from tests.connections.ssh_hosts import host
+from tests.connections.wizard_client import NAME, WizardClient, secret_lines
+
+HOSTILE = ("$(reboot)", "`id`", "'; rm -rf /", '"><script>alert(1)</script>', "-oProxyCommand=x")
+
+
+@pytest.fixture
+def wizard(superuser: Client) -> WizardClient:
+    return WizardClient(superuser)
+
+
+# who
+
+
+@pytest.mark.parametrize("path", ["/clusters/add/", "/clusters/add/name/", "/clusters/lab/connection/"])
+@pytest.mark.parametrize("staff", [False, True])
+def test_only_superusers_can_use_the_wizard(lab: Cluster, path: str, staff: bool) -> None:
+    client = Client()
+    client.force_login(User.objects.create_user("alice", is_staff=staff))
+    answer = client.get(path)
+    assert answer.status_code == 403
+    assert "superusers" in answer.content.decode()
+
+
+def test_the_wizard_needs_a_signed_in_user(db: None) -> None:
+    assert Client().get("/clusters/add/").headers["Location"].startswith("/accounts/login/")
+
+
+def test_the_start_page_offers_the_wizard_to_superusers_only(superuser: Client, lab: Cluster) -> None:
+    assert 'href="/clusters/add/"' in superuser.get("/").content.decode()
+    other = Client()
+    other.force_login(User.objects.create_user("alice"))
+    assert "/clusters/add/" not in other.get("/").content.decode()
+
+
+# simulated
+
+
+def test_a_simulated_cluster_has_the_chosen_size(wizard: WizardClient) -> None:
+    wizard.answer("", backend="simulator")
+    wizard.answer("name", name="Little one")
+    answer = wizard.answer("size", profile="2019", nodes="3", machines="5")
+    assert answer.headers["Location"] == "/clusters/little-one/"
+    cluster = Cluster.objects.get()
+    assert (cluster.slug, cluster.backend, cluster.profile) == ("little-one", "simulator", "2019")
+    assert connections.connect(cluster)
+    assert Ledger.objects.filter(cluster=cluster).exists()
+
+
+def test_a_simulated_cluster_has_the_chosen_time_zone(wizard: WizardClient) -> None:
+    wizard.answer("", backend="simulator")
+    wizard.answer("name", name="Little one")
+    wizard.answer("size", profile="2019", nodes="3", machines="5", time_zone="Asia/Tokyo")
+    assert Cluster.objects.get().time_zone == "Asia/Tokyo"
+
+
+def test_the_time_zone_of_the_console_is_proposed(wizard: WizardClient) -> None:
+    wizard.answer("", backend="simulator")
+    wizard.answer("name", name="Little one")
+    page = wizard.get("size").content.decode()
+    assert f"<option selected>{own_zone()}</option>" in page
+
+
+@pytest.mark.parametrize(
+    ("place", "zone"),
+    [("zoneinfo/Europe/Amsterdam", "Europe/Amsterdam"), ("zoneinfo/Etc/UTC", "UTC"), ("elsewhere", "UTC")],
+)
+def test_the_time_zone_of_the_console_is_read_from_its_link(tmp_path: Path, place: str, zone: str) -> None:
+    (tmp_path / "localtime").symlink_to(tmp_path / "usr/share" / place)
+    assert own_zone(tmp_path / "localtime") == zone
+
+
+@pytest.mark.parametrize(
+    ("size", "message"),
+    [
+        ({"nodes": "17"}, "16"),
+        ({"nodes": "0"}, "1"),
+        ({"machines": "many"}, "whole number"),
+        ({"profile": "95"}, "95"),
+        ({"time_zone": "Mars"}, "Mars"),
+    ],
+)
+def test_an_impossible_size_is_refused(wizard: WizardClient, size: dict[str, str], message: str) -> None:
+    wizard.answer("", backend="simulator")
+    wizard.answer("name", name="Little one")
+    answer = wizard.answer("size", **{"profile": "2008R2", "nodes": "2", "machines": "5", **size})
+    assert (answer.status_code, message in answer.content.decode()) == (422, True)
+
+
+def test_only_known_types_of_clusters_can_be_chosen(wizard: WizardClient) -> None:
+    assert wizard.answer("", backend="vmware").status_code == 422
+    assert wizard.answer("", backend="windows")["Location"] == "/clusters/add/node/"
+
+
+# names and addresses
+
+
+def test_an_existing_name_is_refused_and_entered_values_are_kept(wizard: WizardClient, lab: Cluster) -> None:
+    wizard.answer("", backend="pacemaker")
+    answer = wizard.answer("name", name="Another", slug="lab", description="Third floor")
+    assert answer.status_code == 422
+    assert 'value="Third floor"' in answer.content.decode()
+
+
+@pytest.mark.parametrize("slug", ["add", "Add it!", "a/b"])
+def test_an_invalid_slug_is_refused(wizard: WizardClient, slug: str) -> None:
+    wizard.answer("", backend="pacemaker")
+    assert wizard.answer("name", name="Lab", slug=slug).status_code == 422
+
+
+@pytest.mark.parametrize("name", HOSTILE)
+def test_names_are_escaped_in_the_wizard(wizard: WizardClient, name: str) -> None:
+    wizard.answer("", backend="pacemaker")
+    wizard.answer("name", name=name, slug="lab")
+    page = wizard.get("nodes").content.decode()
+    assert wizard.draft.name == name
+    assert "<script>alert" not in page
+
+
+@pytest.mark.parametrize("address", "a b c|host:ssh|host:0|host:99999|$(x)|-oProxy=1 x|[::1|a;b|h/".split("|"))
+def test_an_invalid_address_is_refused_and_kept_in_the_form(wizard: WizardClient, address: str) -> None:
+    wizard.answer("", backend="pacemaker")
+    wizard.answer("name", name="Lab")
+    answer = wizard.answer("nodes", nodes=f"node1 {address}", user=USER)
+    assert answer.status_code == 422
+    assert "node1" in answer.content.decode()
+
+
+@pytest.mark.parametrize("user", ["-l root", "a b", "root;id", "", "ü", "a" * 65])
+def test_an_invalid_account_is_refused(wizard: WizardClient, user: str) -> None:
+    wizard.answer("", backend="pacemaker")
+    wizard.answer("name", name="Lab")
+    assert wizard.answer("nodes", nodes="node1", user=user).status_code == 422
+
+
+def test_addresses_in_every_format_are_read(wizard: WizardClient) -> None:
+    wizard.answer("", backend="pacemaker")
+    wizard.answer("name", name="Lab")
+    wizard.answer("nodes", nodes="a\nb 10.0.0.2\nc h.example:2222\nd [fe80::1]:23\ne fe80::2\nf local\n\n", user=USER)
+    assert wizard.draft.nodes() == {
+        "a": {"host": "a"}, "b": {"host": "10.0.0.2"}, "c": {"host": "h.example", "port": 2222},
+        "d": {"host": "fe80::1", "port": 23}, "e": {"host": "fe80::2"}, "f": {},
+    }  # fmt: skip
+    shown = wizard.get("nodes").content.decode()
+    assert "d [fe80::1]:23\ne fe80::2\nf local" in shown
+
+
+def test_a_repeated_node_is_refused(wizard: WizardClient) -> None:
+    wizard.answer("", backend="pacemaker")
+    wizard.answer("name", name="Lab")
+    assert wizard.answer("nodes", nodes="a 1.2.3.4\na 1.2.3.5", user=USER).status_code == 422
+
+
+def test_a_later_step_leads_back_to_the_first_missing_one(wizard: WizardClient) -> None:
+    assert wizard.get("tests").headers["Location"] == reverse("add")
+    wizard.answer("", backend="pacemaker")
+    assert wizard.get("tests").headers["Location"] == reverse("add-step", args=["name"])
+    assert wizard.get("nowhere").status_code == 404
+
+
+# keys
+
+
+def test_a_new_key_shows_only_its_public_part(wizard: WizardClient, node: Node) -> None:
+    wizard.to_key(node)
+    assert wizard.answer("key", how="generate").headers["Location"] == reverse("add-step", args=["key"])
+    shown = wizard.get("key").content.decode()
+    (public,) = re.findall(r"ssh-ed25519 [\w+/=]+", shown)
+    assert keys.fingerprint(public) == wizard.draft.public["key"][1]
+    assert "PRIVATE KEY" not in shown.replace("-----BEGIN OPENSSH PRIVATE KEY-----", "", 1)
+
+
+def test_a_new_key_is_shown_with_installation_instructions(wizard: WizardClient, node: Node) -> None:
+    wizard.to_host_keys(node)
+    wizard.answer("key", how="generate")
+    page = wizard.get("key").content.decode()
+    assert page.index('data-copy="public-key"') < page.index("<summary>Use another key</summary>")
+    shown = wizard.answer("host-keys", look="1").content.decode()
+    wizard.answer("host-keys", confirm="1", key=re.findall(r'name="key" value="([^"]+)"', shown))
+    assert wizard.draft.public["key"][0] in wizard.get("tests").content.decode()
+
+
+def test_an_invalid_key_is_refused_and_not_shown_again(wizard: WizardClient, node: Node) -> None:
+    wizard.to_key(node)
+    broken = (node.folder / "id").read_text().replace("A", "B", 5)
+    answer = wizard.answer("key", how="paste", private_key=broken, passphrase="hunter2hunter2")
+    text = answer.content.decode()
+    assert answer.status_code == 422
+    assert "not a private key" in text
+    assert not any(line in text for line in broken.splitlines()[1:-1])
+    assert "hunter2" not in text
+
+
+def test_a_key_with_a_passphrase_is_decrypted(wizard: WizardClient, node: Node) -> None:
+    wizard.to_key(node)
+    locked = asyncssh.read_private_key(node.folder / "id").export_private_key("pkcs8-pem", "open sesame").decode()
+    assert "passphrase" in wizard.answer("key", how="paste", private_key=locked).content.decode()
+    wrong = wizard.answer("key", how="paste", private_key=locked, passphrase="no")
+    assert (wrong.status_code, "does not match this key" in wrong.content.decode()) == (422, True)
+    right = wizard.answer("key", how="paste", private_key=locked, passphrase="open sesame")
+    assert right.status_code == 302
+
+
+def test_the_agent_needs_no_key(wizard: WizardClient, node: Node) -> None:
+    wizard.to_key(node)
+    wizard.answer("key", how="agent")
+    assert (wizard.draft.options["agent"], "credential" in wizard.draft.options) == (True, False)
+
+
+def test_an_unfinished_wizard_of_another_version_starts_again(wizard: WizardClient) -> None:
+    wizard.answer("", backend="simulator")
+    session = wizard.browser.session
+    session["cluster-draft"] |= {"of_another_version": True}
+    session.save()
+    assert wizard.get("name").headers["Location"] == "/clusters/add/"
+    assert wizard.get("").status_code == 200
+
+
+def test_the_session_contains_no_private_key(wizard: WizardClient, node: Node) -> None:
+    wizard.to_key(node)
+    wizard.answer("key", how="paste", private_key=(node.folder / "id").read_text())
+    kept = str(dict(wizard.browser.session.items()))
+    assert not any(line in kept for line in secret_lines(node.folder))
+
+
+# host keys
+
+
+def test_host_keys_are_shown_by_fingerprint_and_must_be_confirmed(wizard: WizardClient, node: Node) -> None:
+    wizard.to_host_keys(node)
+    shown = wizard.answer("host-keys", look="1").content.decode()
+    fingerprint = asyncssh.import_public_key(node.host_key).get_fingerprint()
+    assert shown.count(f'<code tabindex="0">{fingerprint}</code>') == 1
+    assert not re.search(r'name="key"[^>]*checked', shown)
+    answer = wizard.answer("host-keys", confirm="1")
+    assert (answer.status_code, "not confirmed yet: node1." in answer.content.decode()) == (422, True)
+    assert node.logins == 0
+
+
+def test_only_shown_host_keys_can_be_confirmed(wizard: WizardClient, node: Node) -> None:
+    wizard.to_host_keys(node)
+    wizard.answer("host-keys", look="1")
+    wizard.answer("host-keys", confirm="1", key=["node1 SHA256:something-else", "node9 SHA256:x", "nonsense"])
+    assert wizard.draft.unconfirmed() == ("node1",)
+
+
+def test_a_confirmed_host_key_is_kept_if_the_address_does_not_change(wizard: WizardClient, node: Node) -> None:
+    wizard.to_tests(node)
+    wizard.answer("nodes", nodes=f"node1 {HOST}:{node.port}\nnode2 10.9.9.9", user=USER)
+    assert wizard.draft.unconfirmed() == ("node2",)
+
+
+def test_an_unreachable_node_is_reported_with_what_to_do(wizard: WizardClient, node: Node) -> None:
+    wizard.to_host_keys(node)
+    wizard.answer("nodes", nodes=f"node1 {HOST}:1", user=USER)
+    assert "cannot be reached" in wizard.answer("host-keys", look="1").content.decode()
+
+
+def test_an_unreachable_node_can_be_added_without_a_host_key(wizard: WizardClient, node: Node) -> None:
+    wizard.to_host_keys(node)
+    wizard.answer("nodes", nodes=f"node1 {HOST}:{node.port}\nnode2 {HOST}:1", user=USER)
+    shown = wizard.answer("host-keys", look="1").content.decode()
+    assert "No host key received from: node2." in shown
+    (key,) = re.findall(r'name="key" value="([^"]+)"', shown)
+    assert wizard.answer("host-keys", confirm="1", key=key).headers["Location"] == "/clusters/add/tests/"
+    assert "The host key of node2 has not been confirmed yet." in wizard.answer("tests").content.decode()
+    assert "Host key not confirmed yet: node2." in wizard.get("finish").content.decode()
+    wizard.answer("finish", acts="no", anyway="on")
+    assert {name: "host_key" in option for name, option in Cluster.objects.get().options["nodes"].items()} == {
+        "node1": True, "node2": False
+    }  # fmt: skip
+
+
+def test_the_wizard_needs_the_host_key_of_at_least_one_node(wizard: WizardClient, node: Node) -> None:
+    wizard.to_host_keys(node)
+    wizard.answer("nodes", nodes=f"node1 {HOST}:1\nnode2 {HOST}:1", user=USER)
+    wizard.answer("host-keys", look="1")
+    assert wizard.answer("host-keys", confirm="1").status_code == 422
+    assert wizard.get("tests").headers["Location"] == "/clusters/add/host-keys/"
+
+
+def test_every_shown_host_key_must_be_confirmed(wizard: WizardClient, node: Node, tmp_path: Path) -> None:
+    wizard.to_tests(node)
+    with host(tmp_path / "other", "node2") as other:
+        nodes = f"node1 {HOST}:{node.port}\nnode2 {HOST}:{other.port}\nnode3 {HOST}:1"
+        wizard.answer("nodes", nodes=nodes, user=USER)
+        wizard.answer("host-keys", look="1")
+        answer = wizard.answer("host-keys", confirm="1")
+        assert (answer.status_code, "not confirmed yet: node2." in answer.content.decode()) == (422, True)
+
+
+def test_a_node_behind_an_unreachable_jump_host_has_no_host_key(wizard: WizardClient, node: Node) -> None:
+    wizard.to_host_keys(node)
+    own = (node.folder / "id").read_text()
+    wizard.answer("way", way="jump", host=f"{HOST}:1", own_key="on", private_key=own)
+    assert "Jump host" in wizard.answer("host-keys", look="1").content.decode()
+    assert wizard.answer("host-keys", confirm="1").status_code == 422
+
+
+def test_the_jump_host_is_confirmed_before_the_nodes_behind_it(
+    wizard: WizardClient, node: Node, tmp_path: Path
+) -> None:
+    wizard.to_key(node)
+    wizard.answer("key", how="paste", private_key=(node.folder / "id").read_text())
+    with host(tmp_path / "gate") as gate:
+        own = (gate.folder / "id").read_text()
+        wizard.answer("way", way="jump", host=f"{HOST}:{gate.port}", own_key="on", private_key=own)
+        first = wizard.answer("host-keys", look="1").content.decode()
+        assert re.findall(r'name="key" value="(\S+ \S+|\S+) SHA', first) == ["jump host"]
+        wizard.answer("host-keys", confirm="1", key=re.findall(r'name="key" value="([^"]+)"', first))
+        then = wizard.answer("host-keys", look="1").content.decode()
+        wizard.answer("host-keys", confirm="1", key=re.findall(r'name="key" value="([^"]+)"', then))
+        assert wizard.draft.unconfirmed() == ()
+        assert "All required tests have passed" in wizard.answer("tests").content.decode()
+        assert gate.forwarded
+
+
+# tests and the end
+
+
+def test_results_are_shown_in_words(wizard: WizardClient, node: Node) -> None:
+    wizard.to_tests(node)
+    text = wizard.answer("tests").content.decode()
+    assert "The account can read the cluster." in text
+    assert "All required tests have passed." in text
+
+
+def test_a_cluster_can_be_added_with_read_only_access(wizard: WizardClient, node: Node) -> None:
+    wizard.to_finish(node)
+    assert wizard.answer("finish", acts="no").headers["Location"] == "/clusters/lab/"
+    cluster = Cluster.objects.get()
+    assert (cluster.name, cluster.options["acts"]) == (NAME, False)
+    assert keys.read(credentials.decrypt(cluster, "key")).public == keys.read((node.folder / "id").read_text()).public
+    assert "cluster-draft" not in wizard.browser.session
+
+
+def test_allowing_actions_is_a_separate_choice(wizard: WizardClient, node: Node) -> None:
+    wizard.to_finish(node)
+    assert "as good as root" in wizard.get("finish").content.decode()
+    wizard.answer("finish", acts="yes")
+    assert Cluster.objects.get().options["acts"] is True
+
+
+def test_adding_an_untested_cluster_needs_a_confirmation(wizard: WizardClient, node: Node) -> None:
+    wizard.to_tests(node)
+    assert wizard.answer("finish", acts="no").status_code == 422
+    assert not Cluster.objects.exists()
+    assert wizard.answer("finish", acts="no", anyway="on").status_code == 302
+
+
+def test_a_change_makes_earlier_test_results_invalid(wizard: WizardClient, node: Node) -> None:
+    wizard.to_finish(node)
+    wizard.answer("way", way="direct")
+    assert wizard.answer("finish", acts="no").status_code == 422
+
+
+def test_a_name_that_another_user_has_taken_meanwhile_is_refused(wizard: WizardClient, node: Node) -> None:
+    wizard.to_finish(node)
+    Cluster.objects.create(slug="lab", name="Other", backend="simulator")
+    answer = wizard.answer("finish", acts="no")
+    assert (answer.status_code, "already" in answer.content.decode()) == (422, True)
+    assert not Credential.objects.exists()
+
+
+def test_choosing_another_type_of_cluster_starts_again(wizard: WizardClient, node: Node) -> None:
+    wizard.to_finish(node)
+    wizard.answer("", backend="simulator")
+    assert (wizard.draft.options, wizard.draft.sealed) == ({}, {})
+
+
+def test_a_missing_credential_key_is_reported_when_adding(wizard: WizardClient, node: Node, keys_file: Path) -> None:
+    wizard.to_finish(node)
+    keys_file.unlink()
+    answer = wizard.answer("finish", acts="no")
+    assert answer.status_code == 422
+    assert "credential-keys" in answer.content.decode()

@@ -1,5 +1,0 @@
-"""A stored cluster, and a writer of its ledger."""
-
-from tests.ledger.conftest import alice, bob, books, charlie, cluster, pretend
-
-__all__ = ("alice", "bob", "books", "charlie", "cluster", "pretend")

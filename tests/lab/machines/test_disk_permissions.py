@@ -1,0 +1,108 @@
+"""Disks that QEMU and the console's account can both use, although each runs as an account of its own."""
+
+from collections.abc import Callable, Iterator
+
+import pytest
+
+from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.checks.disk_check import disks_are_usable
+from clustermgr.backends.pacemaker.options import transports
+from clusters.contract.access_checks import Verdict
+from clusters.domain.commands import StartRole
+from tests.lab.conftest import Closing
+from tests.lab.lab_cluster import Lab
+from tests.lab.machines.test_life_of_a_machine import FOLDER, NODES, TEMPLATE, do
+from tests.lab.machines.test_machine_actions import is_clean
+from tests.lab.test_backend import until
+from vms.domain.commands import (
+    CreateCheckpoint,
+    CreateMachine,
+    DeleteCheckpoint,
+    DeleteMachine,
+    DiskSource,
+    SetMachine,
+    TurnOffMachine,
+)
+from vms.domain.items import Power
+
+pytestmark = pytest.mark.lab
+
+ACCOUNT = "diskuser"
+THERE_ALREADY = 9
+PREPARE = f"""
+cp --no-clobber /etc/libvirt/qemu.conf /etc/libvirt/libvirtd.conf /root
+sed -i 's/^user =.*/user = "libvirt-qemu"/; s/^group =.*/group = "kvm"/' /etc/libvirt/qemu.conf
+sed -i 's/^dynamic_ownership.*/dynamic_ownership = 1/' /etc/libvirt/qemu.conf
+sed -i 's/^unix_sock_rw_perms.*/unix_sock_rw_perms = "0770"/' /etc/libvirt/libvirtd.conf
+echo 'unix_sock_group = "libvirt"' >>/etc/libvirt/libvirtd.conf
+systemctl restart libvirtd
+chown {ACCOUNT}:kvm {FOLDER}/first
+chmod 2775 {FOLDER}/first
+"""
+RESTORE = """
+cp /root/qemu.conf /root/libvirtd.conf /etc/libvirt
+rm /root/qemu.conf /root/libvirtd.conf
+systemctl restart libvirtd
+"""
+# As on an NFS export with root_squash, nobody may give a file to another account.
+LIKE_NFS = ("bindfs", "--chown-deny", "-o", "nonempty", f"{FOLDER}/first", f"{FOLDER}/first")
+
+
+@pytest.fixture(params=["owners can change", "owners cannot change"])
+def volume(request: pytest.FixtureRequest, lab: Lab) -> Iterator[str]:
+    """A shared volume that belongs to the console's account."""
+    lab.run("add-volume", "first")
+    login = ("--gid", "haclient", "--groups", "kvm,libvirt", "--create-home", "--shell", "/bin/sh", "--password", "*")
+    is_fixed = request.param == "owners cannot change"
+    for node in NODES:
+        lab.run("exec", node, "useradd", *login, ACCOUNT, exit_codes=(0, THERE_ALREADY))
+        lab.run("exec", node, "sh", "-c", PREPARE)
+        if is_fixed:
+            lab.run("exec", node, *LIKE_NFS)
+    yield "first"
+    lab.run("rm-vm", "web")
+    own = "//constraints/*[@rsc='web' or @then='web']"
+    lab.run("exec", "node1", "cibadmin", "--delete-all", "--force", "--xpath", own)
+    for node in NODES:
+        if is_fixed:
+            lab.run("exec", node, "umount", f"{FOLDER}/first")
+        lab.run("exec", node, "sh", "-c", RESTORE)
+    lab.run("rm-volume", "first")
+
+
+@pytest.fixture
+def connect(lab: Lab, closing: Closing) -> Callable[[], Libvirt]:
+    """Return a function that connects as an account that is not root."""
+
+    def create() -> Libvirt:
+        backend = Libvirt(Pacemaker(transports({**lab.options(), "user": ACCOUNT}), "lab"))
+        closing(backend)
+        return backend
+
+    return create
+
+
+@pytest.mark.timeout(600)
+async def test_disks_can_be_changed_after_the_first_run(lab: Lab, volume: str, connect: Callable[[], Libvirt]) -> None:
+    for host in connect()._cluster.transports.values():
+        found = await disks_are_usable(host)
+        assert found.verdict is Verdict.WELL, found
+    create = CreateMachine("web", memory_mb=128, cpus=1, source=DiskSource.TEMPLATE, image=TEMPLATE, volume=volume,
+                           size_mb=40)  # fmt: skip
+    for command in (create, TurnOffMachine("web")):
+        vm = await do(connect, command, 1000)
+    assert vm
+    assert vm.power is Power.OFF
+    vm = await do(connect, SetMachine("web", sizes_mb=(("vda", "60"),)), 1000)
+    assert vm
+    assert [disk.size_mb for disk in vm.disks] == [60]
+    vm = await do(connect, CreateCheckpoint("web", "before"), 1000)
+    assert vm
+    await do(connect, DeleteCheckpoint("web", vm.checkpoints[0].id), 1000)
+    vm = await do(connect, StartRole("web"), 1000)
+    assert vm
+    assert vm.power is Power.RUNNING
+    await do(connect, TurnOffMachine("web"), 1000)
+    await do(connect, DeleteMachine("web"), 1000)
+    await until(connect(), is_clean(lab))

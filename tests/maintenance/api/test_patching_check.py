@@ -1,0 +1,84 @@
+"""A program that patches a node itself gets the checks of the console's own run."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
+from clustermgr.maintenance.services import patching
+from clusters.domain.commands import ShutDownNode
+from clusters.domain.values.traits import Trait
+from clusters.domain.values.updating import Updating
+from clusters.ledger import clocks, notify, snapshots
+from clusters.models import Source
+from clusters.operations import services
+from tests.support import sample_cluster
+
+CHECK = "clusters/ams/patching-check/"
+MINUTE = timedelta(minutes=1)
+
+
+def change(cluster, **values):
+    state = snapshots.current(cluster.pk).state
+    sample_cluster.store(cluster, instead=(replace(state.cluster, **values),))
+    Source.objects.update(seen_at=timezone.now())
+
+
+def refusals(client, node="AMS-HV01"):
+    answer = client.get(f"{CHECK}{node}").json()
+    assert answer["is_ready"] == (not answer["refusals"])
+    return [refusal["code"] for refusal in answer["refusals"]]
+
+
+@pytest.mark.parametrize("spare_votes", [0, 3])
+def test_each_node_gets_the_refusal_of_the_plan(reader, cluster, spare_votes):
+    change(cluster, profile="", votes_present=4 + spare_votes)
+    plan = reader.post("clusters/ams/patching", check="yes").json()["nodes"]
+    assert [refusals(reader, node["id"]) for node in plan] == [
+        [node["refusal"]["code"]] if node["refusal"] else [] for node in plan
+    ]
+    assert refusals(reader) == ([] if spare_votes else ["patching-costs-quorum"])
+
+
+@pytest.mark.parametrize("by", ["operation", "run"])
+def test_a_node_that_the_console_is_about_to_stop_counts_as_down(api, cluster, by):
+    change(cluster, profile="", votes_present=5)
+    now = timezone.now()
+    row = patching.start(cluster, Run((NodeWork("ams-hv02"),), now), api.user, "", now)
+    assert refusals(api) == []
+    if by == "run":
+        patching.RUNS.change(row, lambda run: run.with_node(run.nodes[0].at(Stage.DRAINED, now)))
+    else:
+        services.request(cluster, ShutDownNode("ams-hv02", restart=True), api.user)
+    assert (refusals(api), refusals(api, "ams-hv02")) == (["patching-costs-quorum"], [])
+
+
+def test_old_data_is_a_refusal(reader):
+    Source.objects.update(seen_at=timezone.now() - 10 * MINUTE)
+    assert refusals(reader) == ["patching-without-current-data"]
+    assert reader.get(f"{CHECK}nobody").status_code == 404
+
+
+@pytest.mark.parametrize(
+    ("age", "is_running", "failing_for", "codes", "ask_again"),
+    [
+        (0, False, None, [], False),
+        (5, False, None, ["patching-checks-updating"], True),
+        (0, True, None, ["patching-during-updating"], False),
+        (0, False, 1, ["patching-checks-updating-again"], True),
+        (0, False, 5, ["patching-updating-unknown"], False),
+    ],
+)
+def test_cluster_aware_updating_must_be_known_as_idle(
+    reader, cluster, monkeypatch, age, is_running, failing_for, codes, ask_again
+):
+    asked = []
+    monkeypatch.setattr(notify, "patching_opened", asked.append)
+    change(cluster, traits=(Trait.WINDOWS,))
+    now = clocks.present_time(cluster.pk, snapshots.current(cluster.pk), timezone.now())
+    failing_since = failing_for and now - failing_for * MINUTE
+    change(cluster, updating=Updating(now - age * MINUTE, is_running, failing_since=failing_since))
+    assert refusals(reader) == codes
+    assert reader.get(f"{CHECK}AMS-HV01").json()["ask_again"] == bool(asked) == ask_again

@@ -1,0 +1,46 @@
+"""docs/behaviours.md has every id that code, tests and documents cite, and links each to its scenarios."""
+
+import re
+
+from tests.support.source_code import EVERYTHING, ROOT, static_files
+
+ID = re.compile(r"(?<![#\w])[FPDQRCL]\d\d(?!\w)")
+ROW = re.compile(r"^\| ([A-Z]\d\d) \|(.*)$", flags=re.MULTILINE)
+BEHAVIOURS = dict(ROW.findall((ROOT / "docs" / "behaviours.md").read_text(encoding="utf-8")))
+SCENARIOS = sorted(path.name for path in (ROOT / "tests" / "scenarios").glob("*.txt") if ID.match(path.name))
+
+
+def test_every_id_that_is_cited_is_listed():
+    cited = {found for text in _texts() for found in ID.findall(text)}
+    assert not cited - BEHAVIOURS.keys()
+
+
+def test_every_behaviour_links_to_its_own_scenarios():
+    linked = {name: re.findall(r"\(\.\./tests/scenarios/([^)]+)\)", row) for name, row in BEHAVIOURS.items()}
+    assert linked == {name: [path for path in SCENARIOS if path.startswith(name)] for name in BEHAVIOURS}
+
+
+def test_every_scenario_with_an_id_belongs_to_a_behaviour():
+    assert not [path for path in SCENARIOS if path[:3] not in BEHAVIOURS]
+
+
+def test_a_behaviour_without_a_link_is_not_simulated_yet():
+    assert not [name for name, row in BEHAVIOURS.items() if "](" not in row and "not simulated yet" not in row]
+
+
+def test_nothing_cites_a_document_that_does_not_exist():
+    removed_document = re.compile(chr(0xA7) + r"|\bfcm [A-Z]|\b(fcm|ui|users)[.]md")
+    assert not [
+        line
+        for text in _texts()
+        if removed_document.search(text)
+        for line in text.split("\n")
+        if removed_document.search(line)
+    ]
+
+
+def _texts():
+    python = [(folder, "*.py") for folder in EVERYTHING]
+    for folder, pattern in (*python, ("docs", "*.md"), ("templates", "*")):
+        yield from (path.read_text(encoding="utf-8") for path in (ROOT / folder).rglob(pattern) if path.is_file())
+    yield from (path.read_text(encoding="utf-8") for path in static_files("*.css", "*.js"))

@@ -1,0 +1,76 @@
+"""The documents agree with the program: every setting, command and make target is described, and exists."""
+
+import ast
+import re
+from pathlib import Path
+
+from tests.support.source_code import PRODUCT, ROOT, calls, modules
+
+DOCUMENTS = (ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").rglob("*.md")))
+READS_ENVIRONMENT = frozenset(
+    "os.environ.get os.getenv environ.get text is_on number choice secret hosts origins".split()
+)
+
+
+def test_every_environment_variable_is_documented() -> None:
+    undocumented = {name for name in environment() if f"`{name}`" not in _documents()}
+    assert not undocumented
+
+
+def test_every_management_command_is_documented() -> None:
+    assert not {name for name in _commands() if f"manage.py {name}" not in _documents()}
+
+
+def test_every_make_target_is_documented() -> None:
+    assert not {name for name in _verbs() if f"make {name}" not in _documents()}
+
+
+def test_every_documented_command_exists() -> None:
+    from django.core.management import get_commands
+
+    assert not set(re.findall(r"manage\.py ([a-z]+)", _documents())) - set(get_commands()) - {"help"}
+
+
+def test_every_documented_make_target_exists() -> None:
+    assert not set(re.findall(r"`make ([a-z]+)", _documents())) - _verbs()
+
+
+def test_every_link_is_valid() -> None:
+    assert not [
+        f"{document.relative_to(ROOT)}: {target}"
+        for document in DOCUMENTS
+        for target in re.findall(r"\]\(([^)#\s]+)[^)]*\)", document.read_text(encoding="utf-8"))
+        if not target.startswith(("http://", "https://", "mailto:")) and not (document.parent / target).exists()
+    ]
+
+
+def _documents() -> str:
+    return "\n".join(document.read_text(encoding="utf-8") for document in DOCUMENTS)
+
+
+def environment() -> set[str]:
+    """Every environment variable that the product reads."""
+    called = {
+        node.args[0].value
+        for module in modules(*PRODUCT)
+        for name, node in calls(module)
+        if name in READS_ENVIRONMENT and node.args and isinstance(node.args[0], ast.Constant)
+    }
+    subscripted = {
+        node.slice.value
+        for module in modules(*PRODUCT)
+        for node in ast.walk(module.tree)
+        if isinstance(node, ast.Subscript)
+        and ast.unparse(node.value) in {"os.environ", "environ"}
+        and isinstance(node.slice, ast.Constant)
+    }
+    return {str(name) for name in called | subscripted if str(name).isupper()}
+
+
+def _commands() -> set[str]:
+    folders = (folder for package in PRODUCT for folder in (ROOT / package).glob("**/management/commands"))
+    return {path.stem for folder in folders for path in Path(folder).glob("*.py") if not path.stem.startswith("_")}
+
+
+def _verbs() -> set[str]:
+    return set(re.findall(r"^([a-z]+):", (ROOT / "Makefile").read_text(encoding="utf-8"), flags=re.MULTILINE))

@@ -1,0 +1,51 @@
+"""A rehearsal on a copy changes neither a wall with the usual settings nor a page of the original."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.console_process import Visitor
+from tests.walls.browser.test_wall import ADD_WALL, SCREEN
+
+pytestmark = pytest.mark.browser
+
+NODE, COPY = "UTR-HV02", "/clusters/drill-ground/"
+WATCH = """selectors => {
+  const read = () => [...document.querySelectorAll(selectors.join())].map(one => one.className + one.id);
+  const before = JSON.stringify(read());
+  window.differences = [];
+  new MutationObserver(() => {
+    const now = JSON.stringify(read());
+    if (now !== before || /drill.ground/i.test(document.body.innerHTML)) window.differences.push(now);
+  }).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+}"""
+"""Notes each moment in which these elements differ, or the page names the copy. A reload loses the list."""
+
+
+def test_a_rehearsal_changes_neither_the_wall_nor_the_original(console, sign_in):
+    console.manage("shell", "-v0", "-c", ADD_WALL)
+    wall, original, page = sign_in(SCREEN), sign_in(), sign_in()
+    wall.goto("/wall/room/")
+    expect(wall.locator("#wall-age")).to_contain_text("live")
+    wall.evaluate(WATCH, [".wall-strip", ".problem-row", ".board-node"])
+    original.goto("/clusters/utrecht/nodes/")
+    original.evaluate(WATCH, ["#treebox > div", "[data-notice]", "#strip", "#rows > *"])
+
+    visitor = Visitor(console, "admin", console.password)
+    visitor.post("/clusters/utrecht/copy/", name="Drill ground")
+    page.goto(f"{COPY}nodes/")
+    expect(page.locator("#main")).to_contain_text(NODE)
+    visitor.post(f"{COPY}do/break-power?kind=node", key=NODE, token="rehearsal")
+    expect(page.locator("[data-notice]").first).to_contain_text(NODE, timeout=90_000)
+
+    page.keyboard.press("Control+k")
+    page.keyboard.type("drain utr-hv01")
+    expect(page.locator(f"#hits a[href^='{COPY}']").first).to_contain_text("UTR-HV01")
+    expect(page.locator("#hits [href*='/utrecht/'], #notices [hx-post*='/utrecht/']")).to_have_count(0)
+    page.keyboard.press("Escape")
+
+    page.get_by_role("link", name="Delete copy").click()
+    page.get_by_role("button", name="Delete copy").click()
+    expect(page.get_by_role("heading", name="Clusters", exact=True)).to_be_visible()
+    expect(wall.locator("#wall-age")).to_contain_text("live")
+    expect(original.locator("[data-bell-count]")).to_be_hidden()
+    assert (wall.evaluate("window.differences"), original.evaluate("window.differences")) == ([], [])

@@ -1,0 +1,1 @@
+"""Sample clusters, programs and servers that the tests of several features use."""

@@ -1,0 +1,47 @@
+"""The loss of a node with six roles: three run again, one waits for memory, one for an operator, and one has failed."""
+
+from datetime import datetime, timedelta
+
+from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode
+from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.incidents.records import columns
+from clusters.models import Cluster
+from clusters.models import Incident as Row
+from tests.support.sample_cluster import NOON
+
+BEGAN = NOON - timedelta(minutes=14)
+ROLES = (
+    ("DC-02", Outcome.RESTARTED, "ams-hv01", 45, NOTHING),
+    ("MON-01", Outcome.RESTARTED, "ams-hv02", 63, NOTHING),
+    ("VDI-02", Outcome.RESTARTED, "ams-hv02", 149, NOTHING),
+    ("SQL-PROD-01", Outcome.WAITING, "", 20, say("not-enough-memory-anywhere")),
+    ("DEV-01", Outcome.WAITING, "", 20, say("incident-needs-operator")),
+    ("CA-01", Outcome.FAILED, "ams-hv05", 95, say("restarts-used-up", of=2)),
+)
+
+
+def incident(*, ended_at: datetime | None = None) -> Incident:
+    """Return the incident as the evaluation does."""
+    return Incident(
+        RuleCode.NODE_DOWN,
+        Key("node", "ams-hv03"),
+        "AMS-HV03",
+        IncidentLevel.CRITICAL,
+        IncidentLevel.CRITICAL,
+        BEGAN,
+        say("incident-node-down"),
+        tuple(_role(*role) for role in ROLES),
+        ended_at,
+        ended_at,
+    )
+
+
+def _role(name: str, outcome: Outcome, node: str, seconds: int, reason: Message) -> AffectedRole:
+    return AffectedRole(name.lower(), name, outcome, node, BEGAN + timedelta(seconds=seconds), reason)
+
+
+def store(cluster: Cluster, found: Incident) -> Row:
+    """Store an incident."""
+    return Row.objects.create(cluster=cluster, recorded_at=BEGAN, seq=1, **columns(found, BEGAN))

@@ -1,0 +1,125 @@
+"""Settings of virtual machines: valid values, and when a running machine gets them."""
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from clusters.domain.items import Disk
+from clusters.domain.messages import NOTHING
+from clusters.domain.states import DiskUse
+from clusters.domain.values.traits import Trait
+from tests.support.small_cluster import VM, cluster
+from vms.domain.commands import SetMachine
+from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk, VirtualDisk
+from vms.domain.items import FileType, HostOffer, Power, StoredFile, VirtualMachine
+from vms.domain.live_changes import waits_for_start
+from vms.domain.settings import READERS, pending_after, refusal
+
+VOLUME = Disk("vol1", "vol1", use=DiskUse.SHARED_VOLUME, capacity_mb=100_000, used_mb=40_000)
+MACHINE = replace(
+    VM, disk="vol1", memory_mb=4096, cpus=2, adapters=(NetworkAdapter("n1", "lan"),),
+    disks=(VirtualDisk("d1", "System", "vol1", 20_000), VirtualDisk("d2", "Data", "vol1", 1000)),
+)  # fmt: skip
+OFF = replace(MACHINE, power=Power.OFF)
+OFFER = HostOffer("N1", "N1", switches=("lan", "dmz"))
+FREE_DISK = StoredFile("old.vhdx", "old.vhdx", FileType.DISK, "vol1", 5000)
+STATE = cluster(MACHINE, VOLUME, OFFER, FREE_DISK, profile="2025", traits=(Trait.SIMULATED,))
+
+
+def refusal_code(machine: VirtualMachine = MACHINE, **changes: Any) -> str:
+    values = tuple(changes.pop("values", {}).items())
+    return refusal(STATE.with_changes([(key, machine) for key in STATE if key.kind == "vm"]),
+                   SetMachine("web", values, **changes)).code  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("changes", "code"),
+    [
+        ({"values": {"cpus": "0"}}, "not-a-value"),
+        ({"values": {"memory_mb": "much"}}, "not-a-value"),
+        ({"values": {"colour": "red"}}, "no-such-property"),
+        ({"values": {"firmware": "coreboot"}}, "not-a-value"),
+        ({"values": {"boot_order": "DVD, disk"}}, ""),
+        ({"values": {"tags": "x" * 51}}, "not-a-value"),
+        ({"values": {"name": " "}}, "name-missing"),
+        ({"values": {"name": "files"}}, "name-in-use"),
+        ({"values": {"name": "WEB-01"}}, ""),
+        ({"values": {"memory_max_mb": "2048"}}, "memory-outside-limits"),
+        ({"values": {"memory_max_mb": "8192", "memory_min_mb": "5000"}}, "memory-outside-limits"),
+        ({"values": {"memory_max_mb": "8192", "memory_min_mb": "1024"}}, ""),
+        ({"new_disks": (NewDisk("Logs"),)}, "disk-needs-size"),
+        ({"new_disks": (NewDisk("Logs", 60_000),)}, ""),
+        ({"new_disks": (NewDisk("Logs", 60_000), NewDisk("More", 1))}, "volume-too-small"),
+        ({"new_disks": (NewDisk("Data", 90_000),)}, ""),  # exists already
+        ({"new_disks": (NewDisk("Old", path="old.vhdx"),)}, ""),
+        ({"new_disks": (NewDisk("Old", path="gone.vhdx"),)}, "no-such-file"),
+        ({"sizes_mb": (("d2", "999"),)}, "disk-cannot-shrink"),
+        ({"sizes_mb": (("d2", "61000"),)}, ""),
+        ({"sizes_mb": (("d2", "61001"),)}, "volume-too-small"),
+        ({"sizes_mb": (("d9", "2000"),)}, "no-such-disk"),
+        ({"detached_disks": ("d1",)}, "machine-runs-from-disk"),
+        ({"detached_disks": ("d1",), "machine": OFF}, ""),
+        ({"new_adapters": (NetworkAdapter("n2", "dmz"),)}, ""),
+        ({"new_adapters": (NetworkAdapter("n2", "moon"),)}, "no-such-switch"),
+        ({"switches": (("n1", ""),)}, ""),
+        ({"removed_adapters": ("n9",)}, "no-such-adapter"),
+        ({"vlans": (("n1", "20"),)}, ""),
+        ({"vlans": (("n1", "4095"),)}, "no-such-vlan"),
+        ({"vlans": (("n9", "20"),)}, "no-such-adapter"),
+        ({"values": {"secure_boot": "windows"}}, ""),
+        (
+            {"values": {"secure_boot": "windows"}, "machine": replace(OFF, firmware=Firmware.BIOS)},
+            "secure-boot-needs-uefi",
+        ),
+        ({"values": {"stop_action": "hibernate"}}, "not-a-value"),
+    ],
+)
+def test_wrong_settings_are_refused_with_their_cause(changes: dict[str, Any], code: str) -> None:
+    assert refusal_code(**changes) == code
+
+
+def test_tags_differ_in_more_than_letter_case() -> None:
+    assert READERS["tags"](" SQL, sql ,production,") == ("SQL", "production")
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "dynamic", "versions"),
+    [
+        ("memory_mb", "8192", False, {"2008R2", "2012R2"}),
+        ("memory_mb", "5000", True, {"2008R2", "2012R2", "2025"}),
+        ("memory_max_mb", "9000", True, {"2008R2"}),
+        ("memory_max_mb", "6000", True, {"2008R2", "2012R2", "2025"}),
+        ("memory_min_mb", "1000", True, {"2008R2"}),
+        ("memory_min_mb", "3000", True, {"2008R2", "2012R2", "2025"}),
+        ("memory_max_mb", "0", True, {"2008R2", "2012R2", "2025"}),
+        ("memory_max_mb", "8192", False, {"2008R2", "2012R2", "2025"}),
+        ("cpus", "4", False, {"2008R2", "2012R2", "2025"}),
+        ("firmware", "uefi", False, {"2008R2", "2012R2", "2025"}),
+        ("notes", "Hello", False, set()),
+    ],
+)
+def test_these_versions_change_a_running_machine_only_at_its_next_start(
+    name: str, text: str, dynamic: bool, versions: set[str]
+) -> None:
+    range_mb = {"memory_min_mb": 2048, "memory_max_mb": 8192} if dynamic else {}
+    for version in ("2008R2", "2012R2", "2025"):
+        state = cluster(profile=version, traits=(Trait.SIMULATED,))
+        assert waits_for_start(state, replace(MACHINE, **range_mb), name, text) is (version in versions)
+        assert not waits_for_start(state, replace(OFF, **range_mb), name, text)
+
+
+def test_libvirt_changes_static_memory_at_the_next_start() -> None:
+    assert waits_for_start(cluster(traits=(Trait.MACHINE_FILES,)), MACHINE, "memory_mb", "8192")
+
+
+def test_a_stored_value_is_replaced_and_can_be_cancelled() -> None:
+    stored = pending_after(STATE, MACHINE, (("cpus", "8"), ("notes", "Hello")))
+    assert stored == (("cpus", "8"),)
+    waiting = replace(MACHINE, pending=stored)
+    assert pending_after(STATE, waiting, (("cpus", "4"),)) == (("cpus", "4"),)
+    assert pending_after(STATE, waiting, (("cpus", "2"),)) == ()
+
+
+def test_a_command_for_another_subject_is_not_checked() -> None:
+    assert refusal(STATE, SetMachine("gone", (("cpus", "0"),))) == NOTHING

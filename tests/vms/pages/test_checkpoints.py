@@ -1,0 +1,79 @@
+"""The checkpoints of a virtual machine: the tree on its page, and their dialogs."""
+
+from dataclasses import replace
+from datetime import timedelta
+from html import unescape
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from clusters.models import Cluster, Operation
+from clusters.presenters.current_state import state_of
+from tests.support import sample_cluster
+from tests.support.sample_cluster import NOON
+from vms.domain.hardware import Checkpoint
+from vms.domain.items import VirtualMachine
+from vms.presenters.checkpoints import NOW, tree
+
+
+def checkpoint(name: str, parent: str = "", days: int = 0) -> Checkpoint:
+    return Checkpoint(name, name.upper(), parent, NOON - timedelta(days=days), has_memory=days < 10, size_mb=1024)
+
+
+CHECKPOINTS = (checkpoint("a", days=41), checkpoint("b", "a", 12), checkpoint("c", "b", 3), checkpoint("d", "b", 9))
+
+
+def draw(checkpoints: tuple[Checkpoint, ...], current: str) -> list[str]:
+    marks = {"line": "|", "none": " ", "tee": "+", "end": "`"}
+    return [
+        "".join(marks[other] for other in branches) + (branch.id or "now")
+        for branch, branches in tree(checkpoints, current)
+    ]
+
+
+def test_the_tree_ends_in_the_present_state() -> None:
+    assert draw(CHECKPOINTS, "c") == ["a", "`b", " +c", " |`now", " `d"]
+
+
+def test_the_present_state_may_continue_any_checkpoint() -> None:
+    assert draw(CHECKPOINTS, "a") == ["a", "+now", "`b", " +d", " `c"]
+    assert draw(CHECKPOINTS, "unknown") == ["now", "a", "`b", " +d", " `c"]
+
+
+def test_long_chains_and_circles_of_checkpoints_can_be_drawn() -> None:
+    chain = tuple(checkpoint(str(number), str(number - 1)) for number in range(2000))
+    assert len(draw(chain, "1999")) == 2001
+    assert draw((checkpoint("x", "y"), checkpoint("y", "x")), "x") == []
+    assert NOW.id == ""
+
+
+@pytest.fixture
+def with_checkpoints(cluster: Cluster) -> Cluster:
+    """The sample cluster, in which DC-02 has checkpoints."""
+    vm = state_of(cluster).find(VirtualMachine, "dc-02")
+    assert vm
+    sample_cluster.store(cluster, instead=(replace(vm, checkpoints=CHECKPOINTS, checkpoint="c"),))
+    return cluster
+
+
+@pytest.mark.usefixtures("with_checkpoints")
+def test_the_page_shows_the_checkpoints_and_warns_of_old_ones(alice: Client) -> None:
+    page = unescape(alice.get(reverse("role", args=["ams", "dc-02"]) + "?tab=checkpoints").content.decode())
+    assert "4 checkpoints, together 4 GB" in page
+    assert "The oldest checkpoint was created" in page
+    assert page.count("Disks and memory") == 2
+
+
+@pytest.mark.usefixtures("with_checkpoints")
+@pytest.mark.parametrize("name", ["apply", "rename", "delete"])
+def test_each_dialog_requests_its_action(alice: Client, name: str) -> None:
+    address = reverse("checkpoint", args=["ams", name, "dc-02"])
+    dialog = unescape(alice.get(f"{address}?checkpoint=b").content.decode())
+    action = dialog.partition('action="')[2].partition('"')[0]
+    answers = {"key": "dc-02", "checkpoint": "b", "label": "New", "keep_as": "Old", "token": name}
+    assert ('name="typed"' in dialog) == (name == "delete")
+    assert alice.post(action, answers | {"typed": "DC-02"} if name == "delete" else answers).status_code == 204
+    operation = Operation.objects.get()
+    assert (operation.action, operation.command["checkpoint"]) == (f"{name}-checkpoint", "b")
+    assert alice.get(f"{address}?checkpoint=gone").status_code == 404
