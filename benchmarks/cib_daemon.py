@@ -22,14 +22,14 @@ from clusters.contract.ssh.transport import Finished, Local
 
 DAEMON = shutil.which("pacemaker-based", path="/usr/lib/pacemaker:/usr/libexec/pacemaker")
 BUFFER = "PCMK_ipc_buffer=13421772"  # with the default, Pacemaker cannot send such a CIB to its own programs
-DEADLINE_S, LIFE_S = 120, 900
+DEADLINE_SECONDS, LIFE_SECONDS = 120, 900
 NO_FENCINGS = '<pacemaker-result><status code="0"/></pacemaker-result>'
 
 
 def can_start_daemon() -> bool:
     if not DAEMON or os.geteuid() or not shutil.which("unshare"):
         return False
-    return subprocess.run(["unshare", "--net", "true"], check=False, timeout=DEADLINE_S).returncode == 0
+    return subprocess.run(["unshare", "--net", "true"], check=False, timeout=DEADLINE_SECONDS).returncode == 0
 
 
 @dataclass
@@ -40,7 +40,7 @@ class Daemon:
     _stamp: asyncio.Future[Finished] | None = None
 
     async def run(self, argv: Sequence[str]) -> Finished:
-        finished = await Local("daemon").run((*self.prefix, *argv), DEADLINE_S)
+        finished = await Local("daemon").run((*self.prefix, *argv), DEADLINE_SECONDS)
         return replace(finished, out=finished.out.replace("<cib ", '<cib dc-uuid="1" ', 1))
 
     async def stamp(self) -> Finished:
@@ -59,7 +59,7 @@ def cib_daemon(text: str) -> Iterator[Daemon]:
             shutil.chown(path, "hacluster", "haclient")
         log = Path(folder) / "pacemaker.log"
         settings = ("env", BUFFER, f"PCMK_logfile={log}", "PCMK_logfacility=none")
-        argv = ("unshare", "--net", "timeout", str(LIFE_S), *settings, str(DAEMON), "--stand-alone", "-r", folder)
+        argv = ("unshare", "--net", "timeout", str(LIFE_SECONDS), *settings, str(DAEMON), "--stand-alone", "-r", folder)
         with subprocess.Popen(argv) as process:
             try:
                 prefix = ("nsenter", f"--target={process.pid}", "--net", "env", BUFFER)

@@ -14,8 +14,8 @@ from statistics import median
 from typing import Any
 
 from benchmarks.cib import with_operation
-from benchmarks.cib_daemon import DEADLINE_S, Daemon, DaemonNode, cib_daemon
-from benchmarks.notifications import LOG_LINE, MAX_DELAY_S, Watcher
+from benchmarks.cib_daemon import DEADLINE_SECONDS, Daemon, DaemonNode, cib_daemon
+from benchmarks.notifications import LOG_LINE, MAX_DELAY_SECONDS, Watcher
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.observing.queries import CIB
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
@@ -77,7 +77,7 @@ async def measure_large_cluster(nodes: int, text: str, log: Path) -> tuple[dict[
 async def _measure_complete_reading(daemon: Daemon) -> dict[str, Any]:
     """Return the seconds that the daemon needs to send the whole CIB, and the console to read it."""
     began = time.perf_counter()
-    finished = await daemon.run((*CIB, f"--timeout={DEADLINE_S}"))
+    finished = await daemon.run((*CIB, f"--timeout={DEADLINE_SECONDS}"))
     sent = time.perf_counter()
     read_cib(finished.out)
     return {"cibadmin_s": round(sent - began, 2), "console_s": round(time.perf_counter() - sent, 2)}
@@ -85,6 +85,6 @@ async def _measure_complete_reading(daemon: Daemon) -> dict[str, Any]:
 
 async def _seconds_until(watcher: Watcher, is_known: Callable[[State], bool]) -> float:
     began = time.perf_counter()
-    async with asyncio.timeout(MAX_DELAY_S):
+    async with asyncio.timeout(MAX_DELAY_SECONDS):
         await watcher.wait_until(is_known)
     return round(time.perf_counter() - began, 2)

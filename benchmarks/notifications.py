@@ -24,8 +24,8 @@ from clusters.domain.state import State
 
 CHANGES = 8
 SEED = 7
-PAUSES_S = (4.0, 9.0)  # between changes
-MAX_DELAY_S = 120
+PAUSES_SECONDS = (4.0, 9.0)  # between changes
+MAX_DELAY_SECONDS = 120
 LOG_LINE = "pacemaker-based (cib_perform_op) info: Diff: +++ 0.%d.0 (null)\n"
 
 
@@ -87,7 +87,7 @@ async def measure_notifications(nodes: int, text: str, folder: Path) -> dict[str
     try:
         took = []
         for number in range(1, CHANGES + 1):
-            await asyncio.sleep(random_times.uniform(*PAUSES_S))
+            await asyncio.sleep(random_times.uniform(*PAUSES_SECONDS))
             took.append(await _pause_node(watcher, number, text, file, log))
     finally:
         observing.cancel()
@@ -108,6 +108,6 @@ async def _pause_node(watcher: Watcher, number: int, text: str, file: Path, log:
     new.replace(file)
     with log.open("a") as lines:
         lines.write(LOG_LINE % number)
-    async with asyncio.timeout(MAX_DELAY_S):
+    async with asyncio.timeout(MAX_DELAY_SECONDS):
         await watcher.wait_until(lambda state: [node.name for node in state.all(Node) if node.paused] == [name])
     return time.perf_counter() - began

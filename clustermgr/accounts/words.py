@@ -50,7 +50,8 @@ def permitted_labels(actions: Iterable[str]) -> list[str]:
 def some_of(names: Iterable[str]) -> str:
     """Return the first names, and how many more there are."""
     ordered = sorted(names, key=str.casefold)
-    shown, more = ", ".join(ordered[:MAX_NAMES]), len(ordered) - MAX_NAMES
+    shown = ", ".join(ordered[:MAX_NAMES])
+    more = len(ordered) - MAX_NAMES
     if more <= 0:
         return shown
     return ngettext("%(names)s and %(count)s more", "%(names)s and %(count)s more", more) % {
@@ -70,7 +71,8 @@ def limit_name(right: Right) -> str | None:
     """Return the tag, or the present name of the machine or node. None if the cluster does not report it."""
     if right.cluster is None or right.limit.kind not in (LimitKind.MACHINE, LimitKind.NODE):
         return right.limit.value
-    state, identity = state_of(right.cluster), right.limit.value
+    state = state_of(right.cluster)
+    identity = right.limit.value
     item = state.find(Node, identity) if right.limit.kind is LimitKind.NODE else state.find(Role, identity)
     return item.name if item else None
 

@@ -55,7 +55,8 @@ class AddressForm(AddressModelForm):
     def clean(self) -> dict[str, Any]:
         """Check the address for its service."""
         cleaned = super().clean() or self.cleaned_data
-        service, text = cleaned.get("service"), cleaned.get("url", "")
+        service = cleaned.get("service")
+        text = cleaned.get("url", "")
         is_kept = self.instance.pk and not text and service == self.initial.get("service")
         if service and not is_kept:
             try:
@@ -93,7 +94,8 @@ class AddressForm(AddressModelForm):
         if is_for_events and EVENT_SELECTION.intersection(self.changed_data):
             address.created_at = timezone.now()
         if self.parsed:
-            address.tested_at, address.test_error = None, {}
+            address.tested_at = None
+            address.test_error = {}
             addresses.store(address, self.parsed)
         else:
             address.save()
@@ -136,7 +138,8 @@ class SilenceForm(forms.Form):
         """Find the cluster and the node, and read the times in their time zone."""
         cleaned = super().clean() or self.cleaned_data
         slug, _slash, node = cleaned.get("place", "").partition("/")
-        cleaned["cluster"], cleaned["node"] = Cluster.objects.filter(slug=slug).first(), node
+        cleaned["cluster"] = Cluster.objects.filter(slug=slug).first()
+        cleaned["node"] = node
         if cleaned["cluster"] is None:
             self.add_error("place", _("Select a cluster or a node."))
         if {"begins_at", "ends_at", "time_zone"} <= cleaned.keys():

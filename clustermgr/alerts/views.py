@@ -128,7 +128,8 @@ def retry(request: UserRequest, number: int) -> HttpResponse:
 
 def _show(request: UserRequest, **changed: Any) -> HttpResponse:
     """Show the page, also with a form that has errors."""
-    now, settings = timezone.now(), Settings()
+    now = timezone.now()
+    settings = Settings()
     clusters = list(Cluster.objects.filter(enabled=True))
     slug = request.POST.get("cluster") or request.GET.get("cluster", "")
     cluster = next((cluster for cluster in clusters if cluster.slug == slug), None)

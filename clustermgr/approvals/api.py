@@ -87,11 +87,16 @@ class Rejection(Input):
 
 def describe_approval(approval: Approval) -> dict[str, Any]:
     """Return the fields of `ApprovalValue`."""
-    now, cluster = timezone.now(), approval.cluster
-    outcome, state = present_outcome(approval, now), snapshots.current(cluster.pk).state if cluster else None
-    details, obstacle, operations = Details(), NOTHING, list[dict[str, Any]]()
+    now = timezone.now()
+    cluster = approval.cluster
+    outcome = present_outcome(approval, now)
+    state = snapshots.current(cluster.pk).state if cluster else None
+    details = Details()
+    obstacle = NOTHING
+    operations = list[dict[str, Any]]()
     if cluster and state is not None and outcome is Outcome.WAITING:
-        details, obstacle = present_details(approval, cluster, state), deciding.obstacle(approval, now)
+        details = present_details(approval, cluster, state)
+        obstacle = deciding.obstacle(approval, now)
     elif cluster and state is not None and outcome in (Outcome.APPROVED, Outcome.SKIPPED):
         started = cluster.operations.filter(token__in=approval.content.get("tokens", ())).order_by("pk")
         operations = operations_json(started, state)
@@ -128,7 +133,8 @@ def list_approvals(request: ApiRequest, cluster: str, query: Query[ApprovalFilte
     """List the requests for approval, the newest first."""
     found = request.caller.cluster(cluster)
     refuse_unknown_parameters(request, query)
-    rows, is_open = found.approvals.all(), Q(pk__in=approvals.waiting(timezone.now()))
+    rows = found.approvals.all()
+    is_open = Q(pk__in=approvals.waiting(timezone.now()))
     if query.open is not None:
         rows = rows.filter(is_open if query.open else ~is_open)
     if query.after:
@@ -162,7 +168,8 @@ def approve_request(request: ApiRequest, cluster: str, approval: str) -> HttpRes
     `destroy`. If the cluster refuses it now, the request keeps waiting.
     """
     found = request.caller.cluster(cluster)
-    row, names = _find(found, approval), names_of(snapshots.current(found.pk).state)
+    row = _find(found, approval)
+    names = names_of(snapshots.current(found.pk).state)
     if _needs_destroy_scope(row):
         request.caller.require(Scope.DESTROY, found)
     try:

@@ -26,7 +26,8 @@ def shared_by_one_person(accounts: Iterable[Account]) -> list[tuple[Account, ...
 
     An email address may be the name of another account, and the company account "anna-2" belongs to "anna".
     """
-    listed, by_mark = list(accounts), defaultdict[str, dict[Account, None]](dict)
+    listed = list(accounts)
+    by_mark = defaultdict[str, dict[Account, None]](dict)
     for account in listed:
         for text in filter(None, map(_plain, (account.name, account.email, account.proxy_name))):
             by_mark[text][account] = None

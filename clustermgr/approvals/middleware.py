@@ -29,5 +29,6 @@ class WaitingRequests(MiddlewareMixin):
             "has_decider": deciders.has_decider(approval),
         }
         response = render(request, "approvals/waiting.html", context, status=202)
-        response["HX-Retarget"], response["HX-Reswap"] = "#dialog", "innerHTML"
+        response["HX-Retarget"] = "#dialog"
+        response["HX-Reswap"] = "innerHTML"
         return response

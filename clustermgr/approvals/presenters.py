@@ -94,7 +94,8 @@ class Requests:
 def present_requests(user: User, now: datetime) -> Requests:
     """Return the requests that the user may see. Those that have waited longest are first."""
     audience = permissions.audience(user)
-    rows, is_open = deciders.visible(user, audience), Q(pk__in=approvals.waiting(now))
+    rows = deciders.visible(user, audience)
+    is_open = Q(pk__in=approvals.waiting(now))
     waiting = rows.filter(is_open).order_by("pk")
     cards = tuple(present_card(approval, user, audience, now) for approval in waiting[:MAX_WAITING])
     decided = [_decided(approval, user, now) for approval in rows.exclude(is_open)[:MAX_DECIDED]]
@@ -109,8 +110,10 @@ def present_requests(user: User, now: datetime) -> Requests:
 def present_card(approval: Approval, user: User, audience: Audience, now: datetime) -> Card:
     """Return a waiting request. Everything is checked against the present state of its cluster."""
     assert approval.cluster
-    state, is_own = state_of(approval.cluster), bool(deciders.as_requester(user, approval))
-    names, is_requester = names_of(state), user.pk == approval.requested_by_id
+    state = state_of(approval.cluster)
+    is_own = bool(deciders.as_requester(user, approval))
+    names = names_of(state)
+    is_requester = user.pk == approval.requested_by_id
     return Card(
         key=approval.key,
         title=title_of(approval),

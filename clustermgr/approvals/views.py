@@ -82,7 +82,9 @@ def count(request: UserRequest) -> HttpResponse:
 @signed_in
 def decide(request: UserRequest, key: str, decision: str) -> HttpResponse:
     """Show the dialog of a decision (GET), or store it (POST)."""
-    approval, wanted, now = _find(request, key), DECISIONS[decision], timezone.now()
+    approval = _find(request, key)
+    wanted = DECISIONS[decision]
+    now = timezone.now()
     if ended := deciding.against_decision(approval, now):
         return refusal(request, ended)
     if denied := deciding.denial(approval, wanted.outcome, request.user):
@@ -128,7 +130,9 @@ def _store_decision(request: UserRequest, approval: Approval, wanted: Decision, 
 @signed_in
 def forecast(request: UserRequest, key: str) -> HttpResponse:
     """Request the forecast of the commands in the present state."""
-    approval, now, status = _find(request, key), timezone.now(), 200
+    approval = _find(request, key)
+    now = timezone.now()
+    status = 200
     try:
         commands = contents.commands_of(approval)
     except codec.Unreadable:
@@ -150,7 +154,8 @@ def forecast(request: UserRequest, key: str) -> HttpResponse:
 def level(request: UserRequest, slug: str = "") -> HttpResponse:
     """Show the dialog that chooses which actions need approval (GET), or change that (POST). No slug: all clusters."""
     try:
-        cluster, error = selectors.cluster(permissions.audience(request.user), slug) if slug else None, ""
+        cluster = selectors.cluster(permissions.audience(request.user), slug) if slug else None
+        error = ""
     except Cluster.DoesNotExist:
         raise Http404 from None
     if request.method == "POST" and not (error := _change_level(request, cluster)):

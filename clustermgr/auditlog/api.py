@@ -80,7 +80,8 @@ def list_audit_entries(request: ApiRequest, query: Query[AuditQuery]) -> HttpRes
 
 def _record_reading(request: ApiRequest, query: AuditQuery) -> None:
     """Record it once an hour for each token and filter. Otherwise, a program that follows the log would fill it."""
-    user, asked = request.caller.user, query.model_dump(exclude={"after", "limit", "order"})
+    user = request.caller.user
+    asked = query.model_dump(exclude={"after", "limit", "order"})
     values = [f"{name}: {text}" for name, text in asked.items() if text]
     own = AuditEntry.objects.filter(event=AuditEvent.AUDIT_EXPORTED, person=entries.name_of(user), subject=SUBJECT)
     recent = own.filter(token=entries.token_of(user), at__range=pauses.begun(RECORDED_EVERY, timezone.now()))

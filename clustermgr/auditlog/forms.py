@@ -114,7 +114,8 @@ class ReceiverForm(forms.Form):
     @transaction.atomic
     def save(self) -> AuditReceiver:
         """Store the receiver. Raises keyring.Unreadable."""
-        values, start = self.cleaned_data, 0 if self.cleaned_data["with_earlier"] else sealing.chain().last_number
+        values = self.cleaned_data
+        start = 0 if self.cleaned_data["with_earlier"] else sealing.chain().last_number
         receiver = self.stored or AuditReceiver(position=start, previous_position=start)
         fields = {name: values[name] for name in ("name", "format", "host", "port", "path", "authority")}
         fields |= {"sender": "", "due_at": None, "seal_sent_at": None}  # the next attempt uses the new values
@@ -156,7 +157,8 @@ def _parse(text: str, form: Format) -> tuple[str, int, str]:
     wrong = ValidationError(_("Enter a host name and a port, such as logs.example.org:6514."))
     try:
         parts = urlsplit(text if "://" in text else f"//{text}")
-        host, port = (parts.hostname or "").rstrip(".").encode("idna").decode(), parts.port
+        host = (parts.hostname or "").rstrip(".").encode("idna").decode()
+        port = parts.port
         if ":" in host:
             ip_address(host)
     except ValueError:

@@ -46,7 +46,9 @@ reads_audit_log = superusers_only(
 @reads_audit_log
 def page(request: UserRequest) -> HttpResponse:
     """Show the state of the log, and the entries that match the filter."""
-    asked, now, text = _asked(request), timezone.now(), request.GET.get("before", "")
+    asked = _asked(request)
+    now = timezone.now()
+    text = request.GET.get("before", "")
     before = int(text) if text.isascii() and text.isdecimal() and len(text) < 19 else None
     wrong = _problem(asked)
     found = searching.Found([], None) if wrong else searching.find(_filter(asked), PAGE_SIZE, before)
@@ -82,9 +84,11 @@ def export(request: UserRequest, kind: str) -> HttpResponseBase:
     entries = searching.every(_filter(asked))
     if kind == "csv":
         separator = ";" if request.GET.get("separator") == "semicolon" else ","
-        chunks, content_type = csv_text(audit_lines(entries), separator), "text/csv; charset=utf-8"
+        chunks = csv_text(audit_lines(entries), separator)
+        content_type = "text/csv; charset=utf-8"
     else:
-        chunks, content_type = _json_chunks(entries), "application/x-ndjson"
+        chunks = _json_chunks(entries)
+        content_type = "application/x-ndjson"
     disposition = f'attachment; filename="audit-log-{timezone.now():%Y-%m-%d}.{kind}"'
     return StreamingHttpResponse(streamed(chunks, "en"), content_type, headers={"Content-Disposition": disposition})
 

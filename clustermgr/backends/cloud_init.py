@@ -27,7 +27,8 @@ def seed_medium(name: str, instance: str, user: str, ssh_key: str, password_hash
     iso = pycdlib.PyCdlib()
     iso.new(vol_ident=LABEL, interchange_level=3, joliet=3, rock_ridge="1.09")
     for file, text in files.items():
-        content, short = text.encode(), file.replace("-", "").upper()
+        content = text.encode()
+        short = file.replace("-", "").upper()
         iso.add_fp(BytesIO(content), len(content), f"/{short}.;1", rr_name=file, joliet_path=f"/{file}")
     written = BytesIO()
     iso.write_fp(written)

@@ -11,7 +11,7 @@ from django.utils import timezone
 from clustermgr.connections.models import SelfTestRun
 from clustermgr.connections.services import self_tests
 from clusters.contract.backend import BackendError
-from clusters.contract.self_tests import LISTEN_S, Report
+from clusters.contract.self_tests import LISTEN_SECONDS, Report
 from clusters.domain import codec
 from clusters.domain.messages import Message, say
 from clusters.domain.times import pauses
@@ -19,7 +19,7 @@ from clusters.ledger import processes
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models.lookups import any_row_without
 
-PAUSE_S = 2.0
+PAUSE_SECONDS = 2.0
 ABANDONED = timedelta(minutes=1)
 """Without a sign of life for this time, another process takes the test over."""
 MAX_ATTEMPTS = 3  # the test itself may be the reason why the console stops
@@ -30,7 +30,7 @@ log = logging.getLogger(__name__)
 class SelfTestWorker:
     """Runs one test at a time."""
 
-    def __init__(self, process: str = "", listen_s: float = LISTEN_S, pause_s: float = PAUSE_S) -> None:
+    def __init__(self, process: str = "", listen_s: float = LISTEN_SECONDS, pause_s: float = PAUSE_SECONDS) -> None:
         self._process = process or processes.own_name()
         self._listen_s = listen_s
         self._pause_s = pause_s

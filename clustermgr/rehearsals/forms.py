@@ -15,7 +15,8 @@ from clusters.models import Cluster
 from clusters.operations.services import Refused
 from clusters.presenters.words.sentences import sentence
 
-EARLIER, REPLACE = "earlier", "replace"
+EARLIER = "earlier"
+REPLACE = "replace"
 
 
 class CopyName(forms.CharField):

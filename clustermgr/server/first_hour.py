@@ -96,7 +96,8 @@ async def _simulate(cluster: Cluster, term: int, clock: _Clock) -> None:
     backend = create_simulator(cluster, clock.seconds, checkpoint_s=2 * HOUR.total_seconds())
     # With the clock of the simulation as stopwatch, the graphs have no gaps on a slow computer.
     controller = Controller(cluster.pk, backend, term, clock=clock.moment, stopwatch=clock.seconds)
-    began, is_busy = clock.now, False
+    began = clock.now
+    is_busy = False
     requests = list(REQUESTS.get(cluster.options["sample"], ()))
     while clock.now < timezone.now():
         if requests and clock.now - began >= requests[0].after:

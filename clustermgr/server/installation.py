@@ -19,7 +19,8 @@ NEED_DATABASE_AND_KEYS = frozenset(
 
 def require_installation(arguments: Sequence[str]) -> None:
     """Raise SettingError if the command in these arguments needs an installation, and the folder has none."""
-    name, folder = "".join(arguments[:1]), folders.data()
+    name = "".join(arguments[:1])
+    folder = folders.data()
     if name not in NEED_DATABASE | NEED_DATABASE_AND_KEYS or {"-h", "--help", "--version"} & set(arguments):
         return
     try:

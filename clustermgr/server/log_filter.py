@@ -27,5 +27,6 @@ class RepetitionFilter(logging.Filter):
             self._written.clear()
         self._written[record.name, message] = record.created, 0
         if left_out:
-            record.msg, record.args = f"{message} ({left_out} more since the last one)", ()
+            record.msg = f"{message} ({left_out} more since the last one)"
+            record.args = ()
         return True

@@ -21,7 +21,7 @@ SHA512 = "ucEJOx4T2avIRCleodk7YobZj5O2Ga2AeLfQ69A/yjG9HHba2+PDgwSkN3FttrmG+70ZGx
 PACKAGE = "@novnc/novnc"
 REGISTRY = "https://registry.npmjs.org"
 MAIN_FILE = "core/rfb.js"
-DOWNLOAD_S = 20
+DOWNLOAD_SECONDS = 20
 
 
 class NotInstalled(Exception):
@@ -55,7 +55,7 @@ def _download() -> bytes:
     address = f"{registry.rstrip('/')}/{PACKAGE}/-/novnc-{VERSION}.tgz"
     if not address.startswith(("https://", "http://")):
         raise NotInstalled(f"NPM_CONFIG_REGISTRY is not a web address: {registry}")
-    with urllib.request.urlopen(address, timeout=DOWNLOAD_S) as answer:  # noqa: S310 (checked above)
+    with urllib.request.urlopen(address, timeout=DOWNLOAD_SECONDS) as answer:  # noqa: S310 (checked above)
         return bytes(answer.read())
 
 
@@ -63,7 +63,7 @@ def _download_with_npm(npm: str) -> bytes:
     with tempfile.TemporaryDirectory(prefix="novnc-") as folder:
         options = "--loglevel=error", "--fetch-retries=0", "--pack-destination", folder
         argv = [npm, "pack", f"{PACKAGE}@{VERSION}", *options]
-        finished = subprocess.run(argv, cwd=folder, timeout=3 * DOWNLOAD_S, capture_output=True, text=True)
+        finished = subprocess.run(argv, cwd=folder, timeout=3 * DOWNLOAD_SECONDS, capture_output=True, text=True)
         packages = list(Path(folder).glob("*.tgz"))
         if finished.returncode or not packages:
             raise NotInstalled(f"npm could not download {PACKAGE} {VERSION}. {finished.stderr.strip()[-500:]}".strip())

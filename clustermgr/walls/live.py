@@ -24,7 +24,8 @@ from clusters.models import Cluster
 
 def view_of_wall(wall: Wall) -> View:
     """Return the view of a wall. Call this only for those who may see it."""
-    audience, settings = audience_of(wall), settings_of(wall)
+    audience = audience_of(wall)
+    settings = settings_of(wall)
     # Walls share the regions whose settings are equal. Therefore each region has only those on which it depends.
     naming = WallSettings(name="", time_zone="", scale=1.0, masked=settings.masked)
     drawing = replace(naming, scale=settings.scale)

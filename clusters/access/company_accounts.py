@@ -78,7 +78,8 @@ def admit(source: str, identifier: str, name: str, email: str, groups: Iterable[
         _restore(account)
         _update_user(account.user, email if len(email) <= MAX_EMAIL_LENGTH and email.isprintable() else "")
         _give(account, rights)
-        account.checked_at, account.source_groups = now, names
+        account.checked_at = now
+        account.source_groups = names
         account.save()
     return account.user
 
@@ -96,9 +97,11 @@ def remove(account: CompanyAccount, now: datetime, reason: str = "removed") -> N
                 AuditEvent.ACCOUNT_CHANGED, None, user.username, source=account.source, access="ended", reason=reason
             )
         if user.is_active:
-            user.is_active, account.disabled_by_removal = False, True
+            user.is_active = False
+            account.disabled_by_removal = True
             user.save(update_fields=["is_active"])
-        account.removed_at, account.source_groups = account.removed_at or now, []
+        account.removed_at = account.removed_at or now
+        account.source_groups = []
         account.save()
     sessions.end_others(user, None)
 
@@ -167,7 +170,8 @@ def _restore(account: CompanyAccount) -> None:
         user.is_active = True
         user.save(update_fields=["is_active"])
         record(AuditEvent.ACCOUNT_CHANGED, None, user.username, source=account.source, access="restored")
-    account.removed_at, account.disabled_by_removal = None, False
+    account.removed_at = None
+    account.disabled_by_removal = False
 
 
 def _update_user(user: User, email: str) -> None:
@@ -182,9 +186,11 @@ def _update_user(user: User, email: str) -> None:
 
 def _give(account: CompanyAccount, rights: MappedRights) -> None:
     """Set the managed groups and flags of the user. The caller saves the account."""
-    user, wanted = account.user, {group.pk for group in rights.groups}
+    user = account.user
+    wanted = {group.pk for group in rights.groups}
     mapped = DirectoryGroup.objects.filter(source=account.source).values_list("group_id", flat=True)
-    managed, present = {*mapped, *account.given_groups}, list(user.groups.all())
+    managed = {*mapped, *account.given_groups}
+    present = list(user.groups.all())
     added = [group for group in rights.groups if group not in present]
     removed = [group for group in present if group.pk in managed - wanted]
     if added:

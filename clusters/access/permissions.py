@@ -106,10 +106,12 @@ def token_of(user: User) -> ApiToken | None:
 
 def audience(user: User) -> Audience:
     """Return what the user may read and operate now."""
-    own, token = _own_audience(user), token_of(user)
+    own = _own_audience(user)
+    token = token_of(user)
     if token is None:
         return own
-    scopes, allowed = included(token.scopes), None if token.clusters is None else frozenset[int](token.clusters)
+    scopes = included(token.scopes)
+    allowed = None if token.clusters is None else frozenset[int](token.clusters)
     return Audience(
         _in_both(own.reads, allowed if Scope.READ in scopes else frozenset()),
         _in_both(own.operates, allowed if Scope.ACT in scopes else frozenset()),

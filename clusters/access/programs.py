@@ -19,7 +19,8 @@ def is_program(user: AbstractBaseUser) -> bool:
 def save(program: Program | None, name: str, description: str, tiers: Mapping[int, int | None]) -> Program:
     """Change the program, or create one. `tiers` has its permission by cluster; None removes it, others stay."""
     program = program or Program(user=User.objects.create_user(name))  # without a password
-    program.user.username, program.description = name, description
+    program.user.username = name
+    program.description = description
     program.user.save(update_fields=["username"])
     program.save()
     for cluster_id, tier in tiers.items():

@@ -33,7 +33,8 @@ def renew_if_rights_changed(request: HttpRequest, user: User) -> None:
 def _renew(request: HttpRequest) -> None:
     """Keep the old key for some seconds. Django would answer requests that are under way by deleting the cookie."""
     store = import_module(settings.SESSION_ENGINE).SessionStore
-    old, new = request.session, store()
+    old = request.session
+    new = store()
     new.update(dict(old.items()))
     new.create()
     old[REPLACED] = True

@@ -135,7 +135,8 @@ def _has_current_password(user: AbstractBaseUser, data: dict[str, Any]) -> bool:
 
 def _describe(key: str, data: dict[str, Any], current: str | None) -> SignedInSession:
     sign_in = data.get(BEGAN, {})
-    since, seen = sign_in.get("at"), data.get(SEEN_AT) or data.get(PROVED_AT)
+    since = sign_in.get("at")
+    seen = data.get(SEEN_AT) or data.get(PROVED_AT)
     return SignedInSession(
         _digest(key),
         str(sign_in.get("agent", "")),

@@ -60,7 +60,8 @@ class Attempt:
 
     def counters(self) -> dict[CountedBy, str]:
         """Return the counters of this attempt, as digests."""
-        network, name = network_of(self.address), self.name.casefold()
+        network = network_of(self.address)
+        name = self.name.casefold()
         texts = {CountedBy.PAIR: f"{network} {name}", CountedBy.ADDRESS: network, CountedBy.NAME: name}
         if self.browser:
             texts = {CountedBy.BROWSER: self.browser}
@@ -77,7 +78,8 @@ def count_attempt(attempt: Attempt, now: datetime) -> None:
         if seconds := max(waits, default=0):
             raise MustWait(seconds)
         for row in counters:
-            row.tries, row.last_at = row.tries + 1, now
+            row.tries = row.tries + 1
+            row.last_at = now
             row.save(update_fields=["tries", "last_at"])
 
 

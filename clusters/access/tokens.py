@@ -47,7 +47,8 @@ def create(
     by: User | None = None,
 ) -> tuple[ApiToken, str]:
     """Store a new token. Return it with its text, which cannot be read again."""
-    key, secret = secrets.token_hex(6), secrets.token_hex(32)
+    key = secrets.token_hex(6)
+    secret = secrets.token_hex(32)
     token = ApiToken.objects.create(
         key=key,
         digest=_digest(secret),
@@ -102,7 +103,8 @@ def end(token: ApiToken, now: datetime) -> None:
 
 def _remember_use(token: ApiToken, address: str, now: datetime) -> None:
     """Store the use once a minute. The first one from an address is always stored: it may be that of a thief."""
-    row, plain = ApiToken.objects.filter(pk=token.pk), _plain(address)
+    row = ApiToken.objects.filter(pk=token.pk)
+    plain = _plain(address)
     if token.last_used_at is None or pauses.is_over(USE_STORED_EVERY, token.last_used_at, now):
         row.update(last_used_at=now, last_address=str(plain or address)[:50])
     network = throttle.network_of(str(plain))

@@ -119,7 +119,8 @@ class ClusterAdmin(BySuperusers, Scoped):
 
         Clusters with unfinished operations are protected, because the console's settings would remain in them.
         """
-        names, now = [str(cluster) for cluster in objs], timezone.now()
+        names = [str(cluster) for cluster in objs]
+        now = timezone.now()
         busy = [(str(cluster), removal_refusal(count_unfinished(cluster, now), cluster.enabled)) for cluster in objs]
         busy += [(str(cluster), sentence(cluster_refusal(state_of(cluster)))) for cluster in objs]
         approved = (cluster for cluster in objs if approvals.is_needed(cluster, Risk.DESTROYS))

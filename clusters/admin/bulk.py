@@ -152,8 +152,10 @@ def _request(
 
     A repeated request with the same token has no effect.
     """
-    token, refused = form_token(request.POST["token"])[:32], dict[str, Operation]()
-    changing, waiting = {line.row.pk for line in shown.changing}, 0
+    token = form_token(request.POST["token"])[:32]
+    refused = dict[str, Operation]()
+    changing = {line.row.pk for line in shown.changing}
+    waiting = 0
     tokens = {f"{token}-{line.row.pk}": line for line in shown.lines if line.refusal or line.row.pk in changing}
     for cluster in {line.row.cluster_id: line.row.cluster for line in tokens.values()}.values():
         requests = [

@@ -20,7 +20,8 @@ if TYPE_CHECKING:
 
 def call(model: type[Model], one: _StrPromise, many: _StrPromise) -> None:
     """Set the names of a table, in the singular and the plural, and of its fields."""
-    model._meta.verbose_name, model._meta.verbose_name_plural = one, many
+    model._meta.verbose_name = one
+    model._meta.verbose_name_plural = many
     for field in model._meta.fields:
         if field.name in FIELDS:
             field.verbose_name = FIELDS[field.name]

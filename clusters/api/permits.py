@@ -34,7 +34,8 @@ class Permit:
 
     def check(self, version: tuple[int, int]) -> None:
         """Read the token and the permissions. Call this in a thread, with the version that the hub had before."""
-        now, (token_id, address) = timezone.now(), self.key
+        now = timezone.now()
+        (token_id, address) = self.key
         token = ApiToken.objects.select_related("owner").filter(pk=token_id).first()
         if token is None:
             self.refusal = say("token-ended")

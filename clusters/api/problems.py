@@ -36,8 +36,12 @@ class Problem(Exception):
         **more: object,
     ) -> None:
         super().__init__(message.code)
-        self.status, self.message = status, message
-        self._field, self._names, self._retry_seconds, self._more = field, names, retry_seconds, more
+        self.status = status
+        self.message = message
+        self._field = field
+        self._names = names
+        self._retry_seconds = retry_seconds
+        self._more = more
 
     def response(self) -> HttpResponse:
         """Return the answer."""

@@ -50,7 +50,19 @@ def route(
 
     def add(view: View) -> View:
         responses = response if isinstance(response, dict) else {200: response}
-        ROUTES.append(Route(method, path, scope, view, responses, tag, can_check, extra or {}, accepts_limits))
+        ROUTES.append(
+            Route(
+                method=method,
+                path=path,
+                scope=scope,
+                view=view,
+                responses=responses,
+                tag=tag,
+                can_check=can_check,
+                extra=extra or {},
+                accepts_limits=accepts_limits,
+            )
+        )
         return view
 
     return add

@@ -64,9 +64,14 @@ class _Wait(Generic[T]):
     ) -> None:
         # Without ASGI, as in Django's test client, there is no event loop that could take over the request.
         self.has_loop = isinstance(request, ASGIRequest)
-        self._cluster_id, self._value, self._read, self._is_ready = cluster_id, value, read, is_ready
-        self._woken, self._ended = asyncio.Event(), asyncio.Event()
-        self._permit, self._language = Permit(request.caller, cluster_id), translation.get_language()
+        self._cluster_id = cluster_id
+        self._value = value
+        self._read = read
+        self._is_ready = is_ready
+        self._woken = asyncio.Event()
+        self._ended = asyncio.Event()
+        self._permit = Permit(request.caller, cluster_id)
+        self._language = translation.get_language()
 
     async def body(
         self, spaces: AsyncGenerator[bytes], respond: Callable[[T], HttpResponse], counts: bool
@@ -83,8 +88,11 @@ class _Wait(Generic[T]):
 
     async def spaces(self, seconds: float, poll_seconds: float) -> AsyncGenerator[bytes]:
         """Wait for the value. Yield a space after each silence, which JSON allows before a value."""
-        hub, loop, woken = local_hub(), asyncio.get_running_loop(), self._woken
-        end, next_space = loop.time() + seconds, loop.time() + open_responses.SILENCE_SECONDS
+        hub = local_hub()
+        loop = asyncio.get_running_loop()
+        woken = self._woken
+        end = loop.time() + seconds
+        next_space = loop.time() + open_responses.SILENCE_SECONDS
         try:
             await hub.watch((self._cluster_id,), woken.set)
             while await self._read_again() and not self._is_ready(self._value) and loop.time() < end:
@@ -103,7 +111,8 @@ class _Wait(Generic[T]):
 
     async def _read_again(self) -> bool:
         """Replace the value. Return False if that is not possible or not allowed: the next request will say why."""
-        hub, permit = local_hub(), self._permit
+        hub = local_hub()
+        permit = self._permit
         try:
             value = await self._in_thread(self._read)
             if permit.is_due(hub):

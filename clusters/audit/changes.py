@@ -18,7 +18,8 @@ from clusters.domain.audit.entry import time_text
 from clusters.domain.audit.events import AuditEvent
 from clusters.models import Cluster
 
-BEFORE, IS_LOADED = "_audit_before", "_audit_is_loaded"
+BEFORE = "_audit_before"
+IS_LOADED = "_audit_is_loaded"
 RIGHTS_OF_USERS = frozenset({"is_superuser", "is_staff", "is_active"})
 
 
@@ -81,7 +82,8 @@ def connect() -> None:
 
 def record_change(row: Model, change: str, details: Mapping[str, object], event: AuditEvent | None = None) -> None:
     """Record what the user of the request has done with a row of one of these tables."""
-    watch, user = RECORDED[row._meta.label], origin.current().user()
+    watch = RECORDED[row._meta.label]
+    user = origin.current().user()
     cluster = row if isinstance(row, Cluster) else getattr(row, "cluster", None)
     details = {"object": watch.kind, "change": change, **details}
     slug = cluster.slug if cluster else ""
@@ -192,7 +194,8 @@ def _text(row: Model, field: "Field[Any, Any]") -> str:
 
 def _names(field: "Field[Any, Any]", before: Model, after: Model) -> list[str]:
     """Return the name of a hidden field, or those of its changed options."""
-    old, new = field.value_from_object(before), field.value_from_object(after)
+    old = field.value_from_object(before)
+    new = field.value_from_object(after)
     if isinstance(old, dict) and isinstance(new, dict):
         return sorted(name for name in {*old, *new} if old.get(name) != new.get(name))
     return [NAMES.get(field.name, field.name)]

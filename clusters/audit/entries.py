@@ -43,7 +43,9 @@ def compose(
     event: AuditEvent, person: str, token: str, subject: str, cluster: str, details: Mapping[str, object]
 ) -> Entry:
     """Return an entry of this moment, with the way and the address of the present work."""
-    source, now, more = origin.current(), timezone.now(), dict(details)
+    source = origin.current()
+    now = timezone.now()
+    more = dict(details)
     present = source.user()
     if name_of(present) == person:
         token = token or token_of(present)

@@ -21,7 +21,9 @@ from clusters.domain.audit.entry import Entry
 from clusters.domain.audit.events import AuditEvent, Way
 from clusters.models import RefusalCount
 
-STRANGERS, CHANGES, SIGN_INS = "strangers", "(changes)", "(sign-ins)"
+STRANGERS = "strangers"
+CHANGES = "(changes)"
+SIGN_INS = "(sign-ins)"
 READING = frozenset({"GET", "HEAD", "OPTIONS", "websocket"})
 """How the subject begins if a refused request would have changed nothing."""
 PER_HOUR = {"sign-in": 30, "account": 60, CHANGES: 600, "address": 20, STRANGERS: 100}
@@ -71,7 +73,8 @@ def record_counts(now: datetime) -> None:
 
 
 def _is_within_limits(entry: Entry) -> bool:
-    hour, is_sign_in = _hour(entry.at), entry.event == AuditEvent.SIGN_IN_REFUSED
+    hour = _hour(entry.at)
+    is_sign_in = entry.event == AuditEvent.SIGN_IN_REFUSED
     if entry.way == Way.COMMAND:  # whoever runs commands can fill the disk anyway
         return True
     if entry.person and is_sign_in:
@@ -80,7 +83,8 @@ def _is_within_limits(entry: Entry) -> bool:
         is_change = entry.subject.partition(" ")[0] not in READING
         return _count(hour, f"account {entry.person} {CHANGES}" if is_change else f"account {entry.person}")
     kind = f" {SIGN_INS}" if is_sign_in else ""
-    address, everybody = f"address {_network(entry.address)}{kind}", f"{STRANGERS}{kind}"
+    address = f"address {_network(entry.address)}{kind}"
+    everybody = f"{STRANGERS}{kind}"
     is_full = RefusalCount.objects.filter(hour=hour, source=everybody, count__gte=PER_HOUR[STRANGERS]).exists()
     # Then further addresses get no counters, which would fill the disk, too.
     return (is_full or _count(hour, address)) and _count(hour, everybody)

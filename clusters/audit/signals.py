@@ -48,5 +48,6 @@ def _changed_in_administration(instance: LogEntry, created: bool, raw: bool, **a
     change = {ADDITION: "added", CHANGE: "changed"}.get(instance.action_flag, "removed")
     with translation.override("en"):
         text = instance.get_change_message()
-    event, name = AuditEvent.ADMINISTRATION_CHANGED, model._meta.model_name
+    event = AuditEvent.ADMINISTRATION_CHANGED
+    name = model._meta.model_name
     record(event, instance.user, instance.object_repr, object=name, change=change, text=text)

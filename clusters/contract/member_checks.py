@@ -10,9 +10,11 @@ from clusters.contract.backend import Refused
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.states import NodeState
 
-HTTPS, HTTP = "https", "http"
+HTTPS = "https"
+HTTP = "http"
 PORTS = {HTTPS: 5986, HTTP: 5985}
-NTLM, KERBEROS = "ntlm", "kerberos"
+NTLM = "ntlm"
+KERBEROS = "kerberos"
 ENDPOINT = "WsfcConsole"
 
 

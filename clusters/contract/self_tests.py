@@ -6,7 +6,7 @@ from typing import Protocol
 
 from clusters.contract.access_checks import Finding, Options, Secrets, Verdict
 
-LISTEN_S = 60
+LISTEN_SECONDS = 60
 """The shortest time for which a self-test waits for notifications, unless the user chooses another."""
 
 Progress = Callable[[int], object]

@@ -80,7 +80,8 @@ def decrypt(encrypted: Encrypted, *context: str) -> str:
     keys = {key.id: key for key in read_keys()}
     if encrypted.key_id not in keys:
         raise Unreadable(say("credential-key-lost", key=encrypted.key_id))
-    nonce, body = encrypted.ciphertext[:NONCE_BYTES], encrypted.ciphertext[NONCE_BYTES:]
+    nonce = encrypted.ciphertext[:NONCE_BYTES]
+    body = encrypted.ciphertext[NONCE_BYTES:]
     try:
         return AESGCM(keys[encrypted.key_id].raw).decrypt(nonce, body, _context_bytes(context)).decode()
     except (InvalidTag, ValueError) as error:

@@ -138,7 +138,8 @@ def delete(cluster: Cluster, name: str) -> None:
 
 def encrypt_again() -> tuple[int, list[tuple[Credential, Message]]]:
     """Encrypt all secrets with the newest key. Return their number, and the unreadable ones with reasons."""
-    done, lost = 0, []
+    done = 0
+    lost = []
     # One transaction with locks, so that a key that a user replaces at this moment is not overwritten by its old value.
     with transaction.atomic():
         for stored in Credential.objects.select_for_update().select_related("cluster"):
@@ -147,7 +148,8 @@ def encrypt_again() -> tuple[int, list[tuple[Credential, Message]]]:
             except Unreadable as unreadable:
                 lost.append((stored, unreadable.message))
                 continue
-            stored.ciphertext, stored.key_id = encrypted.ciphertext, encrypted.key_id
+            stored.ciphertext = encrypted.ciphertext
+            stored.key_id = encrypted.key_id
             stored.save(update_fields=["ciphertext", "key_id"])
             done += 1
     return done, lost

@@ -36,7 +36,8 @@ def keys_in_use() -> set[str]:
 
 def encrypt_again() -> tuple[int, list[tuple[Secret, Message]]]:
     """Encrypt all secrets with the newest key. Return their number, and the unreadable ones with the reason."""
-    done, lost = 0, []
+    done = 0
+    lost = []
     for stored in Secret.objects.all():
         try:
             encrypted = keyring.encrypt(_decrypt(stored), CONTEXT, stored.name)

@@ -148,7 +148,8 @@ def compare(
     drains. `findings` are messages of the backend. `baseline` is the later state without the command: changes that it
     contains are not effects of the command.
     """
-    methods, without_command = methods or {}, baseline or before
+    methods = methods or {}
+    without_command = baseline or before
     # Only needed for the reasons why roles stay on a drained node. Computed once for all roles.
     capacity = Capacity(after) if leaving else None
     gone = _in_service(without_command) - _in_service(after)
@@ -244,7 +245,8 @@ def _why_it_stops(role: Role, leaving: Collection[str], after: State) -> Message
 
 def _effect(role: Role, later: Role, method: Method, leaves: bool) -> RoleEffect | None:
     """Return the effect on a role; None if there is none."""
-    was_running, is_running = role.state not in INACTIVE, later.state not in INACTIVE
+    was_running = role.state not in INACTIVE
+    is_running = later.state not in INACTIVE
     if was_running and not is_running:
         return RoleEffect.UNWATCHED if later.state is RoleState.UNKNOWN else RoleEffect.STOPS
     if is_running and not was_running:
@@ -355,7 +357,8 @@ def _node_memory(
     if _with_unknown_memory(before):
         return
     now = memory_in_use(before)
-    served, serving = _in_service(before), _in_service(after)
+    served = _in_service(before)
+    serving = _in_service(after)
     show_all = bool(leaving or served - serving) and len(served) <= MAX_MEMORY_ROWS
     for node in before.nodes():
         if node.memory_mb and after.find(Node, node.id):

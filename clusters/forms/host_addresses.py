@@ -85,7 +85,8 @@ def split_address(text: str) -> tuple[str, int | None]:
     """Return the host, and the port if the text has one. Raises ValidationError."""
     if text.startswith("["):
         host, bracket, rest = text[1:].partition("]")
-        colon, port = rest[:1], rest[1:]
+        colon = rest[:1]
+        port = rest[1:]
         is_valid = bool(bracket) and colon in ("", ":") and ":" in host and _is_ip(host)
     else:
         host, colon, port = text.rpartition(":") if text.count(":") == 1 else (text, "", "")
@@ -98,7 +99,8 @@ def split_address(text: str) -> tuple[str, int | None]:
 
 def format_address(options: Mapping[str, Any]) -> str:
     """Return the address as a user enters it."""
-    host, port = str(options.get("host", "")), str(options.get("port", SSH_PORT))
+    host = str(options.get("host", ""))
+    port = str(options.get("port", SSH_PORT))
     if not host:
         return LOCAL
     if port == str(SSH_PORT):

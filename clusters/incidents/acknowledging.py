@@ -67,7 +67,8 @@ def require_permission(incident: Incident, user: User) -> None:
 
 def _permitted(cluster: Cluster, incidents: Iterable[Incident], user: User) -> list[int]:
     """Return the numbers of the incidents that the user may acknowledge. Raises Denied if that is never permitted."""
-    audience, state = permissions.audience(user), snapshots.current(cluster.pk).state
+    audience = permissions.audience(user)
+    state = snapshots.current(cluster.pk).state
     rights = audience.rights(cluster.pk)
     if not permits.has_action(rights, ACKNOWLEDGE):
         raise permissions.Denied(permissions.action_refusal(audience, cluster, ACKNOWLEDGE, state, CLUSTER))

@@ -75,7 +75,9 @@ class Evaluator:
             self._reports.read(changed, snapshot, now)
             incidents = self._follow(snapshot, tuple(self._reports.problems(snapshot, thresholds, now)), thresholds)
             self._checked_at, self._pause = now, CHECK_SOON if self._reports.may_change(snapshot) else CHECK_LATER
-        self._state, self._seq, self._thresholds = snapshot.state, snapshot.seq, thresholds
+        self._state = snapshot.state
+        self._seq = snapshot.seq
+        self._thresholds = thresholds
         if incidents:
             return self._save(incidents, now)
         if self._saved_at is None or abs(now - self._saved_at) >= SAVE_POSITION:
@@ -110,7 +112,8 @@ class Evaluator:
             step = ObservedStep(self._state, moment.state, moment.at, problems)
             latest = history.latest(self.cluster_id, moment)
             for incident in continue_incidents(self._known.values(), step, thresholds, latest):
-                identity, former = incident.identity, self._known.get(incident.identity)
+                identity = incident.identity
+                former = self._known.get(incident.identity)
                 # A problem may end and return as a new incident between two evaluations.
                 successors[identity] += bool(former and former.ended_at and incident.times <= former.times)
                 self._known[identity] = changed[identity, successors[identity]] = incident

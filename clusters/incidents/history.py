@@ -96,7 +96,9 @@ def _item(stored: codec.Json) -> Item | None:
 
 
 def _transition(row: Transition) -> log.Transition:
-    key, cause, evidence = Key(row.kind, row.key), log.Cause(row.cause), codec.decode(row.evidence)
+    key = Key(row.kind, row.key)
+    cause = log.Cause(row.cause)
+    evidence = codec.decode(row.evidence)
     return log.Transition(row.at, key, row.what, row.before, row.after, cause, evidence, str(row.operation_id or ""))
 
 

@@ -16,19 +16,19 @@ from clusters.models import Incident as Row
 def incident_of(row: Row) -> Incident:
     """Return the stored incident as a value."""
     return Incident(
-        row.rule,
-        Key(row.kind, row.key),
-        row.name,
-        IncidentLevel(row.level),
-        IncidentLevel(row.highest_level),
-        row.began_at,
-        summary_of(row),
-        affected_roles(row),
-        row.cause_ended_at,
-        row.ended_at,
-        row.times,
-        row.pk,
-        tuple(codec.decode_as(EarlierFailure, failure) for failure in row.earlier),
+        rule=row.rule,
+        subject=Key(row.kind, row.key),
+        name=row.name,
+        level=IncidentLevel(row.level),
+        highest_level=IncidentLevel(row.highest_level),
+        began_at=row.began_at,
+        summary=summary_of(row),
+        roles=affected_roles(row),
+        cause_ended_at=row.cause_ended_at,
+        ended_at=row.ended_at,
+        times=row.times,
+        number=row.pk,
+        earlier=tuple(codec.decode_as(EarlierFailure, failure) for failure in row.earlier),
     )
 
 

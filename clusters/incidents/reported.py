@@ -68,7 +68,8 @@ class Reports:
         # Nodes without quorum respond, although they are not enough: that is an incident of the quorum.
         is_silent = main is not None and snapshot.state.cluster.has_quorum is not False
         if main and is_silent and main.failing_since and pauses.is_over(NO_RESPONSE_AFTER, main.failing_since, now):
-            rule, since = RULES[RuleCode.NO_RESPONSE], cluster_time(snapshot, main.failing_since)
+            rule = RULES[RuleCode.NO_RESPONSE]
+            since = cluster_time(snapshot, main.failing_since)
             cluster = Key("cluster", "self")
             yield Problem(rule.code.value, cluster, main.cluster.name, rule.level, codec.decode(main.error), since)
         if draining_nodes(snapshot.state):
@@ -106,7 +107,8 @@ def _unexplained_failures(cluster_id: int, first: datetime, last: datetime) -> Q
 
 def _failed_operations(cluster_id: int, snapshot: Snapshot, now: datetime) -> Iterator[FailedOperation]:
     for row in _unexplained_failures(cluster_id, *pauses.begun(FAILURE_STANDS, now)):
-        subject, ended = Key(row.subject_kind, row.subject), cluster_time(snapshot, row.ended_at)
+        subject = Key(row.subject_kind, row.subject)
+        ended = cluster_time(snapshot, row.ended_at)
         reason = codec.decode_as(Message, row.message) if row.message else NOTHING
         yield FailedOperation(row.batch or row.key, row.action, subject, row.subject_name, ended, reason)
 

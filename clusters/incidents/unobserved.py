@@ -39,7 +39,8 @@ def with_unobserved_failures(
             node = state.find(Node, event.subject)
             is_unobserved = OBSERVED_WITHIN < moment.at - event.at < MAX_AGE
             if node and node.state in MEMBERS and is_unobserved and not _is_known(node, event, incidents):
-                since, state = since or event.at, state_during(node, state)
+                since = since or event.at
+                state = state_during(node, state)
                 yield Moment(moment.seq - 1, event.at, state, since)
         yield replace(moment, since=since)
         seq, state = moment.seq, moment.state

@@ -87,7 +87,8 @@ class IncidentWorker:
         """Return the thresholds, which are read once a minute."""
         read_at = self._thresholds_read_at
         if self._thresholds is None or read_at is None or abs(now - read_at) >= READ_THRESHOLDS:
-            self._thresholds, self._thresholds_read_at = ChangedThresholds(), now
+            self._thresholds = ChangedThresholds()
+            self._thresholds_read_at = now
         return self._thresholds
 
     def _has_just_failed(self, cluster_id: int, now: datetime) -> bool:

@@ -120,7 +120,8 @@ def _add(cluster_id: int, commits: Sequence[Commit]) -> None:
 @cache
 def _statement(rows: int) -> str:
     """Return the statement that adds this many rows to the stored ones."""
-    table, names = ChangeCount._meta.db_table, ("cluster_id", "seconds", *_COLUMNS)
+    table = ChangeCount._meta.db_table
+    names = ("cluster_id", "seconds", *_COLUMNS)
     values = ", ".join([f"({', '.join(['%s'] * len(names))})"] * rows)
     kept = ", ".join(
         f"{name} = CASE WHEN excluded.{name} {sign} {table}.{name} THEN excluded.{name} ELSE {table}.{name} END"

@@ -29,7 +29,8 @@ def name_in_use(name: str, of: int | None = None) -> Message:
 def follow_renaming(cluster_id: int, changes: Iterable[Change]) -> None:
     """Give the cluster its new name in the console. Real clusters keep the name that a user chose for them here."""
     for change in changes:
-        before, after = change.before, change.after
+        before = change.before
+        after = change.after
         if not isinstance(before, ClusterInfo) or not isinstance(after, ClusterInfo):
             continue
         if before.name != after.name and Trait.SIMULATED in after.traits and not name_in_use(after.name, cluster_id):

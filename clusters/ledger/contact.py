@@ -11,7 +11,8 @@ class Contact:
     """The regular reads of one worker. Times are seconds of a monotonic clock."""
 
     def __init__(self, outage_seconds: float, patience_seconds: float) -> None:
-        self._outage_seconds, self._patience_seconds = outage_seconds, patience_seconds
+        self._outage_seconds = outage_seconds
+        self._patience_seconds = patience_seconds
         self._read_at: float | None = None
         self._back_at = -inf
 

@@ -93,7 +93,8 @@ def _former_parts(role: str, old: State) -> set[Key]:
 
 def save(cluster_id: int, number: int, at: datetime, findings: Findings) -> None:
     """Store the findings, and end what referred to the former roles. The caller has locked the ledger."""
-    rows, roles = UnconfirmedRole.objects.filter(cluster_id=cluster_id), list(findings.unconfirmed)
+    rows = UnconfirmedRole.objects.filter(cluster_id=cluster_id)
+    roles = list(findings.unconfirmed)
     for start in range(0, len(roles), ROLES_PER_STATEMENT):
         rows.filter(role__in=roles[start : start + ROLES_PER_STATEMENT]).delete()
     UnconfirmedRole.objects.bulk_create(

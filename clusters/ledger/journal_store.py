@@ -17,7 +17,7 @@ from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Blob, Ledger, Operation
 
 PREFIX = "journal/"  # followed by the id of the operation
-RETRY_S = 1.0
+RETRY_SECONDS = 1.0
 
 log = logging.getLogger(__name__)
 
@@ -49,7 +49,7 @@ class JournalStore:
                     return await in_database_thread(save)
                 except (InterfaceError, OperationalError) as error:  # giving up would leave the work half done
                     log.warning("cluster %s: the journal of %s is saved later: %r", self._cluster_id, key, error)
-                await asyncio.sleep(RETRY_S)
+                await asyncio.sleep(RETRY_SECONDS)
 
     async def delete_ended(self) -> set[str]:
         """Delete the journals of operations that have ended, and return the keys of those in progress."""
@@ -59,7 +59,8 @@ class JournalStore:
         if not self._lease().exists():
             return []
         journals = {name: bytes(body) for name, body in self._journals().values_list("name", "body")}
-        loaded, overdue = [], interruptions.overdue_operations(self._cluster_id, timezone.now())
+        loaded = []
+        overdue = interruptions.overdue_operations(self._cluster_id, timezone.now())
         for row in self._open_operations().filter(submitted_at__isnull=False).order_by("id"):
             try:
                 command = codec.decode(row.command)

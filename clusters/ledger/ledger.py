@@ -225,17 +225,17 @@ def _end_unreadable(row: Operation) -> None:
 def operation_of(row: Operation) -> operations.Operation:
     """Convert a stored operation to the domain's value. Raises codec.Unreadable if another version wrote it."""
     return operations.Operation(
-        row.key,
-        codec.decode(row.command),
-        Status(row.status),
-        row.progress,
-        codec.decode(row.message) if row.message else NOTHING,
-        row.cancel_requested,
-        row.deadline,
-        row.submitted_at,
-        row.cancel_sent_at,
-        row.cancellable,
-        row.batch,
+        key=row.key,
+        command=codec.decode(row.command),
+        status=Status(row.status),
+        progress=row.progress,
+        message=codec.decode(row.message) if row.message else NOTHING,
+        cancel_requested=row.cancel_requested,
+        deadline=row.deadline,
+        submitted_at=row.submitted_at,
+        cancel_sent_at=row.cancel_sent_at,
+        cancellable=row.cancellable,
+        batch=row.batch,
     )
 
 

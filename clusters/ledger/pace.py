@@ -15,7 +15,8 @@ MIN_INTERVAL = timedelta(seconds=1)  # each write sends a frame to every browser
 
 def is_volatile(change: Change) -> bool:
     """Return whether only volatile fields changed, such as progress."""
-    before, after = change.before, change.after
+    before = change.before
+    after = change.after
     if before is None or after is None:
         return False
     table = mapping.of(change.key.kind)

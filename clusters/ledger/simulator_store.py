@@ -19,7 +19,8 @@ from clusters.ledger import processes, snapshots, sources
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Blob, Ledger, Operation, Source
 
-CHECKPOINT, ARRIVALS = "checkpoint", "arrivals"
+CHECKPOINT = "checkpoint"
+ARRIVALS = "arrivals"
 
 
 @dataclass(frozen=True, slots=True)

@@ -162,7 +162,8 @@ def _leads_to(snapshot: Snapshot, head: Ledger) -> bool:
 
 def _just_committed(head: Ledger) -> Snapshot | None:
     """The times are compared too, because another writer gets the number of a transaction that fails."""
-    ours, stored = _committing.get(head.cluster_id), (head.epoch, head.seq, head.at, head.read_at)
+    ours = _committing.get(head.cluster_id)
+    stored = (head.epoch, head.seq, head.at, head.read_at)
     return ours if ours and (ours.epoch, ours.seq, ours.at, ours.read_at) == stored else None
 
 

@@ -111,5 +111,6 @@ def _updated(row: Source, source: base.Source, error: codec.Json, now: datetime)
     row.seen_at = source.seen_at or row.seen_at
     row.failing_since = (row.failing_since or now) if error else None
     row.error = error
-    row.every_s, row.pushed = source.every_s, source.pushed
+    row.every_s = source.every_s
+    row.pushed = source.pushed
     return row

@@ -82,7 +82,8 @@ def _joined(parts: dict[str, bytes]) -> bytes:
 
 def _parts(body: bytes) -> dict[str, bytes]:
     line, _, rest = body.partition(b"\n")
-    parts, start = {}, 0
+    parts = {}
+    start = 0
     for kind, size in json.loads(line or b"{}").items():
         parts[kind], start = rest[start : start + size], start + size
     return parts

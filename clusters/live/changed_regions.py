@@ -43,7 +43,8 @@ def fragments(
     cluster_id = shown.pk if isinstance(shown, Cluster) else ALL_CLUSTERS
     for region in view.regions_of(cluster_id):
         if REGIONS[region.region].is_touched(changed):
-            rendered, before = _render_region(view, region, shown, at), known.get(region, ())
+            rendered = _render_region(view, region, shown, at)
+            before = known.get(region, ())
             known[region] = rendered.digests
             yield from _changed_html(rendered, before)
 

@@ -105,7 +105,10 @@ class PageSocket:
     page: Page
 
     def __init__(self, scope: Scope, send: Send, query: Mapping[str, str], account: Account | None) -> None:
-        self._scope, self._send, self._query, self._account = scope, send, query, account
+        self._scope = scope
+        self._send = send
+        self._query = query
+        self._account = account
         self.write: Write = scope.get("extensions", {}).get(WRITE_EXTENSION, lambda text: False)
         self.knows_waiting = WAITING_PARAMETER in query
         self._hub = local_hub()
@@ -169,7 +172,8 @@ class PageSocket:
     async def _update(self) -> bool:
         """Send a frame if the page is out of date. Return whether its list is still pending."""
         upto = self._next_position()
-        heartbeats, self._heartbeats = self._heartbeats, self._hub.heartbeats
+        heartbeats = self._heartbeats
+        self._heartbeats = self._hub.heartbeats
         if updates.is_current(self.page, upto):
             if heartbeats != self._heartbeats:
                 await self._send_position()
@@ -208,7 +212,8 @@ class PageSocket:
         """Check the permissions if they may have changed. Raises CloseSocket."""
         if not self.is_check_due():
             return
-        self._permissions, self._must_check = self._hub.permissions_version(self._account), False
+        self._permissions = self._hub.permissions_version(self._account)
+        self._must_check = False
         view = await self._permitted_view()
         if view is None:
             raise CloseSocket(FORBIDDEN)

@@ -44,11 +44,13 @@ class HeldChanges:
     def clear(self) -> None:
         """Forget the held changes."""
         self._cancel_timer()
-        self.marks, self._due = {}, set()
+        self.marks = {}
+        self._due = set()
 
     def _release(self) -> None:
         self._cancel_timer()
-        released, self._due = self._due, set()
+        released = self._due
+        self._due = set()
         for cluster in released:
             self.marks.pop(cluster, None)
         if released:

@@ -77,7 +77,8 @@ class Hub:
         After this call, `position` knows these clusters.
         """
         async with self._lock:
-            self._wakes[wake], self._others[wake] = clusters, others
+            self._wakes[wake] = clusters
+            self._others[wake] = others
             for cluster in clusters:
                 self._watchers[cluster].add(wake)
             unknown = [cluster for cluster in clusters if cluster not in self._marks]
@@ -112,7 +113,8 @@ class Hub:
 
     def next_position(self, at: Position, others: Set[int]) -> Position:
         """Return the position that a page should reach now: the newest, without the held changes of `others`."""
-        newest, held = self._marks, self._held.marks
+        newest = self._marks
+        held = self._held.marks
         upto = []
         for own in at:
             mark = held.get(own.cluster) if own.cluster in others else None
@@ -207,11 +209,14 @@ class Hub:
 
     async def _stop(self) -> None:
         self._held.clear()
-        tasks, self._tasks = self._tasks, []
+        tasks = self._tasks
+        self._tasks = []
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
-        self._channel, self._is_subscribed = "", False  # channel layers remove unused channels
+        # Channel layers remove unused channels.
+        self._channel = ""
+        self._is_subscribed = False
 
     async def _join_groups(self, *groups: str) -> None:
         """Subscribe to these groups. If the channel layer does not respond, the next heartbeat tries again."""

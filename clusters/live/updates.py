@@ -114,7 +114,9 @@ def render_frame(page: Page, upto: Position) -> Frame | Resync:
 def _render_frame(page: Page, upto: Position) -> Frame | Resync:
     fragments: list[str] = []
     digests = dict(page.digests)
-    token, list_seq, list_pending = page.token, page.list_seq, False
+    token = page.token
+    list_seq = page.list_seq
+    list_pending = False
     clusters = _load_all(page.view.audience, upto) if page.view.shows_all_clusters and page.position != upto else {}
     changed_anywhere = dict(ALL_CHANGED)
     listed = page.view.page_list.cluster if page.view.page_list else None
@@ -225,7 +227,8 @@ def _render_list_changes(
         merged = merge_rows(after, window, page_list)
         if not merged.shown:
             return render_list(cluster, page_list)
-        after, added = merged.shown, merged.added
+        after = merged.shown
+        added = merged.added
         edges = _render_list_edges(cluster, page_list, window, merged)
     rows = _render_rows(page.view, cluster, page_list.spec.kind, [*updated, *added])
     html = [rows[key] for key in updated if key in rows]

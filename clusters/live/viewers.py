@@ -25,7 +25,8 @@ from clusters.live.updates import Frame, Page
 
 PACE_SECONDS = settings.FRAME_PACE_MILLISECONDS / 1000
 LONGEST_PAUSE_SECONDS = 0.15
-OVERVIEW_PAUSE_FACTOR, LONGEST_OVERVIEW_PAUSE_SECONDS = 4, 1.0
+OVERVIEW_PAUSE_FACTOR = 4
+LONGEST_OVERVIEW_PAUSE_SECONDS = 1.0
 """Walls and other pages that show several clusters together may have something new all the time."""
 LONGEST_OVERLOAD_PAUSE_SECONDS = 5.0
 """After an overview's frame that took seconds, the pause is as long, because other pages wait for the same thread."""
@@ -67,8 +68,11 @@ class Viewers:
     def __init__(self, view: View) -> None:
         self.count = 0
         self.view = view
-        self._hub, self._frames, self._loop = local_hub(), local_frames(), asyncio.get_running_loop()
-        self._heartbeats, self._permission_changes = self._hub.heartbeats, self._hub.permission_changes
+        self._hub = local_hub()
+        self._frames = local_frames()
+        self._loop = asyncio.get_running_loop()
+        self._heartbeats = self._hub.heartbeats
+        self._permission_changes = self._hub.permission_changes
         self._missed_heartbeats = self._hub.missed_heartbeats
         # By their functions, because `_write` needs nothing else of them until all texts are written.
         self._viewers: defaultdict[Page, dict[Write, Viewer]] = defaultdict(dict)
@@ -100,12 +104,14 @@ class Viewers:
         if self._pause is not None or self._requested:
             return  # `_end_pause` or `_deliver` calls this again
         self._unite_equal_pages()
-        lists_due, self._lists_due = self._lists_due, set()
+        lists_due = self._lists_due
+        self._lists_due = set()
         targets = {page: self._hub.next_position(page.position, self.view.other_clusters) for page in self._viewers}
         outdated = {page for page, upto in targets.items() if page.position != upto or page in lists_due}
         if self._busy is not None and not outdated:
             return  # `_end_busy` calls this again
-        previous, self._heartbeats = self._heartbeats, self._hub.heartbeats
+        previous = self._heartbeats
+        self._heartbeats = self._hub.heartbeats
         has_heartbeat = previous != self._heartbeats
         for page, upto in targets.items():
             if page in outdated:
@@ -114,7 +120,8 @@ class Viewers:
                 self._write(page, self._heartbeat(page), page)
 
     def _report_missed_heartbeat(self) -> None:
-        previous, self._missed_heartbeats = self._missed_heartbeats, self._hub.missed_heartbeats
+        previous = self._missed_heartbeats
+        self._missed_heartbeats = self._hub.missed_heartbeats
         if previous != self._missed_heartbeats:
             for viewer in [viewer for viewers in self._viewers.values() for viewer in viewers.values()]:
                 if viewer.knows_waiting:
@@ -148,7 +155,8 @@ class Viewers:
 
     def _wake_unchecked(self) -> None:
         """Wake the viewers whose permissions may have changed. They get nothing before their tasks have checked."""
-        previous, self._permission_changes = self._permission_changes, self._hub.permission_changes
+        previous = self._permission_changes
+        self._permission_changes = self._hub.permission_changes
         if previous != self._permission_changes:
             for viewer in [viewer for viewers in self._viewers.values() for viewer in viewers.values()]:
                 if viewer.is_check_due():

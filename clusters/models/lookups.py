@@ -57,7 +57,8 @@ class _CompiledQuery:
         self._names = [column.target.attname for column in columns] if self._model else []
 
     def run(self, values: Sequence[Value]) -> list[Any]:
-        connection, parameters = connections[DEFAULT_DB_ALIAS], list(self._parameters)
+        connection = connections[DEFAULT_DB_ALIAS]
+        parameters = list(self._parameters)
         for place, argument in self._places:
             parameters[place] = _stored(connection, values[argument])
         with connection.cursor() as cursor:

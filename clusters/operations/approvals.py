@@ -43,7 +43,8 @@ class AwaitsApproval(Exception):
 
     def __init__(self, approval: Approval, refused: Mapping[str, Operation] | None = None) -> None:
         super().__init__(approval.key)
-        self.approval, self.refused = approval, dict(refused or {})
+        self.approval = approval
+        self.refused = dict(refused or {})
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,7 +145,8 @@ def waiting(now: datetime) -> QuerySet[Approval]:
 
 def store(cluster: Cluster, user: User, proposal: Proposal, reason: str) -> Approval:
     """Store the request. If the same one of this user is still waiting, and its risk has not risen, return that one."""
-    token, now = permissions.token_of(user), timezone.now()
+    token = permissions.token_of(user)
+    now = timezone.now()
     same = [user.pk, token and token.pk, proposal.topic, proposal.identity or proposal.content]
     digest = sha256(json.dumps(same, sort_keys=True).encode()).hexdigest()
     with transaction.atomic():

@@ -88,7 +88,8 @@ def _without_approval(
     """Return the requests if none that is possible now needs approval. Otherwise, raise AwaitsApproval."""
     if not approvals.is_needed_for(cluster, [request.command for request in requests if not request.refusal]):
         return requests
-    state, checked = snapshots.current(cluster.pk).state, list[Request]()
+    state = snapshots.current(cluster.pk).state
+    checked = list[Request]()
     for request in requests:
         if _exists(cluster, request):
             continue
@@ -122,7 +123,9 @@ def undo(operations: Sequence[Operation], reasons: Mapping[str, str], user: User
     """Request the undo of each operation; `reasons` are the texts for the audit, by the key of the operation.
 
     Return the operations that cannot be undone, with the reason. Raises Denied, AwaitsApproval."""
-    cluster, now, refused = operations[0].cluster, timezone.now(), list[tuple[Operation, Message]]()
+    cluster = operations[0].cluster
+    now = timezone.now()
+    refused = list[tuple[Operation, Message]]()
     denied = _denied_undos(operations, user)
     permitted = [operation for operation in operations if operation.key not in denied]
     if len(permitted) > 1:
@@ -135,7 +138,8 @@ def undo(operations: Sequence[Operation], reasons: Mapping[str, str], user: User
         except services.Refused as refusal:
             refused.append((operation, refusal.message))
     if refused and len(operations) > 1:
-        refusals, batch = list[Operation](), undoing.batch_of(operations[0])
+        refusals = list[Operation]()
+        batch = undoing.batch_of(operations[0])
         for operation, message in refused:
             with suppress(codec.Unreadable):  # of another version
                 request = Request(f"undo-{operation.key}", undoing.command(operation), message)
@@ -157,7 +161,8 @@ def _denied_undos(operations: Sequence[Operation], user: User) -> dict[str, Mess
 
 def _undo_without_approval(operations: Sequence[Operation], reason: str, user: User, now: datetime) -> None:
     """Raise AwaitsApproval with one request for all operations, if the undo of one of them needs approval."""
-    cluster, requests = operations[0].cluster, dict[str, Request]()
+    cluster = operations[0].cluster
+    requests = dict[str, Request]()
     for operation in operations:
         with suppress(codec.Unreadable):  # of another version
             requests[operation.key] = Request(f"undo-{operation.key}", undoing.command(operation))
@@ -172,7 +177,8 @@ def repeat(operations: Sequence[Operation], user: User, reason: str = "") -> lis
 
     Without a `reason`, they keep theirs. Raises Denied, and Refused if the only operation cannot be repeated.
     """
-    cluster, repeatable = operations[0].cluster, repeating.find_repeatable(operations)
+    cluster = operations[0].cluster
+    repeatable = repeating.find_repeatable(operations)
     repeated = (operation for operation in operations if operation.key in repeatable)
     requests = [Request(f"again-{operation.key}", codec.decode(operation.command)) for operation in repeated]
     if len(operations) == 1 and not requests:

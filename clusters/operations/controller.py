@@ -156,7 +156,8 @@ class Controller:
 
     async def _process_observation(self, attempt: Attempt) -> None:
         """Do the same for an attempt to observe, with less work if it brought nothing new."""
-        observation, at = attempt.observation, attempt.started_at
+        observation = attempt.observation
+        at = attempt.started_at
         if observation is None or not self._is_known(observation):
             await self.process(attempt)
             return
@@ -180,7 +181,8 @@ class Controller:
                     observing.add_done_callback(lambda _: self._work.set())
                 await self._wait_for_work(loop, None if observing else due)
                 if observing is not None and observing.done():
-                    attempt, observing = observing.result(), None
+                    attempt = observing.result()
+                    observing = None
                     await self._process_observation(attempt)
                     due = loop.time() + self._pause_after(attempt)
                 if self._has_requests:
@@ -220,7 +222,9 @@ class Controller:
         )
 
     def _remember(self, observation: Observation, at: datetime) -> None:
-        self._cluster_time, self._responded_at, self._failed_attempts = observation.at, at, 0
+        self._cluster_time = observation.at
+        self._responded_at = at
+        self._failed_attempts = 0
         self._tasks = {**observation.tasks}
 
     def _commit(self, attempt: Attempt | None, is_read: bool) -> tuple[int | None, tuple[Effect, ...]]:
@@ -273,7 +277,8 @@ class Controller:
     def _recently_sent(self, started_at: datetime) -> frozenset[str]:
         """Return the keys that an observation started at that time may not know yet."""
         # An observation may take long, so the command may also have been sent after it started.
-        first, last = started_at - GRACE, started_at + 2 * timedelta(seconds=OBSERVE_SECONDS + SEND_SECONDS)
+        first = started_at - GRACE
+        last = started_at + 2 * timedelta(seconds=OBSERVE_SECONDS + SEND_SECONDS)
         return frozenset(key for key, at in self._sent.items() if at is None or first < at < last)
 
     def _forget_all_but(self, open_keys: Set[str]) -> None:

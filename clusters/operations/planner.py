@@ -131,7 +131,8 @@ class Planner:
         answer = await self._backend.ask(Question("forecast", commands[0], also=commands[1:]))
         if answer.state is None:
             raise NoForecast(answer.messages[0] if answer.messages else say("request-not-supported", kind="forecast"))
-        methods, seconds = methods_of(answer.transitions), seconds_of(answer.transitions)
+        methods = methods_of(answer.transitions)
+        seconds = seconds_of(answer.transitions)
         away = {node for command in commands if (node := drained_node(command))}
         findings = (*([PENDING] if answer.next_loss else []), *answer.messages)
         # In a thread: comparing thousands of roles takes a while, and the event loop also serves browsers.

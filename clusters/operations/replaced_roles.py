@@ -75,7 +75,8 @@ def _end_requests(cluster_id: int, parts: Collection[Key]) -> None:
     now = timezone.now()
     for approval in approvals.waiting(now).filter(cluster_id=cluster_id).select_related("cluster"):
         if not _subjects(approval).isdisjoint(parts):
-            approval.outcome, approval.decided_at = Outcome.WITHDRAWN.value, now
+            approval.outcome = Outcome.WITHDRAWN.value
+            approval.decided_at = now
             approval.save(update_fields=["outcome", "decided_at"])
             subject = ", ".join(approval.names[: approvals.MAX_RECORDED_NAMES])
             record(AuditEvent.APPROVAL_WITHDRAWN, None, subject, approval.cluster, approval=approval.key, reason=REASON)

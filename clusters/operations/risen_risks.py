@@ -38,7 +38,8 @@ def _unaccepted(cluster_id: int, operation: Operation, state: State) -> tuple[Me
     if not any(field_effects.effects(operation.command, state)):
         return ()
     # The changes of one object in one request were accepted together, and each finds what the earlier ones left.
-    subject, together = operation.command.subject, Q(key=operation.key)
+    subject = operation.command.subject
+    together = Q(key=operation.key)
     if operation.batch:
         together |= Q(batch=operation.batch, subject_kind=subject.kind, subject=subject.id)
     rows = Row.objects.filter(together, cluster_id=cluster_id)

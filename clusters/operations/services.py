@@ -54,7 +54,9 @@ class Busy(Refused):
     """Another open operation uses one of the objects. The message names it."""
 
     def __init__(self, other: Operation, key: Key) -> None:
-        action, subject, user = other.action, other.subject_name, other.requested_by_name
+        action = other.action
+        subject = other.subject_name
+        user = other.requested_by_name
         super().__init__(say("operation-in-progress", action=action, subject=subject, by=user, object=key.id))
         self.other = other
 
@@ -106,7 +108,8 @@ def expected_refusal(cluster: Cluster, command: Command, state: State) -> Messag
         return refusal
     if isinstance(command, RenameCluster) and (refusal := name_in_use(command.new_name, cluster.pk)):
         return refusal
-    claimed, superseded = claims(command, state), _find_superseded(cluster, command)
+    claimed = claims(command, state)
+    superseded = _find_superseded(cluster, command)
     others = Claim.objects.filter(cluster=cluster, key__in={key.id for key in claimed}).select_related("operation")
     conflicts = (claim for claim in others if Key(claim.kind, claim.key) in claimed and claim.operation != superseded)
     return next((Busy(claim.operation, Key(claim.kind, claim.key)).message for claim in conflicts), NOTHING)
@@ -378,7 +381,8 @@ def _require_no_conflict(cluster: Cluster, claimed: frozenset[Key], command: Com
     until the last of them has ended, in whatever order they end. The same command twice for one object does conflict.
     """
     for claim in Claim.objects.filter(cluster=cluster).select_related("operation"):
-        key, other = Key(claim.kind, claim.key), claim.operation
+        key = Key(claim.kind, claim.key)
+        other = claim.operation
         is_part = batch and other.batch == batch and {command.name, other.action} <= SETTINGS
         is_twice = other.action == command.name and Key(other.subject_kind, other.subject) == command.subject
         if key in claimed and (is_twice or not is_part):

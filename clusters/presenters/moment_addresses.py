@@ -10,7 +10,8 @@ from django.urls import get_script_prefix, reverse
 from clusters.domain.times.moments import PARAMETER, with_moment, write_moment
 from clusters.domain.times.timebar.windows import LONGEST, Window
 
-LENGTH, START = "bar", "left"
+LENGTH = "bar"
+START = "left"
 
 
 @dataclass(frozen=True, slots=True)

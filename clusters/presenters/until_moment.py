@@ -42,7 +42,8 @@ def happened_to(cluster: Cluster, key: Key) -> Q:
 
 def requested(cluster: Cluster) -> QuerySet[Operation]:
     """Return the operations. Pass those that are shown to `operation_then`."""
-    rows, moment = Operation.objects.filter(cluster=cluster), moment_of(cluster)
+    rows = Operation.objects.filter(cluster=cluster)
+    moment = moment_of(cluster)
     if moment is None:
         return rows
     # An operation has the number of its last change.
@@ -68,7 +69,10 @@ def operation_then(row: Any) -> Any:
     """Return the row without the result that it got later. Rows that are not from `requested` stay as they are."""
     status = getattr(row, STATUS_THEN, None)
     if status in OPEN:
-        row.status, row.progress, row.message, row.ended_at = status, None, {}, None
+        row.status = status
+        row.progress = None
+        row.message = {}
+        row.ended_at = None
         row.cancel_requested = status == Status.CANCELLING
     return row
 
@@ -87,7 +91,9 @@ def incident_then(cluster: Cluster, row: Incident) -> Incident | None:
     then = copy(row)
     vars(then).update(columns(incident, row.changed_at))
     if row.acknowledged_at is None or row.acknowledged_at >= moment.wall:
-        then.acknowledged_at, then.acknowledged_by_name, then.note = None, "", ""
+        then.acknowledged_at = None
+        then.acknowledged_by_name = ""
+        then.note = ""
     return then
 
 
@@ -112,7 +118,8 @@ def sources_then(cluster: Cluster, moment: Moment) -> list[Source]:
     for outage in outages.during(cluster.pk, moment.wall) or _older_outages(cluster, moment):
         # The clock of a simulated cluster stops while no process observes it.
         if outage.error or not is_simulated:
-            error, since = outage.error or codec.encode(say("not-observed")), outage.failing_since
+            error = outage.error or codec.encode(say("not-observed"))
+            since = outage.failing_since
             sources[outage.name] = Source(name=outage.name, seen_at=since, failing_since=since, error=error)
     return list(sources.values())
 

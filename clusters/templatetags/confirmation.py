@@ -19,7 +19,8 @@ register = template.Library()
 def confirm_identity(context: template.Context) -> dict[str, Any]:
     """Ask in the way in which the person signed in. People with a password can always use that instead."""
     request = context["request"]
-    factor, kinds = request.session.get(signin.FACTOR), stored.kinds_of(request.user)
+    factor = request.session.get(signin.FACTOR)
+    kinds = stored.kinds_of(request.user)
     if other := ways.confirmation_of(signin.way_of(request)):
         own = {"has_app": stored.APP in kinds, "has_passkey": stored.PASSKEY in kinds}
         return {"request": request, "template": other.template, **own}

@@ -13,6 +13,7 @@ register = template.Library()
 @register.inclusion_tag("rehearsals/copies/band.html", takes_context=True)
 def copy_band(context: template.Context) -> dict[str, Any]:
     """Say which cluster was copied, and when."""
-    cluster, user = context["cluster"], context["user"]
+    cluster = context["cluster"]
+    user = context["user"]
     origin = origin_of(cluster, permissions.audience(user))
     return {"cluster": cluster, "origin": origin, "may_delete": permissions.may_configure(user)}

@@ -17,5 +17,6 @@ def other_cluster(context: template.Context) -> str:
     if not request or not slug or f"/clusters/{slug}/" in address.partition("?")[0]:
         return ""
     readable = list(selectors.clusters(permissions.audience(request.user)))
-    own, of_page = next((one for one in readable if one.slug == slug), None), read_page(address, readable).cluster
+    own = next((one for one in readable if one.slug == slug), None)
+    of_page = read_page(address, readable).cluster
     return f"{own.name}: " if own and of_page and own != of_page else ""

@@ -54,7 +54,8 @@ def find(request: UserRequest) -> HttpResponse:
 
 def _hits(searcher: Searcher, text: str, masked: tuple[Hit, ...], recent: list[str]) -> dict[str, object]:
     """Return what the search dialog shows for a text. Typing mistakes are corrected if nothing else is found."""
-    query, correction = text.strip(), ""
+    query = text.strip()
+    correction = ""
     if not query:
         groups = with_numbers(suggestions(searcher, recent[:MAX_RECENT]))
     elif not (groups := search(searcher, text, masked)):

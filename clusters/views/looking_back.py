@@ -35,7 +35,10 @@ class NotThen(Exception):
 
     def __init__(self, title: str, text: str, link: tuple[str, str] | None = None, status: int = 404) -> None:
         super().__init__(title)
-        self.title, self.text, self.link, self.status = title, text, link, status
+        self.title = title
+        self.text = text
+        self.link = link
+        self.status = status
 
 
 def is_looking_back(request: HttpRequest) -> bool:
@@ -66,7 +69,8 @@ def answer(request: HttpRequest, visit: Visit, view: View) -> HttpResponseBase:
 
 
 def _show(request: HttpRequest, visit: Visit, view: View) -> HttpResponseBase:
-    name, cluster = _name(request), visit.cluster
+    name = _name(request)
+    cluster = visit.cluster
     at = _requested(request, cluster)
     if name not in PAGES | PARTS | READINGS:
         link = _("Show the cluster at that moment"), with_moment(reverse("cluster", args=[cluster.slug]), at)

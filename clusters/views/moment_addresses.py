@@ -47,7 +47,8 @@ def keep_moment(html: str, at: datetime, path: str) -> str:
     """
     parts = _ADDRESS.split(html)  # text and addresses in turn
     for place in range(1, len(parts), 2):
-        words, address = parts[place - 1].rsplit(maxsplit=2), parts[place]
+        words = parts[place - 1].rsplit(maxsplit=2)
+        address = parts[place]
         if words and words[-1] in _ATTRIBUTES and words[-2:-1] != ["data-present"]:
             address = _with_moment(at, path, words[-1], address)
         parts[place] = f'="{address}"'

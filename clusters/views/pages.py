@@ -58,7 +58,8 @@ def listing(request: UserRequest, visit: Visit, kind: str) -> HttpResponse:
     """Show a list: roles, nodes, disks, networks, events or operations."""
     if kind == "node" and (board := board_instead_of_list(request, visit)):
         return board
-    content, selected = list_page(visit.cluster, parse_spec(kind, request.GET)), request.GET.getlist("sel")
+    content = list_page(visit.cluster, parse_spec(kind, request.GET))
+    selected = request.GET.getlist("sel")
     tab = request.GET.get("tab", "")
     context = {
         "list": content,

@@ -22,7 +22,8 @@ from clusters.views.visit import Visit
 @cluster_view
 def readings(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpResponse:
     """Return the readings as a fragment, or no content if the page already has the latest ones."""
-    now, at = timezone.now(), latest_at(visit.cluster.pk)
+    now = timezone.now()
+    at = latest_at(visit.cluster.pk)
     if _is_current(request, at, now):
         return HttpResponse(status=204)
     shown = presenter.readings(visit.cluster, Key(kind, key), now)
@@ -48,7 +49,8 @@ def usage(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpRespon
 @cluster_view
 def roles_on_node(request: UserRequest, visit: Visit, node: str) -> HttpResponse:
     """Return the roles of a node with their use as a fragment, or no content if the page already has the latest."""
-    now, at = timezone.now(), None if visit.moment else latest_at(visit.cluster.pk)
+    now = timezone.now()
+    at = None if visit.moment else latest_at(visit.cluster.pk)
     if _is_current(request, at, now):
         return HttpResponse(status=204)
     if state_of(visit.cluster).find(Node, node) is None:

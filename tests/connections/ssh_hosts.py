@@ -13,7 +13,7 @@ from clusters.contract.ssh.transport import Finished
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.ssh_node import Node, ssh_node
 
-START_S = 120.0  # only failing tests wait that long, and tests on a very busy computer
+START_SECONDS = 120.0  # only failing tests wait that long, and tests on a very busy computer
 
 
 @contextmanager
@@ -32,11 +32,11 @@ def host(folder: Path, name: str = "node1") -> Iterator[Node]:
     thread = threading.Thread(target=loop.run_until_complete, args=(run_server(),))
     thread.start()
     try:
-        assert ready.wait(START_S)
+        assert ready.wait(START_SECONDS)
         yield nodes[0]
     finally:
         loop.call_soon_threadsafe(ended.set)
-        thread.join(START_S)
+        thread.join(START_SECONDS)
         loop.close()
 
 

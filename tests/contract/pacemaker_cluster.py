@@ -13,7 +13,7 @@ from tests.contract.cluster_under_test import ClusterWithSources
 GARBAGE = "<pacemaker-result><status code='0'\x00\ufffd ]]> Ω" * 3
 
 
-MAX_WAIT_S = math.inf
+MAX_WAIT_SECONDS = math.inf
 """Tests that do not measure the time can end the programs that hang earlier."""
 
 
@@ -30,7 +30,7 @@ class NodeConnection:
 
     async def run(self, argv: Sequence[str], deadline_s: float, stdin: str = "") -> Finished:
         """Run the program within the deadline."""
-        await within(min(deadline_s, MAX_WAIT_S), self._responding.wait(), self.node, argv)
+        await within(min(deadline_s, MAX_WAIT_SECONDS), self._responding.wait(), self.node, argv)
         if isinstance(self._answer, TransportError):
             raise self._answer
         if self._answer is not None:

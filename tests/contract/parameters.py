@@ -14,7 +14,7 @@ from tests.contract.cluster_under_test import ClusterUnderTest
 
 LAB = pytest.param("lab", marks=pytest.mark.lab)
 WINDOWS = pytest.param("windows", marks=pytest.mark.simulation)  # each test opens and closes real sessions
-RESPONSE_TIMEOUT_S = 5.0  # real time; longer than any test needs
+RESPONSE_TIMEOUT_SECONDS = 5.0  # real time; longer than any test needs
 
 for_every_cluster = pytest.mark.parametrize("cluster", ["simulated", "replayed", WINDOWS, LAB], indirect=True)
 with_several_sources = pytest.mark.parametrize("cluster", ["replayed", WINDOWS, LAB], indirect=True)

@@ -18,7 +18,7 @@ from tests.backends.simulator.random_commands import cluster
 from tests.contract.cluster_under_test import ClusterUnderTest
 from vms.domain.commands import LiveMigrate
 
-STEP_S = 10
+STEP_SECONDS = 10
 
 
 class SlowStore(MemoryStore):
@@ -64,7 +64,7 @@ class SimulatedCluster(ClusterUnderTest):
 
     async def pass_time(self) -> None:
         """Advance the wall clock by ten seconds."""
-        self._wall.seconds += STEP_S
+        self._wall.seconds += STEP_SECONDS
 
     async def restart(self) -> None:
         """Start again without a final checkpoint."""

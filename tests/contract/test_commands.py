@@ -7,7 +7,7 @@ import pytest
 from clusters.domain.observing.changes import diff
 from clusters.domain.operations import ENDINGS, Phase
 from tests.contract.cluster_under_test import ClusterUnderTest
-from tests.contract.parameters import RESPONSE_TIMEOUT_S, for_every_cluster
+from tests.contract.parameters import RESPONSE_TIMEOUT_SECONDS, for_every_cluster
 
 
 @for_every_cluster
@@ -23,7 +23,7 @@ async def test_a_command_is_reported_as_a_task_until_after_its_end(cluster: Clus
 @for_every_cluster
 async def test_submitting_does_not_wait_for_the_end(cluster: ClusterUnderTest) -> None:
     await cluster.look()
-    async with asyncio.timeout(RESPONSE_TIMEOUT_S):
+    async with asyncio.timeout(RESPONSE_TIMEOUT_SECONDS):
         await cluster.submit("contract-move", cluster.move)
         assert (await cluster.look()).tasks["contract-move"].phase not in ENDINGS
     assert (await cluster.end("contract-move"))[-1].tasks["contract-move"].phase is Phase.SUCCEEDED
@@ -88,7 +88,7 @@ async def test_cancelling_does_not_wait_for_an_observation(cluster: ClusterUnder
     cluster.hang()
     running = asyncio.create_task(cluster.look())
     await asyncio.sleep(0)
-    async with asyncio.timeout(RESPONSE_TIMEOUT_S):
+    async with asyncio.timeout(RESPONSE_TIMEOUT_SECONDS):
         await cluster.backend.cancel("contract-op")
     assert not running.done()
     cluster.mend()

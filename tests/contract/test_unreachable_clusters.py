@@ -8,7 +8,7 @@ import pytest
 from clusters.contract.backend import Answer, BackendError, Question
 from tests.contract import pacemaker_cluster
 from tests.contract.cluster_under_test import ClusterUnderTest, ClusterWithSources
-from tests.contract.parameters import RESPONSE_TIMEOUT_S, for_every_failure, has_text, keys, with_several_sources
+from tests.contract.parameters import RESPONSE_TIMEOUT_SECONDS, for_every_failure, has_text, keys, with_several_sources
 
 
 @with_several_sources
@@ -34,7 +34,7 @@ async def test_an_unreachable_cluster_is_reported_in_time_with_a_reason(
     cluster: ClusterUnderTest, failure: str
 ) -> None:
     cluster.failures[failure]()
-    async with asyncio.timeout(RESPONSE_TIMEOUT_S):
+    async with asyncio.timeout(RESPONSE_TIMEOUT_SECONDS):
         with pytest.raises(BackendError) as caught:
             await cluster.look()
     assert has_text(caught.value.message)
@@ -54,7 +54,7 @@ async def test_observations_continue_when_the_cluster_responds_again(cluster: Cl
 async def test_an_unreachable_cluster_raises_only_backend_errors(
     cluster: ClusterUnderTest, failure: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(pacemaker_cluster, "MAX_WAIT_S", 1.0)
+    monkeypatch.setattr(pacemaker_cluster, "MAX_WAIT_SECONDS", 1.0)
     await cluster.look()
     cluster.failures[failure]()
     calls = (

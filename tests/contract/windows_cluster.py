@@ -17,7 +17,7 @@ from tests.winlab.ids import group_id
 from tests.winlab.lab import Lab
 from vms.domain.commands import LiveMigrate
 
-STEP_S = 10
+STEP_SECONDS = 10
 IMPATIENT = replace(PATIENT, patience_s=0.1, unreachable_s=0.1, start_s=0.2)
 HEALTHY = {
     "cuts_replies": False, "garbles_replies": False, "is_silent": False, "denied": (), "failing": (), "hanging": (),
@@ -62,7 +62,7 @@ class WindowsCluster(ClusterWithSources):
         await self.backend._executor._jobs[key].has_looked.wait()
 
     async def pass_time(self) -> None:
-        self._lab.advance(STEP_S)
+        self._lab.advance(STEP_SECONDS)
 
     async def restart(self) -> None:
         await self.backend.close()

@@ -51,7 +51,7 @@ class ObservedCluster:
         self.cluster = services.add_cluster(slug, slug.upper(), "simulator")
         self.path = f"/clusters/{slug}/"
         began = self.wall
-        monkeypatch.setattr("clustermgr.backends.simulator.backend.MAX_STEP_S", 3600)
+        monkeypatch.setattr("clustermgr.backends.simulator.backend.MAX_STEP_SECONDS", 3600)
         backend = Simulator(lambda: engine, VIRTUAL_MACHINES, NoStore(), lambda: (self.wall - began).total_seconds())
         observe = backend.observe
 

@@ -13,12 +13,13 @@ from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.options import transports
 from clusters.contract.backend import Backend
 from tests.lab.administrator import Administrator
-from tests.lab.lab_cluster import PAUSE_S, Lab
+from tests.lab.lab_cluster import PAUSE_SECONDS, Lab
 from tests.support.chromium import CLICK_AT_ONCE
 from tests.support.console_process import Console
 
-TEST_TIMEOUT_S = 300
-MAX_CLEANUP_S = 20  # the settings of a finished move are removed after three seconds, and later during other moves
+TEST_TIMEOUT_SECONDS = 300
+# The settings of a finished move are removed after three seconds, and later during other moves.
+MAX_CLEANUP_SECONDS = 20
 HOSTS = ("node1", "node2", "node3")
 UNLIMITED = "8796093022207"  # libvirt's own default, MiB in a second
 Closing = Callable[[Backend], None]
@@ -30,7 +31,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     the cluster can be slow on a busy computer."""
     for item in items:
         if item.get_closest_marker("lab") and not item.get_closest_marker("timeout"):
-            item.add_marker(pytest.mark.timeout(TEST_TIMEOUT_S))
+            item.add_marker(pytest.mark.timeout(TEST_TIMEOUT_SECONDS))
     items.sort(key=lambda item: "chromium" in getattr(item, "fixturenames", ()))
 
 
@@ -43,7 +44,7 @@ def check_configuration(request: pytest.FixtureRequest) -> Iterator[None]:
     lab: Lab = request.getfixturevalue("lab")
     before = lab.cib()
     yield
-    differences = lab.changes_since(before, MAX_CLEANUP_S if "managing" in request.fixturenames else 0)
+    differences = lab.changes_since(before, MAX_CLEANUP_SECONDS if "managing" in request.fixturenames else 0)
     assert not differences, "\n".join(["the test has changed the configuration:", *differences])
 
 
@@ -93,9 +94,9 @@ def third(lab: Lab) -> Iterator[str]:
 
 def remaining_settings(lab: Lab) -> set[str]:
     """Return the temporary settings that the console has not removed in time."""
-    end = time.monotonic() + MAX_CLEANUP_S
+    end = time.monotonic() + MAX_CLEANUP_SECONDS
     while (found := lab.temporary_settings()) and time.monotonic() < end:
-        time.sleep(PAUSE_S)
+        time.sleep(PAUSE_SECONDS)
     return found
 
 
@@ -169,10 +170,10 @@ async def backend(lab: Lab, connect: Callable[[], Libvirt]) -> AsyncIterator[Lib
     """A backend that is connected to the cluster."""
     backend = connect()
     yield backend
-    end = time.monotonic() + MAX_CLEANUP_S
+    end = time.monotonic() + MAX_CLEANUP_SECONDS
     while lab.temporary_settings() and time.monotonic() < end:  # like a console, which keeps running after an operation
         await backend.observe("")
-        await asyncio.sleep(PAUSE_S)
+        await asyncio.sleep(PAUSE_SECONDS)
 
 
 @pytest.fixture(scope="session")

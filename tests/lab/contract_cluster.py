@@ -10,7 +10,7 @@ from tests.contract.pacemaker_cluster import PacemakerCluster
 from tests.lab.lab_cluster import Lab
 from vms.domain.commands import LiveMigrate
 
-PAUSE_S = 0.3
+PAUSE_SECONDS = 0.3
 MAX_OBSERVATIONS = 60
 
 
@@ -26,7 +26,7 @@ class LabCluster(PacemakerCluster):
 
     async def pass_time(self) -> None:
         """Wait for a moment."""
-        await asyncio.sleep(PAUSE_S)
+        await asyncio.sleep(PAUSE_SECONDS)
 
     async def close(self) -> None:
         """Restore the cluster if the test has changed it."""

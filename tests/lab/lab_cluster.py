@@ -19,10 +19,10 @@ import pytest
 from tests.lab.configuration_changes import differences, lines
 
 MAX_SECONDS = 180
-MAX_WAIT_S = 60
-PAUSE_S = 0.3
+MAX_WAIT_SECONDS = 60
+PAUSE_SECONDS = 0.3
 LOCKED_FOLDER = "/run"  # locked while tests use the lab; no file is written
-MAX_LOCK_WAIT_S = 100
+MAX_LOCK_WAIT_SECONDS = 100
 LAB_SCRIPT = Path(__file__).parent / "lab"
 CONFIGURATION_CHANGED = "the tests or the console have changed the configuration of the cluster"
 MACHINES = {"vm1": "node1", "vm2": "node2"}
@@ -67,7 +67,7 @@ class Lab:
         console may still remove temporary settings."""
         end = time.monotonic() + patience_s
         while (found := differences(before, self.cib())) and time.monotonic() < end:
-            time.sleep(PAUSE_S)
+            time.sleep(PAUSE_SECONDS)
         return found
 
     def temporary_settings(self) -> set[str]:
@@ -85,10 +85,10 @@ class Lab:
 
     def wait_until(self, reached: Callable[[], bool]) -> None:
         """Wait until the condition is met. Fails after a minute."""
-        end = time.monotonic() + MAX_WAIT_S
+        end = time.monotonic() + MAX_WAIT_SECONDS
         while not reached():
             assert time.monotonic() < end, "the condition was not met in time"
-            time.sleep(PAUSE_S)
+            time.sleep(PAUSE_SECONDS)
 
 
 @pytest.fixture(scope="session")
@@ -129,7 +129,7 @@ def machines(lab: Lab) -> Iterator[dict[str, str]]:
 def _exclusive_use() -> Iterator[None]:
     """Wait until no other test session uses the lab, because there is only one on each computer."""
     folder = os.open(LOCKED_FOLDER, os.O_RDONLY)
-    end = time.monotonic() + MAX_LOCK_WAIT_S
+    end = time.monotonic() + MAX_LOCK_WAIT_SECONDS
     try:
         while True:
             try:

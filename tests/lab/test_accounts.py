@@ -30,7 +30,7 @@ RULES = (
 )
 ACCOUNTS = {"outsider": "users", "reader": "haclient", "roleless": "haclient"}
 THERE_ALREADY = 9
-DEADLINE_S = 10.0
+DEADLINE_SECONDS = 10.0
 MAX_OBSERVATIONS = 60
 SWITCH = ("crm_attribute", "--name", "enable-acl")
 
@@ -85,7 +85,7 @@ async def test_an_account_reads_the_same_by_changes_as_completely(
         for resource in ("vm1", "vm2"):
             lab.run("exec", "node1", "crm_resource", "--refresh", "--resource", resource)
             lab.settle()
-            view = await large.read(node, read_stamp((await node.run(STAMP, DEADLINE_S)).out))
+            view = await large.read(node, read_stamp((await node.run(STAMP, DEADLINE_SECONDS)).out))
             assert view
             whole = await query_node(node)
             assert (replace(view[0], at=whole.monitor.at), view[1]) == (whole.monitor, whole.cib)
@@ -104,7 +104,7 @@ async def test_a_read_only_account_sees_machines_and_cannot_change_them(
     assert (machine.power, machine.memory_mb > 0) == (Power.RUNNING, True)
     node1 = next(line for line in lines if line.node == "node1")
     for manner in (("--readonly",), ()):
-        tried = await node1.run(("virsh", *manner, "--connect", "qemu:///system", "destroy", "vm1"), DEADLINE_S)
+        tried = await node1.run(("virsh", *manner, "--connect", "qemu:///system", "destroy", "vm1"), DEADLINE_SECONDS)
         assert tried.code != 0
     assert lab.runs("vm1", "node1")
 

@@ -21,7 +21,7 @@ from vms.domain.items import Power, VirtualMachine
 pytestmark = pytest.mark.lab
 
 MAX_OBSERVATIONS = 120
-PAUSE_S = 0.3
+PAUSE_SECONDS = 0.3
 
 
 async def until(backend: Libvirt, reached: Callable[[Observation], bool]) -> list[Observation]:
@@ -32,7 +32,7 @@ async def until(backend: Libvirt, reached: Callable[[Observation], bool]) -> lis
             f"the condition was not met in time; last tasks: {observations[-1].tasks}"
         )
         observations.append(await backend.observe(observations[-1].cursor if observations else ""))
-        await asyncio.sleep(PAUSE_S)
+        await asyncio.sleep(PAUSE_SECONDS)
     return observations
 
 

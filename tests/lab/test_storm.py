@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from tests.lab.conftest import add_lab
-from tests.lab.lab_cluster import PAUSE_S, Lab
+from tests.lab.lab_cluster import PAUSE_SECONDS, Lab
 from tests.lab.storm import rules, weather, world
 from tests.lab.storm.pages import Pages
 from tests.lab.storm.steps import Step, Steps
@@ -25,8 +25,8 @@ pytestmark = [pytest.mark.lab, pytest.mark.thorough, pytest.mark.timeout(3600)]
 
 SEEDS = [int(seed) for seed in os.environ.get("STORM_SEEDS", "1,2,3,4,5,6,7,8").split(",")]
 STEPS = int(os.environ.get("STORM_STEPS", "25"))
-QUIET_S = 3  # the console acts within this time after a change of the cluster, if it does
-CATCHES_UP_S = 30
+QUIET_SECONDS = 3  # the console acts within this time after a change of the cluster, if it does
+CATCHES_UP_SECONDS = 30
 
 
 @pytest.fixture
@@ -78,7 +78,7 @@ class Storm:
     def _quiet_truth(self) -> Truth:
         """Wait until neither Pacemaker nor the console has changed anything for some seconds."""
         last, since = "", time.monotonic()
-        while time.monotonic() - since < QUIET_S:
+        while time.monotonic() - since < QUIET_SECONDS:
             node = next(node["name"] for node in self._pages.items("nodes") if node["current_vote"])
             quiet = "crm_resource --wait -T 200 >/dev/null 2>&1; cibadmin --query --no-children"
             if (version := self._lab.run("exec", node, "sh", "-c", quiet, exit_codes=(0, 102))) != last:
@@ -88,13 +88,13 @@ class Storm:
 
     def _wrongly_shown(self) -> set[str]:
         """Return what the console still shows wrongly after it has had time to catch up."""
-        end = time.monotonic() + CATCHES_UP_S
+        end = time.monotonic() + CATCHES_UP_SECONDS
         while True:
             machines = self._pages.items("machines")
             wrong = set(rules.wrong_states(machines, self.truth))
             if wrong <= self._shown or time.monotonic() > end:
                 return wrong | set(rules.lost_disks(machines))
-            time.sleep(PAUSE_S)
+            time.sleep(PAUSE_SECONDS)
 
 
 def begin(lab: Lab, pages: Pages, seed: int) -> tuple[Storm, Steps]:

@@ -13,7 +13,7 @@ from tests.lab.lab_cluster import Lab
 pytestmark = pytest.mark.lab
 
 ROUNDS = 5  # each makes a change and undoes it
-MAX_DELAY_S = 10.0  # more than documented, because the computer may be busy
+MAX_DELAY_SECONDS = 10.0  # more than documented, because the computer may be busy
 UNMANAGED = "Unmanaged: Pacemaker does not start or stop this resource"
 
 
@@ -46,4 +46,4 @@ def test_manual_changes_are_shown_on_the_open_page(lab: Lab, restored_machine: N
             took.append(admin.measures_delay("vm1", words, partial(lab.run, *on_node1, *change), appears=appears))
         delays = ", ".join(f"{seconds:.2f}" for seconds in took)
         print(f"{kind}: on the page after {median(took):.2f} s (median), {max(took):.2f} s at most: {delays}")
-        assert max(took) < MAX_DELAY_S
+        assert max(took) < MAX_DELAY_SECONDS

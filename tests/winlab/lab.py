@@ -28,7 +28,7 @@ from tests.winlab.tables.jobs import Jobs
 from tests.winlab.tables.view import View
 
 USER, READER, PASSWORD = "CONTOSO\\console", "CONTOSO\\reader", "S3cret!"
-TICK_S = 0.1  # of a lab that follows real time
+TICK_SECONDS = 0.1  # of a lab that follows real time
 
 
 class Lab:
@@ -218,7 +218,7 @@ class Lab:
         return entries
 
     def _tick(self) -> None:
-        while not self._ended.wait(TICK_S):
+        while not self._ended.wait(TICK_SECONDS):
             with self.present():
                 pass
 

@@ -21,7 +21,7 @@ REQUIRED = frozenset({"cluster", "nodes", "networks", "interfaces", "groups", "r
 """An error in these ends the call. One in another table becomes a row of the table `problems`."""
 OF_THE_CLUSTER = ("Cluster", "Roles", "Storage", "Machines", "Moves")
 OF_HYPERV = ("Machines", "LocalMachines", "Jobs")
-HANGING_S = 0.05
+HANGING_SECONDS = 0.05
 
 
 def snapshot(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
@@ -101,7 +101,7 @@ def tables(node: "LabNode", results: Results) -> list[str]:
 def obstacles(node: "LabNode", name: str) -> Iterator[Pause]:
     """Wait while a test lets this table or function hang. Raises Error if a test lets it fail."""
     while name in node.hanging:
-        yield Pause(HANGING_S)
+        yield Pause(HANGING_SECONDS)
     if name in node.failing:
         raise errors.wmi_failed(node.lab.is_german)
 

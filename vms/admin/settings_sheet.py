@@ -51,7 +51,8 @@ def export(request: HttpRequest) -> HttpResponse:
 
 def upload(page: "ModelAdmin[Any]", request: HttpRequest) -> HttpResponse:
     """Ask for the file, show what it changes, and request the changes after the confirmation."""
-    form, lines = FileForm(request.POST or None, request.FILES or None), list[SheetLine]()
+    form = FileForm(request.POST or None, request.FILES or None)
+    lines = list[SheetLine]()
     if request.method == "POST" and form.is_valid():
         file = form.cleaned_data["file"]
         try:
@@ -96,7 +97,9 @@ def _request(
 
     A repeated request with the same token has no effect.
     """
-    token, refused, waiting = form_token(request.POST.get("token", ""))[:32], dict[str, str](), 0
+    token = form_token(request.POST.get("token", ""))[:32]
+    refused = dict[str, str]()
+    waiting = 0
     tokens = {f"{token}-{line.number}": line for line in lines if line.command}
     for cluster in {line.cluster.pk: line.cluster for line in tokens.values() if line.cluster}.values():
         requests = [

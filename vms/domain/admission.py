@@ -74,7 +74,8 @@ def _has_not_started(state: State, command: CreateMachine) -> bool:
 
 
 def _volume_refusals(state: State, command: CreateMachine) -> Iterator[Message]:
-    volume, size_mb = volume_for(state, command), disk_size_mb(state, command)
+    volume = volume_for(state, command)
+    size_mb = disk_size_mb(state, command)
     if command.source is DiskSource.EXISTING and volume:
         return
     if not size_mb:

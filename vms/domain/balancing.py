@@ -21,10 +21,12 @@ def movable(context: ActionContext) -> Callable[[Role], bool]:
 
     What refuses all live migrations, such as read-only access, does not count: moves are recommended nevertheless.
     """
-    action, refused = ACTIONS["live-migrate"], refusal(context)
+    action = ACTIONS["live-migrate"]
+    refused = refusal(context)
 
     def can_move(role: Role) -> bool:
-        key, machine = Key(Role.kind, role.id), context.state.find(VirtualMachine, role.id)
+        key = Key(Role.kind, role.id)
+        machine = context.state.find(VirtualMachine, role.id)
         is_running = machine is not None and machine.power is Power.RUNNING
         is_accepted = context.refusals.reason(action.command, key) in (NOTHING, refused)
         return is_running and is_accepted and not action.check(context, key)

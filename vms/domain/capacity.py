@@ -71,7 +71,8 @@ def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> Pla
     added, refusal, with_new = _add_machines(state, count, memory_mb)
     votes = quorum.votes_without(state, lost)
     stopped, after = _lose_nodes(with_new, lost)
-    now, planned = memory_in_use(state), memory_in_use(after)
+    now = memory_in_use(state)
+    planned = memory_in_use(after)
     memory = tuple(
         NodeMemory(node, now[node.id], 0 if node.id in lost else planned[node.id], node.id in lost)
         for node in state.nodes()

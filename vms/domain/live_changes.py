@@ -26,7 +26,8 @@ def waits_for_start(state: State, machine: VirtualMachine, name: str, text: str 
 
 
 def _memory_waits(version: Profile, machine: VirtualMachine, name: str, text: str) -> bool:
-    is_dynamic, wanted_mb = bool(machine.memory_max_mb), int(text or 0)
+    is_dynamic = bool(machine.memory_max_mb)
+    wanted_mb = int(text or 0)
     if name == "memory_mb":
         return is_dynamic or not version.live_hardware
     # The range can become wider. Dynamic memory cannot be turned on or off.

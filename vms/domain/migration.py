@@ -10,7 +10,7 @@ from dataclasses import dataclass
 # These numbers are estimates, because Microsoft documents none. A guest that changes memory faster than the network can
 # copy it is migrated, too, with a long blackout.
 MAX_ROUNDS = 10
-SETUP_S = 1.0
+SETUP_SECONDS = 1.0
 TARGET_BLACKOUT_MS = 300
 LONG_BLACKOUT_MS = 10_000
 HAND_OVER_SHARED_MS = 100
@@ -48,7 +48,7 @@ class Plan:
 
     @property
     def seconds(self) -> float:
-        return SETUP_S + sum(part.seconds for part in self.rounds) + self.blackout_ms / 1000
+        return SETUP_SECONDS + sum(part.seconds for part in self.rounds) + self.blackout_ms / 1000
 
 
 def plan(
@@ -81,7 +81,7 @@ def _written_mb(memory_mb: int, dirty_mb_s: float, during: Round) -> int:
 
 def phase_starts(plan: Plan) -> tuple[float, ...]:
     """Return the seconds from the start until each round, the blackout and the end."""
-    starts = [SETUP_S]
+    starts = [SETUP_SECONDS]
     for part in plan.rounds:
         starts.append(starts[-1] + part.seconds)
     return (*starts, starts[-1] + plan.blackout_ms / 1000)

@@ -38,7 +38,8 @@ def remote_desktop_file(
     """
     if reason := refusal(state, role, rights):
         return reason
-    group, machine = state.find(Role, role), state.find(VirtualMachine, role)
+    group = state.find(Role, role)
+    machine = state.find(VirtualMachine, role)
     if group is None or machine is None or not has_remote_desktop(state):
         return say("screen-no-remote-desktop")
     node = state.find(Node, machine.owner)

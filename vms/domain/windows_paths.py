@@ -15,7 +15,8 @@ ON_SHARE = re.compile(r"(?:unc|\\)\\([^\\]+\\[^\\]+)(\\.+)")  # in a compared pa
 PART = ".part"  # a file that is still being written
 SEED = "console-seed.iso"
 # One of these is in the folder of a new machine until it is a role. The nodes write only disks and ISO files.
-MARK_OF_NEW_DISK, MARK_OF_EXISTING_DISK = "console-incomplete.iso", "console-incomplete-existing-disk.iso"
+MARK_OF_NEW_DISK = "console-incomplete.iso"
+MARK_OF_EXISTING_DISK = "console-incomplete-existing-disk.iso"
 MARKS = (MARK_OF_NEW_DISK, MARK_OF_EXISTING_DISK)
 
 

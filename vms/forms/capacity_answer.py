@@ -61,21 +61,24 @@ def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
     """Return the answer for the values that are entered now."""
     if not form.is_valid():
         return CapacityAnswer("unknown", "unk", _("Unknown"), (_("Correct the values that are marked."),))
-    names, wanted = names_of(form.state), form.wanted
+    names = names_of(form.state)
+    wanted = form.wanted
     if reason := capacity.unknown(form.state, wanted):
         return CapacityAnswer("unknown", "unk", _("Unknown"), (sentence(reason, names),))
     plan = form.plan()
     runs = plan.votes.quorum and not plan.stopped and plan.added == wanted
     return CapacityAnswer(
-        "ok" if runs else "crit",
-        "ok" if runs else "crit",
-        _("Yes, everything keeps running.") if runs else _("No."),
-        tuple(_details(form, plan, wanted, names)),
-        tuple(_stopped_line(slug, role, names) for role in plan.stopped[:MAX_LINES]) if plan.votes.quorum else (),
-        max(0, len(plan.stopped) - MAX_LINES) if plan.votes.quorum else 0,
-        tuple(_meter(memory) for memory in plan.memory if memory.node.memory),
-        tuple(_next_loss(slug, next_loss) for next_loss in plan.next_losses),
-        _("All roles can restart after the loss of any other node.") if plan.votes.quorum else "",
+        shape="ok" if runs else "crit",
+        tone="ok" if runs else "crit",
+        answer=_("Yes, everything keeps running.") if runs else _("No."),
+        details=tuple(_details(form, plan, wanted, names)),
+        stopped=tuple(_stopped_line(slug, role, names) for role in plan.stopped[:MAX_LINES])
+        if plan.votes.quorum
+        else (),
+        more=max(0, len(plan.stopped) - MAX_LINES) if plan.votes.quorum else 0,
+        meters=tuple(_meter(memory) for memory in plan.memory if memory.node.memory),
+        next_losses=tuple(_next_loss(slug, next_loss) for next_loss in plan.next_losses),
+        next_answer=_("All roles can restart after the loss of any other node.") if plan.votes.quorum else "",
     )
 
 

@@ -22,7 +22,8 @@ class GigabytesField(forms.Field):
 
     def __init__(self, *, least_mb: int = 1, most_gb: int, **options: Any) -> None:
         super().__init__(**options)
-        self._least_mb, self._most_gb = least_mb, most_gb
+        self._least_mb = least_mb
+        self._most_gb = most_gb
 
     def to_python(self, value: Any) -> Any:
         """Return the amount in MB, or None for an empty field."""

@@ -14,8 +14,10 @@ from vms.domain.hardware import Firmware
 from vms.domain.items import VirtualMachine
 from vms.domain.windows_settings import mac_digits
 
-MAC, SERVICE, SEEN = "mac-", "integration-", "seen-"
-MAX_DELAY_S = 999_999_999
+MAC = "mac-"
+SERVICE = "integration-"
+SEEN = "seen-"
+MAX_DELAY_SECONDS = 999_999_999
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +34,8 @@ class HyperVOptions:
     """Adds the fields to a form, and returns what the user has changed in them."""
 
     def __init__(self, form: forms.Form, vm: VirtualMachine) -> None:
-        self._form, self._vm = form, vm
+        self._form = form
+        self._vm = vm
         self._options = tuple(_options_of(vm))
         for option in self._options:
             form.fields[option.field] = _field(option)
@@ -55,7 +58,8 @@ class HyperVOptions:
     def changed(self) -> Iterator[tuple[Option, str]]:
         """Yield the changed options with their new values, as commands contain them."""
         for option in self._options:
-            seen, entered = self._form.data.get(SEEN + option.field), self._form.cleaned_data.get(option.field)
+            seen = self._form.data.get(SEEN + option.field)
+            entered = self._form.cleaned_data.get(option.field)
             if seen is not None and entered is not None and setting_text(entered) != seen:
                 yield option, setting_text(entered)
 
@@ -106,4 +110,4 @@ def _options_of(vm: VirtualMachine) -> Iterator[Option]:
 def _field(option: Option) -> forms.Field:
     if isinstance(option.value, bool):
         return forms.BooleanField(required=False, initial=option.value)
-    return forms.IntegerField(min_value=0, max_value=MAX_DELAY_S, required=False, initial=option.value)
+    return forms.IntegerField(min_value=0, max_value=MAX_DELAY_SECONDS, required=False, initial=option.value)

@@ -78,7 +78,8 @@ class NewMachine:
 
 def present_new_machine(slug: str, form: NewMachineForm) -> NewMachine:
     """Return the summary. It also says whether the machine fits while other fields are still wrong."""
-    state, names = form.state, names_of(form.state)
+    state = form.state
+    names = names_of(form.state)
     form.is_valid()
     faulty = tuple((name, str(LABELS[name])) for name in form.errors if name in LABELS)
     entered = {**defaults(state), "memory": 4096, **getattr(form, "cleaned_data", {})}
@@ -105,7 +106,9 @@ def present_new_machine(slug: str, form: NewMachineForm) -> NewMachine:
 
 def _draft(entered: Mapping[str, object]) -> CreateMachine:
     """Return a command with what is valid already, to say whether it fits."""
-    memory, cpus, size = entered.get("memory"), entered.get("cpus"), entered.get("size")
+    memory = entered.get("memory")
+    cpus = entered.get("cpus")
+    size = entered.get("size")
     source = DiskSource(str(entered.get("source") or DiskSource.EMPTY))
     return CreateMachine(
         machine=str(entered.get("name") or ""),
@@ -191,7 +194,8 @@ def _largest_node(fit: Fit) -> str:
 
 def _bars(fit: Fit, names: Mapping[str, str]) -> Iterator[NodeBar]:
     for room in fit.rooms:
-        before, after = percent(room.before_mb, room.memory_mb), percent(room.after_mb, room.memory_mb)
+        before = percent(room.before_mb, room.memory_mb)
+        after = percent(room.after_mb, room.memory_mb)
         text = f"{before} %" if before == after else f"{before} → {after} %"
         meter = Meter(room.name, _("unknown") if room.is_unknown else text, before, after - before)
         yield NodeBar(room.name, meter, before, after, sentence(room.refusal, names))

@@ -31,7 +31,9 @@ from vms.words.actions import OFFLINE_ACTIONS
 from vms.words.hardware import FIRMWARE, SYSTEMS
 
 ACCOUNT = re.compile(r"[a-z_][a-z0-9_-]{0,31}")
-MAX_MEMORY_GB, MAX_DISK_GB, MAX_CPUS = 12 * 1024, 64 * 1024, 2048
+MAX_MEMORY_GB = 12 * 1024
+MAX_DISK_GB = 64 * 1024
+MAX_CPUS = 2048
 DEFAULT_DISK_MB = 80 * GB
 IMAGE_FIELDS = {DiskSource.TEMPLATE: "template", DiskSource.EXISTING: "file"}
 Choices = list[tuple[str, str]]
@@ -81,7 +83,8 @@ class NewMachineForm(forms.Form):
     start = forms.BooleanField(required=False)
 
     def __init__(self, state: State, data: Mapping[str, Any] | None = None) -> None:
-        self.state, self.is_windows = state, Trait.WINDOWS in state.cluster.traits
+        self.state = state
+        self.is_windows = Trait.WINDOWS in state.cluster.traits
         super().__init__(data, initial=defaults(state))
         for name, choices in choices_of(state).items():
             field = self.fields[name]
@@ -149,7 +152,8 @@ class NewMachineForm(forms.Form):
         """Return the command for the entered settings."""
         entered = self.cleaned_data
         source = DiskSource(entered["source"])
-        image, is_template = self._image(entered), source is DiskSource.TEMPLATE
+        image = self._image(entered)
+        is_template = source is DiskSource.TEMPLATE
         has_user = is_template and image is not None and image.cloud_init
         return CreateMachine(
             machine=entered["name"],
@@ -180,7 +184,8 @@ class NewMachineForm(forms.Form):
 
     def _ignore_hidden_errors(self, cleaned: dict[str, Any]) -> None:
         """Treat a wrong field as empty if the page does not show it with the present choices."""
-        source, image = cleaned.get("source"), self._image(cleaned)
+        source = cleaned.get("source")
+        image = self._image(cleaned)
         is_shown = {
             ("user", "ssh_key", "password"): source == DiskSource.TEMPLATE and image is not None and image.cloud_init,
             ("minimum", "maximum"): cleaned.get("dynamic"),
@@ -262,7 +267,8 @@ def choices_of(state: State) -> dict[str, Choices]:
 
 def _files(state: State, kind: FileType) -> Choices:
     """Return the files with their sizes. Files with the same name also show their volume, or else their folder."""
-    files, volumes = files_of(state, kind), {disk.id: disk.name for disk in state.all(Disk)}
+    files = files_of(state, kind)
+    volumes = {disk.id: disk.name for disk in state.all(Disk)}
     names = Counter(file.name for file in files)
     places = Counter((file.name, file.volume) for file in files)
     choices = []

@@ -38,7 +38,11 @@ from vms.words.actions import OFFLINE_ACTIONS
 from vms.words.hardware import SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
 
 SEEN = "seen-"
-DISK_SIZE, DETACH, SWITCH, UNPLUG, VLAN = "size-", "detach-", "switch-", "unplug-", "vlan-"
+DISK_SIZE = "size-"
+DETACH = "detach-"
+SWITCH = "switch-"
+UNPLUG = "unplug-"
+VLAN = "vlan-"
 """Beginnings of field names. The id of the disk or adapter follows."""
 
 
@@ -72,12 +76,15 @@ class MachineSettingsForm(forms.Form):
     new_vlan = forms.IntegerField(min_value=1, max_value=MAX_VLAN, required=False)
 
     def __init__(self, state: State, vm: VirtualMachine, role: Role, data: QueryDict | None = None) -> None:
-        self.state, self.vm, self.role = state, vm, role
+        self.state = state
+        self.vm = vm
+        self.role = role
         super().__init__(data, initial=self._shown_values())
         self._add_hardware_fields()
         self.hyperv = HyperVOptions(self, vm) if is_real_windows(state) else None
         offered = choices_of(state)
-        media, networks = dict(offered["medium"]), {network.name: network.name for network in state.all(Network)}
+        media = dict(offered["medium"])
+        networks = {network.name: network.name for network in state.all(Network)}
         if self.hyperv:  # Hyper-V protects the adapters on a virtual switch
             networks = {adapter.switch: adapter.switch for adapter in vm.adapters if adapter.switch}
         for name, choices in {

@@ -79,7 +79,8 @@ def fields_with_messages(form: MachineSettingsForm) -> tuple[BoundField, ...]:
 
 def command(form: MachineSettingsForm) -> SetMachine:
     """Return the command for everything that was changed in a valid form."""
-    entered, vm = form.cleaned_data, form.vm
+    entered = form.cleaned_data
+    vm = form.vm
     detached = tuple(disk.id for disk in vm.disks if entered[DETACH + disk.id])
     grown = (disk for disk in vm.disks if (entered[DISK_SIZE + disk.id] or 0) > disk.size_mb)
     sizes = ((disk.id, str(entered[DISK_SIZE + disk.id])) for disk in grown if disk.id not in detached)

@@ -31,7 +31,8 @@ class Sections:
 
 def sections(form: MachineSettingsForm) -> tuple[Sections, ...]:
     """Return the sections that the page has for this machine."""
-    vm, role = form.vm, form.role
+    vm = form.vm
+    role = form.role
     disks = ngettext("%(count)s disk", "%(count)s disks", len(vm.disks)) % {"count": len(vm.disks)}
     adapters = ngettext("%(count)s adapter", "%(count)s adapters", len(vm.adapters)) % {"count": len(vm.adapters)}
     hardware = (

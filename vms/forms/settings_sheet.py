@@ -39,9 +39,11 @@ from vms.forms.settings import plain_lines, without_spaces
 from vms.presenters.machine_settings import SETTINGS
 from vms.words.actions import OFFLINE_ACTIONS
 
-MAX_BYTES, MAX_LINES = 2 * 1024**2, 10_000
+MAX_BYTES = 2 * 1024**2
+MAX_LINES = 10_000
 NO_TABLE = lazy("This is not a CSV file. Save the table as CSV.")
-CLUSTER, NAME = lazy("Cluster"), lazy("Name")
+CLUSTER = lazy("Cluster")
+NAME = lazy("Name")
 _SETTINGS = {setting.field: setting for setting in SETTINGS}
 COLUMNS = tuple(_SETTINGS[field] for field in ("memory", "cpus", "priority", "offline_action", "tags", "notes"))
 DECIMAL = re.compile(r"\d+[.,]\d{1,2}|\d(?:[.,]\d+)?[Ee]\+?0?\d", re.ASCII)
@@ -94,7 +96,8 @@ def read_lines(text: str, clusters: Sequence[Cluster]) -> list[SheetLine]:
     columns = _columns(head)
     if not body:
         raise ValidationError(_("The file has only headings. Add a line for each virtual machine."))
-    machines, first_lines = _machines(clusters), dict[tuple[int, str], int]()
+    machines = _machines(clusters)
+    first_lines = dict[tuple[int, str], int]()
     return [_line(number, dict(zip(columns, row, strict=False)), machines, first_lines) for number, row in body]
 
 
@@ -116,7 +119,8 @@ def _rows(text: str) -> list[list[str]]:
     first, _end, rest = text.lstrip().partition("\n")
     # With this line, Excel names the separator.
     if first.strip().lower().startswith("sep=") and len(first.strip()) <= len("sep=;"):
-        text, first = rest, rest.partition("\n")[0]
+        text = rest
+        first = rest.partition("\n")[0]
     try:
         return list(csv.reader(StringIO(text, newline=""), delimiter=max(",;\t", key=first.count)))
     except csv.Error:
@@ -177,7 +181,8 @@ def _line(
 ) -> SheetLine:
     """`first_lines` collects the number of the first line of each machine."""
     texts = {field: _plain(cell) for field, cell in cells.items() if field}
-    name, wanted = texts.get("name", ""), texts.get("cluster", "").casefold()
+    name = texts.get("name", "")
+    wanted = texts.get("cluster", "").casefold()
     namesakes = machines.get(name.casefold(), ())
     clusters = [entry[0] for entry in namesakes]
     named = [cluster for cluster in clusters if wanted in (cluster.name.casefold(), cluster.slug)]

@@ -68,13 +68,13 @@ OBJECT_PAGES.append(
 )
 OBJECT_PAGES.append(
     ObjectPage(
-        "new-machine",
-        format_lazy("{}…", lazy("New virtual machine")),
-        "device-desktop",
-        lambda state, key: key.kind == "node",
-        _creation_refusal,
-        lambda slug, key: f"{reverse('new-machine', args=[slug])}?{urlencode({'node': key.id})}",
-        Group.POWER,
-        50,
+        name="new-machine",
+        label=format_lazy("{}…", lazy("New virtual machine")),
+        icon="device-desktop",
+        applies=lambda state, key: key.kind == "node",
+        refusal=_creation_refusal,
+        address=lambda slug, key: f"{reverse('new-machine', args=[slug])}?{urlencode({'node': key.id})}",
+        group=Group.POWER,
+        place=50,
     )
 )

@@ -73,7 +73,9 @@ class Balancing:
 def present_balancing(cluster: Cluster, rights: Rights, now: datetime) -> Balancing:
     """Return the panel of a cluster. `now` is wall time."""
     state = state_of(cluster)
-    context, names, action = ActionContext(state), names_of(state), ACTIONS["set-balancer"]
+    context = ActionContext(state)
+    names = names_of(state)
+    action = ACTIONS["set-balancer"]
     use, found = _use_and_moves(cluster, now, context)
     answer = _answer(state, use)
     denials = [permits.refusal(rights, "live-migrate", state, Key("role", move.role)) for move in found[:MAX_MOVES]]
@@ -83,14 +85,14 @@ def present_balancing(cluster: Cluster, rights: Rights, now: datetime) -> Balanc
     )
     may_change = action.applies(state, CLUSTER) and not permits.operator_refusal(rights)
     return Balancing(
-        choice_label("balancer_mode", str(int(mode(state.cluster)))),
-        choice_label("balancer_level", str(int(level(state.cluster)))),
-        tuple(_move(cluster, state, move, names) for move in found[:MAX_MOVES]),
-        len(found) > MAX_MOVES,
-        answer or _("No moves are recommended."),
-        sentence(why_not, names),
-        f"{reverse('do', args=[cluster.slug, 'live-migrate'])}?kind=role",
-        address(action, cluster.slug, [CLUSTER]) if may_change else "",
+        mode=choice_label("balancer_mode", str(int(mode(state.cluster)))),
+        level=choice_label("balancer_level", str(int(level(state.cluster)))),
+        moves=tuple(_move(cluster, state, move, names) for move in found[:MAX_MOVES]),
+        has_more=len(found) > MAX_MOVES,
+        answer=answer or _("No moves are recommended."),
+        refusal=sentence(why_not, names),
+        request=f"{reverse('do', args=[cluster.slug, 'live-migrate'])}?kind=role",
+        settings=address(action, cluster.slug, [CLUSTER]) if may_change else "",
     )
 
 
@@ -136,7 +138,8 @@ def _processor_use(cluster: Cluster, state: State, now: datetime) -> ProcessorUs
 
 
 def _move(cluster: Cluster, state: State, found: Recommendation, names: Mapping[str, str]) -> ProposedMove:
-    role, reason = state.find(Role, found.role), sentence(found.reason, names)
+    role = state.find(Role, found.role)
+    reason = sentence(found.reason, names)
     return ProposedMove(
         role.name if role else found.role,
         href("role", cluster.slug, found.role),

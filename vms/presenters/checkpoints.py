@@ -137,7 +137,8 @@ def _content(checkpoint: Checkpoint) -> str:
 
 
 def _summary(checkpoints: Sequence[Checkpoint]) -> str:
-    count, size = len(checkpoints), sum(checkpoint.size_mb or 0 for checkpoint in checkpoints)
+    count = len(checkpoints)
+    size = sum(checkpoint.size_mb or 0 for checkpoint in checkpoints)
     text = ngettext("%(count)s checkpoint", "%(count)s checkpoints", count) % {"count": count}
     if not size or any(checkpoint.has_memory is None for checkpoint in checkpoints):
         return text

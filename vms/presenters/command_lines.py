@@ -39,7 +39,8 @@ SOURCES = {
 def _settings(
     command: commands.SetMachine | commands.SetOfflineAction | commands.ChangeOutside, state: State, names: Names
 ) -> Iterator[Line]:
-    machine, role = state.find(VirtualMachine, command.role), state.find(Role, command.role)
+    machine = state.find(VirtualMachine, command.role)
+    role = state.find(Role, command.role)
     if isinstance(command, commands.SetOfflineAction):
         command = commands.SetMachine(command.role, (("offline_action", str(int(command.action))),))
     for name, text in command.values:

@@ -69,7 +69,8 @@ def machine_facts(subject: Subject) -> Facts:
     health += [*guest_facts(subject.state.cluster, vm), *_replication(subject.item)]
     policy = (*policy_facts(subject), _offline_action(vm))
     columns = ((*why_facts(subject), *policy), (*health, *_hardware(subject, vm)))
-    key, role = Key("role", subject.id), subject.item
+    key = Key("role", subject.id)
+    role = subject.item
     addresses = readings_address(subject.slug, key, role), usage_address(subject.slug, key, role)
     settings = properties_address(subject.slug, [key])
     return Facts(columns, (*role_notes(subject), *_notes(subject, vm)), role_meters(subject), *addresses, settings)
@@ -197,7 +198,8 @@ def guests(subject: Subject) -> Table:
     """Return the services of the guest clusters that this machine belongs to, and its monitored services."""
     rows = []
     for service in _services(subject):
-        restarts, failovers = service.restarts, service.failovers
+        restarts = service.restarts
+        failovers = service.failovers
         restarted = ngettext("%(count)s restart", "%(count)s restarts", restarts) % {"count": restarts}
         failed_over = ngettext("%(count)s failover", "%(count)s failovers", failovers) % {"count": failovers}
         cells = (

@@ -41,7 +41,8 @@ def present_evacuation(state: State, disk: Disk, target: str) -> EvacuationPlan:
     """Return the plan. An unknown target counts as none."""
     volumes = [volume for volume in sizing.shared_volumes(state) if volume.id != disk.id]
     target = target if target in {volume.id for volume in volumes} else ""
-    moves, names = evacuation_plan(state, disk.id, target), names_of(state)
+    moves = evacuation_plan(state, disk.id, target)
+    names = names_of(state)
     lines = tuple(
         MoveLine(
             move.machine.name,

@@ -49,15 +49,18 @@ class Screen:
 
 def present_screen(cluster: models.Cluster, role_id: str, rights: Rights) -> Screen | None:
     """Return what the page shows of the machine to such users, or None if it no longer exists."""
-    state, key = state_of(cluster), Key("role", role_id)
-    role, machine = state.find(Role, role_id), state.find(VirtualMachine, role_id)
+    state = state_of(cluster)
+    key = Key("role", role_id)
+    role = state.find(Role, role_id)
+    machine = state.find(VirtualMachine, role_id)
     if role is None or machine is None:
         return None
     names = names_of(state)
     if reason := refusal(state, role_id, rights):
         return Screen(role.name, "refused", names.get(machine.owner, ""), "", title=sentence(reason, names))
     moving = _("Moving to %(node)s. The picture follows.") % {"node": names.get(role.target, "")} if role.target else ""
-    node, is_dark = names.get(machine.owner, machine.owner), machine.power in DARK
+    node = names.get(machine.owner, machine.owner)
+    is_dark = machine.power in DARK
     start = registry.check_action(registry.ACTIONS["start-role"], state, [key], rights)
     is_simulated = Trait.SIMULATED in state.cluster.traits
     return Screen(
@@ -97,13 +100,13 @@ def _picture(name: str, machine: VirtualMachine) -> tuple[str, ...]:
 
 OBJECT_PAGES.append(
     ObjectPage(
-        OpenScreen.name,
-        format_lazy("{}…", lazy("Connect")),
-        "device-desktop",
-        is_machine,
-        lambda state, key, rights: refusal(state, key.id, rights),
-        lambda slug, key: reverse("machine-screen", args=[slug, key.id]),
-        Group.POWER,
-        0,
+        name=OpenScreen.name,
+        label=format_lazy("{}…", lazy("Connect")),
+        icon="device-desktop",
+        applies=is_machine,
+        refusal=lambda state, key, rights: refusal(state, key.id, rights),
+        address=lambda slug, key: reverse("machine-screen", args=[slug, key.id]),
+        group=Group.POWER,
+        place=0,
     )
 )

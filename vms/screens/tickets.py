@@ -18,16 +18,19 @@ SEEN_FOR = timedelta(seconds=15)
 
 def issue(cluster: Cluster, role: str, user: AbstractBaseUser, session: str) -> str:
     """Return a new ticket. `session` is the key of the user's session."""
-    now, ticket = timezone.now(), secrets.token_urlsafe(32)
+    now = timezone.now()
+    ticket = secrets.token_urlsafe(32)
     ScreenTicket.objects.exclude(valid_until__range=pauses.ending(VALID_FOR, now)).delete()
-    digest, until = _digest(ticket, session, cluster, role), now + VALID_FOR
+    digest = _digest(ticket, session, cluster, role)
+    until = now + VALID_FOR
     ScreenTicket.objects.create(digest=digest, cluster=cluster, role=role, user_id=user.pk, valid_until=until)
     return ticket
 
 
 def use(ticket: str, session: str, cluster: Cluster, role: str) -> ScreenTicket | None:
     """Return the ticket if it is valid for this session and machine, and make it invalid. None if it is not valid."""
-    now, digest = timezone.now(), _digest(ticket, session, cluster, role)
+    now = timezone.now()
+    digest = _digest(ticket, session, cluster, role)
     valid = ScreenTicket.objects.filter(digest=digest, is_used=False, valid_until__range=pauses.ending(VALID_FOR, now))
     # One statement, so that of two simultaneous uses only one succeeds.
     if not valid.update(is_used=True, valid_until=now + SEEN_FOR):

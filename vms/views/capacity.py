@@ -18,7 +18,9 @@ from vms.forms.capacity_answer import present_capacity
 @cluster_page
 def page(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the page, or only the answer if the page requests it for changed fields, and again every few seconds."""
-    cluster, snapshot, query = visit.cluster, visit.snapshot, request.GET.copy()
+    cluster = visit.cluster
+    snapshot = visit.snapshot
+    query = request.GET.copy()
     query.pop("version", None)
     # Without the answer itself, because it takes up to a second to calculate for thousands of machines.
     version = sha256(repr((snapshot.epoch, snapshot.seq, query.urlencode())).encode()).hexdigest()[:16]

@@ -50,7 +50,8 @@ def dialog(request: UserRequest, visit: Visit, name: str, key: str) -> HttpRespo
     checkpoint = next((checkpoint for checkpoint in vm.checkpoints if checkpoint.id == wanted), None) if vm else None
     if vm is None or checkpoint is None or name not in DIALOGS:
         raise Http404
-    action, keys = registry.ACTIONS[f"{name}-checkpoint"], [Key("role", key)]
+    action = registry.ACTIONS[f"{name}-checkpoint"]
+    keys = [Key("role", key)]
     refusal = registry.check_action(action, visit.state, keys, visit.rights).refusal
     titles = {
         "apply": _("Apply %(checkpoint)s"),

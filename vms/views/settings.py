@@ -79,7 +79,8 @@ def changes(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
 
 def _machine(visit: Visit, key: str) -> tuple[VirtualMachine, Role]:
     """Return a machine and its role. Raises Http404."""
-    vm, role = visit.state.find(VirtualMachine, key), visit.state.find(Role, key)
+    vm = visit.state.find(VirtualMachine, key)
+    role = visit.state.find(Role, key)
     if vm is None or role is None:
         raise Http404
     return vm, role

@@ -81,7 +81,8 @@ def seconds_of(claims: Claims, name: str) -> int | None:
 
 def person_of(claims: Claims) -> Person:
     """Raises NotConfirmed."""
-    subject, email = text_of(claims, "sub"), text_of(claims, "email").strip()
+    subject = text_of(claims, "sub")
+    email = text_of(claims, "email").strip()
     if not 0 < len(subject) <= MAX_SUBJECT_LENGTH:
         raise NotConfirmed(Problem.INVALID_TOKEN, "sub")
     name = text_of(claims, "preferred_username").strip() or email or text_of(claims, "name").strip() or subject

@@ -158,7 +158,8 @@ class DirectoryForm(forms.Form):
 
     def is_saved(self) -> bool:
         """Whether the valid form has the stored settings."""
-        values, stored = self.cleaned_data, self._stored
+        values = self.cleaned_data
+        stored = self._stored
         is_same = stored is not None and all(values[name] == getattr(stored, name) for name in SETTINGS)
         return is_same and not values["search_password"]
 

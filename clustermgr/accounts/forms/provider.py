@@ -127,7 +127,8 @@ class ProviderForm(NameForm):
     @transaction.atomic
     def save(self, by: User, now: datetime) -> None:
         """Store the valid form. Turning the provider off ends the access of its people. Raises NotConfirmed."""
-        provider, answers = self.provider, self.cleaned_data
+        provider = self.provider
+        answers = self.cleaned_data
         changes = [f"{name}: {self.initial[name]} → {answers[name]}" for name in STORED if self._differs(name)]
         for name in STORED:
             setattr(provider, name, answers[name])

@@ -24,7 +24,8 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 
 ALL = "*"
-KEEP, DATE = "keep", "date"
+KEEP = "keep"
+DATE = "date"
 LIMITS = {
     LimitKind.CLUSTER.value: lazy("everything"),
     LimitKind.TAG.value: lazy("machines with the tag"),
@@ -59,7 +60,8 @@ class RightForm(forms.Form):
     right: Right
 
     def __init__(self, data: Mapping[str, Any] | None, old: Right | None = None, who: str = "") -> None:
-        self.old, self.now = old, timezone.now()
+        self.old = old
+        self.now = timezone.now()
         self.clusters = {cluster.slug: cluster for cluster in Cluster.objects.order_by("name", "pk")}
         new = {"who": who, "cluster": next(iter(self.clusters), ALL)}
         super().__init__(data, initial=_values_of(old) if old else new)
@@ -86,7 +88,8 @@ class RightForm(forms.Form):
 
     def action_choices(self) -> list[tuple[str, str, str, bool]]:
         """Return name and label of each action, the limits with which it is possible, and whether it is chosen."""
-        possible, chosen = {kind: possible_actions(kind) for kind in LimitKind}, self["actions"].value() or ()
+        possible = {kind: possible_actions(kind) for kind in LimitKind}
+        chosen = self["actions"].value() or ()
         names = sorted((name for name in possible[LimitKind.CLUSTER] if not name.endswith(BEST)), key=permitted_label)
         labels = [permitted_label(name) for name in names]
         return [
@@ -101,7 +104,9 @@ class RightForm(forms.Form):
 
     def suggestions(self) -> list[str]:
         """Return tags, machines or nodes that contain what was typed."""
-        kind, slug, typed = self["limit"].value(), self["cluster"].value(), (self["value"].value() or "").strip()
+        kind = self["limit"].value()
+        slug = self["cluster"].value()
+        typed = (self["value"].value() or "").strip()
         states = [state_of(cluster) for own, cluster in self.clusters.items() if slug in (own, ALL)]
         machines = [role for state in states for role in state.all(Role) if role.type is RoleType.VIRTUAL_MACHINE]
         names = {
@@ -116,7 +121,8 @@ class RightForm(forms.Form):
         values = self.cleaned_data
         if self.errors:
             return
-        holder, role = self.holders[values["who"]], AccessRole(values["role"])
+        holder = self.holders[values["who"]]
+        role = AccessRole(values["role"])
         if role is AccessRole.ADMINISTRATOR:
             self.right = _administrator(holder)
         else:
@@ -130,7 +136,8 @@ class RightForm(forms.Form):
             raise ValidationError(already_given(holder))
 
     def _limit(self, cluster: Cluster | None) -> Limit:
-        kind, value = LimitKind(self.cleaned_data["limit"]), self.cleaned_data["value"]
+        kind = LimitKind(self.cleaned_data["limit"])
+        value = self.cleaned_data["value"]
         if kind is LimitKind.CLUSTER:
             return WHOLE_CLUSTER
         if not value:
@@ -144,7 +151,8 @@ class RightForm(forms.Form):
         return Limit(kind, _identity(cluster, kind, value))
 
     def _end(self) -> datetime | None:
-        end, day = self.cleaned_data["end"], self.cleaned_data["date"]
+        end = self.cleaned_data["end"]
+        day = self.cleaned_data["date"]
         if end == KEEP and self.old:
             return self.old.expires_at
         if end != DATE:

@@ -43,7 +43,8 @@ class TokenForm(forms.Form):
 
     def __init__(self, owner: User, data: Mapping[str, Any] | None = None, renewed: ApiToken | None = None) -> None:
         super().__init__(data)
-        self.owner, self.audience = owner, permissions.audience(owner)
+        self.owner = owner
+        self.audience = permissions.audience(owner)
         everything = Cluster.objects.order_by("name", "pk")
         self.readable = {cluster.slug: cluster for cluster in everything if self.audience.may_read(cluster.pk)}
         self.fields["clusters"] = forms.MultipleChoiceField(
@@ -97,7 +98,14 @@ class TokenForm(forms.Form):
         clusters = None if answers["all_clusters"] == "yes" else selected
         lifetime = timedelta(days=answers["days"])
         return tokens.create(
-            self.owner, answers["name"], [answers["scope"]], now, lifetime, clusters, answers["networks"], by
+            owner=self.owner,
+            name=answers["name"],
+            scopes=[answers["scope"]],
+            now=now,
+            lifetime=lifetime,
+            clusters=clusters,
+            networks=answers["networks"],
+            by=by,
         )
 
     def _settings_of(self, token: ApiToken) -> dict[str, Any]:

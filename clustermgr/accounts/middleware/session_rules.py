@@ -20,7 +20,8 @@ def apply_session_rules(
     """Middleware. It covers the administration pages, too."""
 
     def answer(request: HttpRequest) -> HttpResponseBase:
-        user, session = request.user, request.session
+        user = request.user
+        session = request.session
         if not isinstance(user, User):
             return respond(request)
         is_replaced = signin.REPLACED in session

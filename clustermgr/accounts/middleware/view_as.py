@@ -36,14 +36,16 @@ class ViewAs:
 
     def process_view(self, request: HttpRequest, *view: Any) -> HttpResponseBase | None:
         """Replace the user, or refuse the request."""
-        match, viewer = request.resolver_match, request.user
+        match = request.resolver_match
+        viewer = request.user
         if view_as.VIEWED not in request.session or match is None or match.view_name in AS_SUPERUSER:
             return None
         person = view_as.viewed_person(viewer, request.session) if isinstance(viewer, User) else None
         if person is None:
             view_as.stop(request)
             return ended(request)
-        vars(request)["viewer"], request.user = viewer, person
+        vars(request)["viewer"] = viewer
+        request.user = person
         return None if request.method in ("GET", "HEAD") and _is_shown(match) else refused(request)
 
 

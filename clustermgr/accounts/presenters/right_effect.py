@@ -122,7 +122,8 @@ def find_named(state: State, name: str, kinds: Sequence[type[Role] | type[Node]]
 
 def abilities_on(rights: Rights, state: State, item: Role | Node) -> list[tuple[str, str]]:
     """Return each action of the object with the reason why it is not permitted, or "". Permitted ones come first."""
-    key, names = Key(item.kind, item.id), names_of(state)
+    key = Key(item.kind, item.id)
+    names = names_of(state)
     actions = [action.name for action in registry.shared_actions(state, [key]) if not action.name.endswith(BEST)]
     if isinstance(item, Role) and item.type is RoleType.VIRTUAL_MACHINE:
         actions.insert(0, SCREEN)

@@ -60,9 +60,11 @@ def who(overview: Overview, holder: Holder) -> Who:
             kind = ngettext("Group, %(count)s member", "Group, %(count)s members", count)
         return Who(holder.name, kind % {"count": count}, "users", reverse("access-group", args=[holder.pk]))
     if holder.pk in overview.programs:
-        kind, icon = _("Program"), "plug"
+        kind = _("Program")
+        icon = "plug"
     else:
-        kind, icon = _("Company account") if holder.pk in overview.accounts else _("Local account"), "user"
+        kind = _("Company account") if holder.pk in overview.accounts else _("Local account")
+        icon = "user"
     return Who(holder.username, kind, icon, reverse("access-person", args=[holder.pk]), not holder.is_active)
 
 
@@ -71,19 +73,20 @@ def right_line(overview: Overview, held: Held, sources: Mapping[str, str]) -> Ri
     right = held.right
     if right is None:
         return RightLine(who(overview, held.holder))
-    mappings, is_administrator = overview.mappings_behind(held), right.role is AccessRole.ADMINISTRATOR
+    mappings = overview.mappings_behind(held)
+    is_administrator = right.role is AccessRole.ADMINISTRATOR
     return RightLine(
-        who(overview, held.holder),
-        right,
-        str(right_words.ROLES[right.role]),
-        right_words.some_of(right_words.permitted_labels(right.actions)),
-        right_words.target_text(right),
-        ICONS.get(right.limit.kind, ""),
-        right_words.clusters_text(right) if right.limit.kind in ICONS else "",
-        right_words.limit_name(right) is None,
-        who(overview, right.holder) if held.is_inherited else None,
-        tuple((sources.get(mapping.source, mapping.source), mapping.identifier) for mapping in mappings),
-        _end_mark(right, overview.now),
+        who=who(overview, held.holder),
+        right=right,
+        role=str(right_words.ROLES[right.role]),
+        actions=right_words.some_of(right_words.permitted_labels(right.actions)),
+        target=right_words.target_text(right),
+        icon=ICONS.get(right.limit.kind, ""),
+        cluster=right_words.clusters_text(right) if right.limit.kind in ICONS else "",
+        is_missing=right_words.limit_name(right) is None,
+        group=who(overview, right.holder) if held.is_inherited else None,
+        mapped=tuple((sources.get(mapping.source, mapping.source), mapping.identifier) for mapping in mappings),
+        end=_end_mark(right, overview.now),
         may_change=not held.is_inherited and not is_administrator,
         may_remove=not held.is_inherited and not (is_administrator and mappings),
     )
@@ -109,7 +112,8 @@ def _reaches(held: Held, cluster_id: int, now: datetime) -> bool:
 
 
 def _searched(held: Held) -> str:
-    holder, right = held.holder, held.right
+    holder = held.holder
+    right = held.right
     person = () if isinstance(holder, Group) else (holder.get_full_name(), holder.email)
     given = (name_of(right.holder), right.limit.value) if right else ()
     return " ".join((name_of(holder), *person, *given)).casefold()

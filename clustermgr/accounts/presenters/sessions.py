@@ -34,7 +34,8 @@ def line(session: SignedInSession) -> SessionLine:
 
 def browser_name(agent: str) -> str:
     """Return the name of a browser and its operating system, from the name that it sends."""
-    browser, system = _first(BROWSERS, agent), _first(SYSTEMS, agent)
+    browser = _first(BROWSERS, agent)
+    system = _first(SYSTEMS, agent)
     if browser and system:
         return _("%(browser)s on %(system)s") % {"browser": browser, "system": system}
     return browser or system or _("Unknown browser")

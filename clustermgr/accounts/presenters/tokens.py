@@ -83,7 +83,8 @@ def program_lines() -> list[ProgramLine]:
 
 def present_created(token: ApiToken, secret: str, url: str) -> CreatedToken:
     """Return the token with calls of this address."""
-    header, literal = f"Bearer {secret}", url.replace("'", "''")
+    header = f"Bearer {secret}"
+    literal = url.replace("'", "''")
     options = "--globoff " if "[" in url else ""  # an IPv6 address
     calls = (
         ("bash, zsh", f"curl {options}{quote(url)} --header 'Authorization: {header}'"),

@@ -110,5 +110,15 @@ def _limited(row: LimitedPermission) -> Right:
     assert holder is not None  # a constraint of the table
     if not row.is_understood or (row.action_set == ActionSet.CHOSEN and not row.actions):
         return Right(holder, AccessRole.READER, row.cluster, expires_at=row.expires_at, table="limited", number=row.pk)
-    limit, role = Limit(LimitKind(row.limit_kind), row.limit_value), AccessRole(row.action_set)
-    return Right(holder, role, row.cluster, limit, tuple(row.actions), row.expires_at, "limited", row.pk)
+    limit = Limit(LimitKind(row.limit_kind), row.limit_value)
+    role = AccessRole(row.action_set)
+    return Right(
+        holder=holder,
+        role=role,
+        cluster=row.cluster,
+        limit=limit,
+        actions=tuple(row.actions),
+        expires_at=row.expires_at,
+        table="limited",
+        number=row.pk,
+    )

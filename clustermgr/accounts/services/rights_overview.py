@@ -89,7 +89,8 @@ class Overview:
         """Return the mappings through which a person has the right, or that fill the group."""
         if isinstance(held.holder, Group):
             return self.mappings_of(held.holder)
-        account, right = self.accounts.get(held.holder.pk), held.right
+        account = self.accounts.get(held.holder.pk)
+        right = held.right
         if account is None or right is None:
             return []
         own = [mapping for mapping in self._mappings if is_member(account, mapping)]

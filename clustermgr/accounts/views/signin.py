@@ -40,7 +40,8 @@ log = logging.getLogger(__name__)
 
 BROWSER_COOKIE = "known"
 BROWSER_COOKIE_SECONDS = 365 * 24 * 3600
-WAIT, UNAVAILABLE = "wait", "unavailable"
+WAIT = "wait"
+UNAVAILABLE = "unavailable"
 MAX_NAME_LENGTH = 150  # the longest name that an account can have
 
 

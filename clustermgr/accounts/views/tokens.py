@@ -76,7 +76,8 @@ def end(request: UserRequest, number: int) -> HttpResponse:
 
 def show(request: UserRequest, content: Mapping[str, Any], status: int = 200) -> HttpResponse:
     """Render the page, with a form or a new token above its lists."""
-    user, now = request.user, timezone.now()
+    user = request.user
+    now = timezone.now()
     lines = token_lines(token_lists.listed(user, now), user, now)
     context = {
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Tokens"))),

@@ -47,7 +47,8 @@ class DirectoryWorker:
 
 def check_if_due(stop: Event | None = None) -> bool:
     """Check everybody, and return whether this process did so."""
-    directory, now = configuration.current(), timezone.now()
+    directory = configuration.current()
+    now = timezone.now()
     if directory is None or (directory.claimed_at and not pauses.is_over(INTERVAL, directory.claimed_at, now)):
         return False
     if not _claim(directory):
@@ -87,7 +88,8 @@ def _claim(directory: Directory) -> bool:
 
 def _check_all(directory: Directory, stop: Event) -> DirectoryError | None:
     """Return the last error about a single person. Raises DirectoryError if no server works."""
-    password, failure = configuration.search_password(), None
+    password = configuration.search_password()
+    failure = None
     connection = connect(directory, password)
     try:
         # Also removed people, so that their tokens work again when they are back.
@@ -97,7 +99,8 @@ def _check_all(directory: Directory, stop: Event) -> DirectoryError | None:
             try:
                 _check(connection, directory, account)
             except DirectoryError as error:
-                failure, broken = error, connection
+                failure = error
+                broken = connection
                 connection = connect(directory, password)
                 broken.close()
             except Exception as error:  # one person must not keep all others from being checked

@@ -30,7 +30,8 @@ def decrypt(address: AlertAddress) -> str:
 
 def encrypt_again() -> tuple[int, list[tuple[AlertAddress, Message]]]:
     """Encrypt all addresses with the newest key. Return their number, and the unreadable ones with reasons."""
-    done, lost = 0, []
+    done = 0
+    lost = []
     with transaction.atomic():
         for address in AlertAddress.objects.select_for_update():
             try:
@@ -48,7 +49,8 @@ def keys_in_use() -> Iterable[str]:
 
 def _encrypt(address: AlertAddress, url: str) -> None:
     encrypted = keyring.encrypt(url, *_context(address))
-    address.ciphertext, address.key_id = encrypted.ciphertext, encrypted.key_id
+    address.ciphertext = encrypted.ciphertext
+    address.key_id = encrypted.key_id
     address.save(update_fields=["ciphertext", "key_id"])
 
 

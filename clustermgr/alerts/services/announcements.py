@@ -43,7 +43,9 @@ def _store(
     now: datetime,
     cluster: Cluster | None,
 ) -> int:
-    url, key, rows = settings.CONSOLE_URL + path, f"{event} {uuid4().hex}", []
+    url = settings.CONSOLE_URL + path
+    key = f"{event} {uuid4().hex}"
+    rows = []
     for address in addresses:
         with translation.override(address.language):
             subject, text = (legible(" ".join(part.split())) for part in words())

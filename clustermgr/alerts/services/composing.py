@@ -43,7 +43,8 @@ class _Circumstances:
     """The incidents with everything that decides whether they are reported."""
 
     def __init__(self, incidents: list[Incident], now: datetime) -> None:
-        self._incidents, self._now = incidents, now
+        self._incidents = incidents
+        self._now = now
         self._earlier = _earlier_messages(incidents)
         self._silences: list[Silence] = silences.find(now)
         settings = Settings()

@@ -21,7 +21,9 @@ from clusters.domain.operations import ENDS
 from clusters.models import Cluster, Incident, Ledger, Operation
 from clusters.models.lookups import Prepared
 
-OPERATION_ENDED, INCIDENT_OPENED, INCIDENT_ENDED = "operation.ended", "incident.opened", "incident.ended"
+OPERATION_ENDED = "operation.ended"
+INCIDENT_OPENED = "incident.opened"
+INCIDENT_ENDED = "incident.ended"
 PART = 500  # events in one query
 
 DESCRIBE = "clusters.api.watching.objects.describe_row"
@@ -77,7 +79,8 @@ class EventComposer:
             AlertMessage.objects.bulk_create(rows, ignore_conflicts=True)  # another process may have stored one
 
     def _message(self, address: AlertAddress, cluster: Cluster, event: _Event, now: datetime) -> AlertMessage:
-        row, data = event.row, import_string(DESCRIBE)(cluster, event.row)
+        row = event.row
+        data = import_string(DESCRIBE)(cluster, event.row)
         name = row.name if isinstance(row, Incident) else row.subject_name
         message = AlertMessage(
             address=address,
@@ -90,7 +93,8 @@ class EventComposer:
             due_at=now,
         )
         if isinstance(row, Incident):
-            message.incident, message.level = row, row.highest_level
+            message.incident = row
+            message.level = row.highest_level
             message.stage = Stage.BEGAN if event.type == INCIDENT_OPENED else Stage.OVER
         return message
 

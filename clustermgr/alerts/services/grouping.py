@@ -81,7 +81,8 @@ def _combine(address: AlertAddress, rows: Sequence[AlertMessage], now: datetime)
     if len(rows) < 2:
         return rows[0]
     level = max(row.level for row in rows)
-    first, rest = next(row for row in rows if row.level == level), len(rows) - 1
+    first = next(row for row in rows if row.level == level)
+    rest = len(rows) - 1
     title = ngettext("%(first)s, and %(count)s more alert", "%(first)s, and %(count)s more alerts", rest)
     links = [(row.subject, incident_url(row.incident)) for row in rows if row.incident]
     together = _row(address, summary(links, title % {"first": first.subject, "count": rest}, level), level, now)
@@ -95,7 +96,8 @@ def _message(address: AlertAddress, due: Due, now: datetime) -> AlertMessage:
     row = _row(address, report(due.incident, due.stage, first_at), due.level, now)
     row.incident, row.stage, row.place = due.incident, due.stage.value, len(due.earlier) + 1
     if until := quiet.held_until(due.level, now):
-        row.held, row.due_at = True, until
+        row.held = True
+        row.due_at = until
     return row
 
 

@@ -58,9 +58,13 @@ def record(claimed: Claimed, now: datetime, took_s: float, reason: Message = NOT
     message = AlertMessage.objects.filter(pk=claimed.message_id, sender=processes.own_name()).first()
     if message is None:
         return  # the address was removed meanwhile
-    message.sender, message.sender_until = "", None
+    message.sender = ""
+    message.sender_until = None
     if not reason:
-        message.sent_at, message.sent_s, message.error, message.failing_since = now, took_s, {}, None
+        message.sent_at = now
+        message.sent_s = took_s
+        message.error = {}
+        message.failing_since = None
         message.due_at = None
     else:
         message.error = codec.encode(reason)

@@ -81,9 +81,12 @@ class Report:
 
 def report(row: Incident, stage: Stage, first_at: datetime | None = None) -> Report:
     """Return the message about an incident in the active language. `first_at` is the time of the first message."""
-    incident, snapshot = records.incident_of(row), snapshots.current(row.cluster_id)
-    names, is_over = names_of(snapshot.state), stage is Stage.OVER
-    risk, steps = _risk(row, snapshot, _("Now") if is_over else _("Risk now")), _steps(row, incident, names)
+    incident = records.incident_of(row)
+    snapshot = snapshots.current(row.cluster_id)
+    names = names_of(snapshot.state)
+    is_over = stage is Stage.OVER
+    risk = _risk(row, snapshot, _("Now") if is_over else _("Risk now"))
+    steps = _steps(row, incident, names)
     if is_over:
         happened = _restarts_since(incident, snapshot, names, first_at, ZoneInfo(row.cluster.time_zone))
         sections = [happened, _acknowledgement(row), risk, steps]

@@ -38,11 +38,14 @@ class Settings:
 
     def differing(self, cluster_id: int) -> int:
         """Return how many rules of the cluster differ from those for all clusters."""
-        own, general = self.of(cluster_id), self.of(None)
+        own = self.of(cluster_id)
+        general = self.of(None)
         return sum(own[code] != general[code] for code in RULES)
 
     def _setting(self, cluster_id: int | None, rule: Rule) -> Setting:
-        enabled, threshold, minutes = rule.alerts, rule.threshold, rule.only_after_min
+        enabled = rule.alerts
+        threshold = rule.threshold
+        minutes = rule.only_after_min
         for place in dict.fromkeys((None, cluster_id)):
             if row := self._rows.get((place, rule.code.value)):
                 enabled = enabled if row.enabled is None else row.enabled

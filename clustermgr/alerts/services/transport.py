@@ -24,7 +24,8 @@ if TYPE_CHECKING:
     from apprise.plugins.base import NotifyBase
 
 APP_NAME = "Cluster Console"
-CONNECT_SECONDS, ANSWER_SECONDS = 10.0, 20.0
+CONNECT_SECONDS = 10.0
+ANSWER_SECONDS = 20.0
 MAX_ANSWER = 300  # characters of a server's answer that are stored
 HTTP_ERROR = re.compile(r"error=(\d{3})\b")
 UNCONFIRMED = "alert-unconfirmed"
@@ -81,7 +82,8 @@ def plugin(url: str) -> "NotifyBase | None":
     service = Apprise.instantiate(url, asset=asset)
     if service is not None:
         # Longer than the 4 seconds of apprise, because a message whose answer comes too late is sent again.
-        service.socket_connect_timeout, service.socket_read_timeout = CONNECT_SECONDS, ANSWER_SECONDS
+        service.socket_connect_timeout = CONNECT_SECONDS
+        service.socket_read_timeout = ANSWER_SECONDS
         # After a redirect, the message would be missing: the new request is a GET, and any page answers it with 200.
         service.redirects = False
     return service
@@ -200,7 +202,8 @@ class Answers:
 @contextmanager
 def _captured() -> Iterator[Answers]:
     """Collect what apprise logs in this thread."""
-    thread, answers = threading.get_ident(), Answers()
+    thread = threading.get_ident()
+    answers = Answers()
 
     class Collector(logging.Handler):
         def emit(self, record: logging.LogRecord) -> None:
@@ -209,7 +212,8 @@ def _captured() -> Iterator[Answers]:
                 if error := sys.exc_info()[1]:
                     answers.errors.append(error)
 
-    collector, logger = Collector(), logging.getLogger("apprise")
+    collector = Collector()
+    logger = logging.getLogger("apprise")
     logger.addHandler(collector)
     try:
         yield answers

@@ -16,7 +16,8 @@ from clusters.domain.messages import NOTHING
 
 def send(address: AlertAddress, now: datetime) -> None:
     """Send a test message and store its result with the address."""
-    began, reason = time.monotonic(), NOTHING
+    began = time.monotonic()
+    reason = NOTHING
     try:
         channels.send(_parcel(address, now))
     except (NotDelivered, Unreadable) as failure:

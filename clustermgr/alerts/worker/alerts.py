@@ -32,7 +32,8 @@ class AlertWorker:
 
     async def run(self) -> None:
         """Report incidents until cancelled, then wait for the results of what is being sent."""
-        delivery, composed_at = Delivery(), -inf
+        delivery = Delivery()
+        composed_at = -inf
         try:
             while True:
                 # Not after each message that was sent: there may be hundreds.

@@ -80,7 +80,8 @@ def missing_right(user: User, audience: Audience, approval: Approval) -> Message
 
 def requester(approval: Approval, now: datetime) -> User:
     """Return the account that made the request, limited to its token. Raises Refused if it could not make it now."""
-    user, token = approval.requested_by, approval.token
+    user = approval.requested_by
+    token = approval.token
     if user is None or not user.is_active:
         raise Refused(say("approval-requester-gone", user=approval.requested_by_name))
     if approval.token_name:

@@ -95,7 +95,8 @@ def _decision(approval: Approval, outcome: Outcome, user: User, reason: str, now
         if outcome in (Outcome.SKIPPED, Outcome.REJECTED) and not reason.strip():
             raise Refused(say("approval-needs-reason"))
         locked.outcome, locked.answer = outcome.value, reason.strip()[:500]
-        locked.decided_by_name, locked.decided_at = user.get_username(), now
+        locked.decided_by_name = user.get_username()
+        locked.decided_at = now
         locked.is_seen = user.pk == locked.requested_by_id
         locked.save()
         approvals.record_event(EVENTS[outcome], locked, user, locked.answer)

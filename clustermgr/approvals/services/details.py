@@ -61,7 +61,8 @@ def present_details(approval: Approval, cluster: Cluster, state: State) -> Detai
 
 
 def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
-    commands, names = commands_of(approval), names_of(state)
+    commands = commands_of(approval)
+    names = names_of(state)
     earlier = [codec.decode(effect) for effect in approval.effects]
     effects = (Effect(sentence(effect, names), effect not in earlier) for effect in effects_of(commands, state))
     is_few = len(commands) <= MAX_FORECAST_OBJECTS
@@ -77,7 +78,8 @@ def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
 
 def settings_of(commands: Sequence[Command], state: State) -> tuple[str, ...]:
     """Return the settings of the commands. A line that is not true for all objects begins with their names."""
-    names, objects = names_of(state), defaultdict[str, dict[Key, None]](dict)
+    names = names_of(state)
+    objects = defaultdict[str, dict[Key, None]](dict)
     for command in commands:
         for label, text in lines_of(command, state, names):
             objects[f"{label}: {text}"][command.subject] = None

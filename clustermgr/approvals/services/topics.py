@@ -50,7 +50,8 @@ def carry_out(case: Case) -> Result:
 
 
 def _against_commands(case: Case) -> Message:
-    commands, state = commands_of(case.approval), snapshots.current(case.cluster.pk).state
+    commands = commands_of(case.approval)
+    state = snapshots.current(case.cluster.pk).state
     if worse := [command for command in commands if risk_of(command, state) > case.approval.risk]:
         return say("approval-risk-has-risen", why=to_parameter(content_effects(worse, state)))
     if together := refusals_together(commands, state):
@@ -67,7 +68,8 @@ def _requests(case: Case) -> Iterator[batches.Request]:
 
 
 def _request_commands(case: Case) -> Result:
-    content, requests = case.approval.content, list(_requests(case))
+    content = case.approval.content
+    requests = list(_requests(case))
     refused = batches.request_cleared(case.cluster, requests, case.requester, case.approval.reason, content["batch"])
     if len(refused) == len(requests):
         raise Refused(codec.decode(next(iter(refused.values())).message))
@@ -113,7 +115,8 @@ def _against_validation(case: Case) -> Message:
 
 
 def _start_validation(case: Case) -> Result:
-    run, reason = _validation_run(case), case.approval.reason
+    run = _validation_run(case)
+    reason = case.approval.reason
     return {"run": validation.start(case.cluster, run, case.requester, reason, case.now, is_approved=True).pk}
 
 

@@ -10,7 +10,10 @@ from clusters.domain.audit.events import ALARMING, AuditEvent, Way
 from clusters.domain.audit.seals import Link
 
 PROGRAM = "clustermgr"
-LOG_AUDIT, WARNING, INFORMATIONAL = 13, 4, 6  # the facility and the severities of syslog
+# The facility and the severities of syslog.
+LOG_AUDIT = 13
+WARNING = 4
+INFORMATIONAL = 6
 MAX_SEQUENCE_ID = 2**31 - 1
 SEAL = r"[0-9a-f]{8}\.[0-9a-f]{64}"
 
@@ -31,7 +34,22 @@ class Format(StrEnum):
 
 def seal_notice(link: Link, now: datetime) -> Entry:
     """Return the hourly message with the last seal. It is sent, but not stored."""
-    return Entry("", now, AuditEvent.LAST_SEAL, "", Way.SCHEDULE, "", "", "", "", {}, "", link.number, now, link.seal)
+    return Entry(
+        key="",
+        at=now,
+        event=AuditEvent.LAST_SEAL,
+        person="",
+        way=Way.SCHEDULE,
+        token="",
+        address="",
+        cluster="",
+        subject="",
+        details={},
+        signature="",
+        number=link.number,
+        sealed_at=now,
+        seal=link.seal,
+    )
 
 
 def fields_of(entry: Entry) -> dict[str, object]:
@@ -72,7 +90,8 @@ def cef_line(entry: Entry) -> str:
         values |= {f"cs{place}": text, f"cs{place}Label": label} if text else {}
     values["msg"] = json.dumps(entry.details, separators=(",", ":")) if entry.details else ""
     extension = " ".join(f"{name}={str(value).translate(_CEF_VALUE)}" for name, value in values.items() if value != "")
-    event, severity = _header(entry.event, 40), 7 if entry.event in ALARMING else 3
+    event = _header(entry.event, 40)
+    severity = 7 if entry.event in ALARMING else 3
     return f"CEF:0|{PROGRAM}|Cluster Console|1|{event}|{event.replace('-', ' ')}|{severity}|{extension}"
 
 

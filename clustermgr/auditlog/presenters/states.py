@@ -59,12 +59,14 @@ def seal_state(now: datetime) -> SealState:
     findings = tuple(map(finding_text, checking.stored_findings(ends)))
     waiting_since = AuditEntry.objects.filter(number=None).order_by("pk").values_list("at", flat=True).first()
     if findings:
-        mark, text = StateMark("crit", "crit", _("Not intact")), _("The last check found faults in the audit log.")
+        mark = StateMark("crit", "crit", _("Not intact"))
+        text = _("The last check found faults in the audit log.")
     elif waiting_since and now - waiting_since > LATE:
         mark = StateMark("warn", "warn", _("Not sealed"))
         text = _("New entries are not sealed. Check that a process of the console runs with its controllers.")
     elif ends.checked_at is None or now - ends.checked_at > 2 * CHECK_INTERVAL:
-        mark, text = StateMark("unknown", "unk", _("Not checked")), _("The seals have not been checked recently.")
+        mark = StateMark("unknown", "unk", _("Not checked"))
+        text = _("The seals have not been checked recently.")
     elif not ends.checked_number:
         mark = StateMark("unknown", "unk", _("Empty"))
         text = _("The last check found no sealed entries. The log is new, or its entries were removed.")

@@ -44,10 +44,13 @@ class Check:
 
     def compare(self, copy: Iterable[Link]) -> int:
         """Compare the seals of a copy with the stored ones, and return how many were compared."""
-        links, compared, wrong = iter(copy), 0, set[tuple[int, Kind]]()
+        links = iter(copy)
+        compared = 0
+        wrong = set[tuple[int, Kind]]()
         while batch := set(islice(links, 500)):
             rows = AuditEntry.objects.filter(number__in={link.number for link in batch})
-            stored, ends = dict(rows.values_list("number", "seal")), sealing.chain()
+            stored = dict(rows.values_list("number", "seal"))
+            ends = sealing.chain()
             stored[ends.deleted_number] = ends.deleted_seal
             for link in (link for link in batch if link.number >= ends.deleted_number):
                 compared += 1
@@ -81,7 +84,8 @@ class Check:
 
     def _check_others(self) -> None:
         """Check the entries outside the chain: before it, after it, and without a seal."""
-        before, numbers = sealing.chain(), AuditEntry.objects.order_by("number").values_list("number", flat=True)
+        before = sealing.chain()
+        numbers = AuditEntry.objects.order_by("number").values_list("number", flat=True)
         early = list(numbers.filter(number__lte=before.deleted_number)[:MAX_FINDINGS])
         late = list(numbers.filter(number__gt=before.last_number)[:MAX_FINDINGS])
         last = sealing.chain().last_number  # entries may have been sealed meanwhile

@@ -39,7 +39,8 @@ class NotDelivered(Exception):
 
     def __init__(self, failure: Failure, detail: object = "") -> None:
         super().__init__(failure.value)
-        self.failure, self.detail = failure, shortened(str(detail or ""), 200)
+        self.failure = failure
+        self.detail = shortened(str(detail or ""), 200)
 
 
 @dataclass(frozen=True, slots=True)

@@ -55,7 +55,8 @@ def due_receivers() -> list[AuditReceiver]:
     """Return the receivers for which something can be sent now. Without receivers, this is one query."""
     if not (receivers := _receivers()):
         return []
-    now, last = lease.clock(), sealing.chain().last_number
+    now = lease.clock()
+    last = sealing.chain().last_number
     return [
         receiver
         for receiver in receivers
@@ -66,7 +67,8 @@ def due_receivers() -> list[AuditReceiver]:
 
 def claim(receiver: AuditReceiver) -> Parcel | None:
     """Return what to send, or None if another process has begun since the receiver was read."""
-    now, sender = lease.clock(), uuid4().hex
+    now = lease.clock()
+    sender = uuid4().hex
     if not _own(receiver).filter(position=receiver.position).update(sender=sender, due_at=now + CLAIM_TIME):
         return None
     receiver.sender, last = sender, sealing.last_link(sealing.chain())
@@ -75,7 +77,8 @@ def claim(receiver: AuditReceiver) -> Parcel | None:
     sent = entries.read(AuditEntry.objects.filter(number__gt=start, number__lte=last.number).order_by("number")[:BATCH])
     position = (sent[-1].number or 0) if len(sent) == BATCH else last.number
     has_seal = not sent or _needs_seal(receiver, now)
-    form, host = Format(receiver.format), gethostname()
+    form = Format(receiver.format)
+    host = gethostname()
     content = b"".join(framed(entry, form, host) for entry in sent + [seal_notice(last, now)] * has_seal)
     return Parcel(receiver, content, position, has_seal, _target(receiver))
 
@@ -94,7 +97,8 @@ def send(parcel: Parcel) -> NotDelivered | None:
 
 def finish(parcel: Parcel, error: NotDelivered | None) -> None:
     """Store the result, unless the receiver was changed or taken over meanwhile."""
-    receiver, now = parcel.receiver, lease.clock()
+    receiver = parcel.receiver
+    now = lease.clock()
     is_recent = receiver.delivered_at is not None and not pauses.is_over(DOUBT_TIME, receiver.delivered_at, now)
     if error is None:
         _own(receiver).update(
@@ -105,7 +109,8 @@ def finish(parcel: Parcel, error: NotDelivered | None) -> None:
         return
     if receiver.failing_since is None:
         log.warning("The audit log could not be sent to %s: %s %s", receiver.name, error.failure, error.detail)
-    since, is_in_doubt = receiver.failing_since or now, is_recent and receiver.format != Format.HTTPS
+    since = receiver.failing_since or now
+    is_in_doubt = is_recent and receiver.format != Format.HTTPS
     _own(receiver).update(
         position=receiver.previous_position if is_in_doubt else receiver.position,
         sender="", due_at=now + min(CLAIM_TIME, max(FIRST_PAUSE, (now - since) / 4)),
@@ -122,11 +127,13 @@ def deliver(receiver: AuditReceiver) -> None:
 @contextmanager
 def last_delivery(receiver: AuditReceiver) -> Iterator[None]:
     """After a block that removes the receiver, try once to send it the newest entries, with that of its removal."""
-    target, position = _target(receiver), receiver.position
+    target = _target(receiver)
+    position = receiver.position
     yield
     sealing.seal_all(timezone.now())
     newest = AuditEntry.objects.filter(number__gt=position).order_by("-number")[:BATCH]
-    form, host = Format(receiver.format), gethostname()
+    form = Format(receiver.format)
+    host = gethostname()
     content = b"".join(framed(entry, form, host) for entry in reversed(entries.read(newest)))
     if error := send(Parcel(receiver, content, position, has_seal=False, target=target)):
         log.warning("The removed receiver %s did not get its last entries: %s", receiver.name, error.failure)

@@ -41,7 +41,8 @@ class KeptLog:
     @transaction.atomic
     def continue_restored(self, backup: str) -> bool:
         """Add the newer entries to the restored log, if they continue it. Return whether that was possible."""
-        restored, ends = sealing.last_link(sealing.chain()), self._ends
+        restored = sealing.last_link(sealing.chain())
+        ends = self._ends
         is_continued = ends is not None and self._continues(ends, restored)
         if ends and is_continued:
             newer = (row for row in self._rows() if row["number"] is None or row["number"] > restored.number)

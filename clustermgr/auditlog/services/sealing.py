@@ -43,10 +43,12 @@ def seal(now: datetime) -> int:
     if not any_row_without(AuditEntry, "number"):
         return 0
     waiting = AuditEntry.objects.filter(number=None)
-    keys, now = entries.keys(), now.replace(microsecond=now.microsecond // 1000 * 1000)
+    keys = entries.keys()
+    now = now.replace(microsecond=now.microsecond // 1000 * 1000)
     with transaction.atomic():
         ends = _locked_chain()
-        link, stored_at = _continued_link(ends), connection.ops.adapt_datetimefield_value(now)
+        link = _continued_link(ends)
+        stored_at = connection.ops.adapt_datetimefield_value(now)
         sealed = []
         for pk, signature in waiting.order_by("pk").values_list("pk", "signature")[:BATCH]:
             link = Link(link.number + 1, keys.sign(seal_parts(link.seal, link.number + 1, now, signature)))
@@ -75,7 +77,8 @@ def delete_old(now: datetime) -> int:
         if deleted_link(ends) != start:  # another process was faster
             return 0
         count = AuditEntry.objects.filter(number__lte=proven.number).delete()[0]
-        ends.deleted_number, ends.deleted_seal = proven.number, proven.seal
+        ends.deleted_number = proven.number
+        ends.deleted_seal = proven.seal
         ends.deleted_proof = entries.keys().sign(end_parts(End.DELETED, proven))
         ends.save(update_fields=["deleted_number", "deleted_seal", "deleted_proof"])
         record(AuditEvent.ENTRIES_DELETED, None, count=count, last_number=proven.number, last_seal=proven.seal)
@@ -87,12 +90,15 @@ def _old_link(start: Link, limit: datetime) -> Link:
 
     Only a valid seal proves an age. Otherwise somebody could change a date to have the console delete entries.
     """
-    keys, link, proven = entries.keys(), start, start
+    keys = entries.keys()
+    link = start
+    proven = start
     while proven.number - start.number < MAX_DELETED:
         rows = entries.read(AuditEntry.objects.filter(number__gt=link.number).order_by("number")[:BATCH])
         old = list(takewhile(lambda entry: entry.sealed_at is None or entry.sealed_at < limit, rows))
         for entry in old:
-            is_valid, link = has_valid_seal(keys, link, entry), Link(entry.number or 0, entry.seal)
+            is_valid = has_valid_seal(keys, link, entry)
+            link = Link(entry.number or 0, entry.seal)
             proven = link if is_valid else proven
         if len(old) < BATCH:
             break
@@ -106,7 +112,8 @@ def _locked_chain() -> AuditChain:
 
 def _continued_link(ends: AuditChain) -> Link:
     """Return the link after which to seal. If somebody has moved the end, record that: its new proof would hide it."""
-    link, highest = last_link(ends), AuditEntry.objects.aggregate(number=Max("number"))["number"] or 0
+    link = last_link(ends)
+    highest = AuditEntry.objects.aggregate(number=Max("number"))["number"] or 0
     if highest > link.number or not entries.keys().verifies_end(ends.last_proof, End.LAST, link):
         record(AuditEvent.CHAIN_BROKEN, None, stored_end=link.number, last_entry=highest)
     return Link(max(link.number, highest), link.seal)

@@ -100,7 +100,8 @@ def request_check() -> None:
 
 
 def _claim_check() -> bool:
-    ends, now = sealing.chain(), lease.clock()
+    ends = sealing.chain()
+    now = lease.clock()
     pause = CHECK_TIME_LIMIT if is_checking(ends) else CHECK_INTERVAL
     if ends._state.adding or (ends.check_begun_at and not pauses.is_over(pause, ends.check_begun_at, now)):
         return False

@@ -30,7 +30,7 @@ from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side
 from clustermgr.backends.pacemaker.moving import MovingCluster
 from clustermgr.backends.pacemaker.observing.event_reader import EventReader
 from clustermgr.backends.pacemaker.observing.failure_output import FailureOutput
-from clustermgr.backends.pacemaker.observing.queries import DEADLINE_S, EXISTS
+from clustermgr.backends.pacemaker.observing.queries import DEADLINE_SECONDS, EXISTS
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, find_node, node_name
 from clustermgr.backends.pacemaker.state import overrides
 from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, parent_key, read_moves
@@ -57,7 +57,7 @@ from clusters.domain.operations import ENDINGS, RUNNING, Phase, Task
 from clusters.domain.values.delays import MAX_DELAY, MAX_DELAY_MINUTES
 from clusters.domain.values.migration_transport import MigrationTransport
 
-KEEP_ENDED_S = 3.0  # the constraint of an ended move stays that long, so that other consoles observe the end
+KEEP_ENDED_SECONDS = 3.0  # the constraint of an ended move stays that long, so that other consoles observe the end
 
 
 class Pacemaker(MovingCluster):
@@ -74,9 +74,12 @@ class Pacemaker(MovingCluster):
         migration_transport: MigrationTransport | None = None,
     ) -> None:
         super().__init__(transports, name, own, now)
-        self._cleanup, self._background = SingleTask(), TaskSet()
-        self._event_reader, self._failure_output = EventReader(), FailureOutput()
-        self._leftovers, self._checking = overrides.UnusedOverrides(), asyncio.Lock()
+        self._cleanup = SingleTask()
+        self._background = TaskSet()
+        self._event_reader = EventReader()
+        self._failure_output = FailureOutput()
+        self._leftovers = overrides.UnusedOverrides()
+        self._checking = asyncio.Lock()
         self._trusted_at: datetime | None = None  # wall time of the last trusted view
         self.migration_transport = migration_transport
         self._patch_commands = PatchCommands(patch_command, self.transports)
@@ -90,12 +93,14 @@ class Pacemaker(MovingCluster):
         self.observation_trigger.block_for(self._observer.min_interval_s)
         self._is_observed = True
         if chosen is None:
-            self.chosen, self._executor.trusted_node = None, ""
+            self.chosen = None
+            self._executor.trusted_node = ""
             raise Unreachable(common_reason(errors))
         chosen = replace(chosen, view=await self._failure_output.with_output(chosen.view, self.transports))
         before = self._state
         self._store(chosen, answers)
-        view, at = chosen.view, self._cluster_time(chosen.view)
+        view = chosen.view
+        at = self._cluster_time(chosen.view)
         tasks = await self._tasks(chosen, at)
         self._state = move_cancellation.hide_cancelled_migrations(self._state, before, self._operations.ended, view)
         state = self._draining.with_stopped_drains(self._queue.with_queued_moves(self._state, view), view)
@@ -137,7 +142,8 @@ class Pacemaker(MovingCluster):
 
     def _end_overdue_work(self, view: View) -> None:
         """After a long time without a trusted view, send no queued request, and let no drain continue."""
-        last, self._trusted_at = self._trusted_at, self._now()
+        last = self._trusted_at
+        self._trusted_at = self._now()
         if last and self._trusted_at - last > MAX_DELAY:
             begun = (ban.key for ban in view.cib.node_bans if ban.key in self._operations.goals)
             reasons = dict.fromkeys(begun, say("overdue-not-sent-again", minutes=MAX_DELAY_MINUTES))
@@ -153,7 +159,9 @@ class Pacemaker(MovingCluster):
             return False
         self._operations.end(move.key, task)
         time = asyncio.get_running_loop().time()
-        return self._operations.is_own(move.key) and time >= self._leftovers.keep_until(move.key, time + KEEP_ENDED_S)
+        return self._operations.is_own(move.key) and time >= self._leftovers.keep_until(
+            move.key, time + KEEP_ENDED_SECONDS
+        )
 
     async def _clean_up(self, old_labels: Iterable[str], view: View, at: datetime) -> None:
         """Remove constraints of ended operations, and send waiting requests. Does nothing during a live migration: a
@@ -248,7 +256,8 @@ class Pacemaker(MovingCluster):
 
     async def _resume(self, key: str, command: ResumeNode, view: View, goal: Callable[..., Task]) -> None:
         """Resume a node, in one or two steps. Steps that were taken before a restart of the console are skipped."""
-        at, ended = self._cluster_time(view), self._operations.ended_keys()
+        at = self._cluster_time(view)
+        ended = self._operations.ended_keys()
         planned = drains.plan_failbacks(key, command, view, at)
         refused = await self.harm_checks.against_failbacks(command, drains.unwritten(planned, view), ended, view, at)
         failbacks = [move for move in planned if move.role not in refused]
@@ -258,17 +267,18 @@ class Pacemaker(MovingCluster):
         if drains.needs_second_step(command, view):
             self._queue.queued[key] = QueuedRequest(key, ANY, partial(self.submit, key, command), command=command)
         else:
-            resumed, skipped = partial(goal, key, command, self._operations.ended), drains.not_migratable(command, view)
+            resumed = partial(goal, key, command, self._operations.ended)
+            skipped = drains.not_migratable(command, view)
             self._operations.goals[key] = partial(drains.with_staying_roles, resumed, command.node, refused, skipped)
 
     async def start_operation(
-        self, key: str, programs: Iterable[Argv], goal: Goal, on_node: str = "", deadline_s: float = DEADLINE_S
+        self, key: str, programs: Iterable[Argv], goal: Goal, on_node: str = "", deadline_s: float = DEADLINE_SECONDS
     ) -> None:
         """Run programs that may be repeated. Observations then follow the operation until `goal` reports its end."""
         if key in self._operations:
             return
         work = partial(self._executor.change_all, programs, on_node, deadline_s)
-        if deadline_s > DEADLINE_S:  # takes longer than a request may take
+        if deadline_s > DEADLINE_SECONDS:  # takes longer than a request may take
             self._background.begin(work, lambda refusal: self._operations.refuse({key: refusal}))
         else:
             with self._operations.starting(key):
@@ -287,7 +297,8 @@ class Pacemaker(MovingCluster):
         await self._clear_ended((role,), view)
         until = self._cluster_time(view) + EXPIRES_AFTER
         changes = [(overrides.stop_label(key), overrides.of_stop(unit, stopping), until, None)]
-        handler, command = commands.HANDLERS[StopRole], StopRole(role)
+        handler = commands.HANDLERS[StopRole]
+        command = StopRole(role)
         programs = (overrides.create(changes, view.cib), *handler.programs(command, view))
         async with self._without_harm(key, command, view):
             await self.start_operation(key, programs, partial(handler.task, command))
@@ -309,7 +320,8 @@ class Pacemaker(MovingCluster):
         """Resume the node as soon as no migration is in progress. Until then, do not report the drain as completed."""
         if key not in self._operations.drains:  # the node was resumed while this waited
             return
-        command, view = ResumeNode(self._operations.drains[key], Failback.NONE), self._trusted_view()
+        command = ResumeNode(self._operations.drains[key], Failback.NONE)
+        view = self._trusted_view()
         if reason := self.refusal(ResumeNode, command.subject):
             raise Refused(reason)
         self._queue.queued.pop(key, None)
@@ -319,7 +331,8 @@ class Pacemaker(MovingCluster):
         self._queue.record_sent(key, *roles_moved_by(command, view))
         async with self._checking:
             if reason := await self.harm_checks.against_command(command, view, self._cluster_time(view)):
-                name, why = node_name(command.node, view), to_parameter([reason])
+                name = node_name(command.node, view)
+                why = to_parameter([reason])
                 self._operations.refuse({key: say("drain-ended-node-paused", node=name, why=why)})
             else:
                 await self._resume(key, command, view, drains.cancelled_drain_task)

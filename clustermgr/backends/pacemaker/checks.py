@@ -14,11 +14,16 @@ from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Local, Transport
 from clusters.domain.messages import Message, say
 
-DEADLINE_S = 8.0
-REACH, HOST_KEY, LOGIN = "check-reach", "check-host-key", "check-login"
-PROGRAMS, ACCOUNT, NAME, RIGHTS, MEMBERS, QUORUM = (
-    "check-programs", "check-account", "check-name", "check-rights", "check-members", "check-quorum",
-)  # fmt: skip
+DEADLINE_SECONDS = 8.0
+REACH = "check-reach"
+HOST_KEY = "check-host-key"
+LOGIN = "check-login"
+PROGRAMS = "check-programs"
+ACCOUNT = "check-account"
+NAME = "check-name"
+RIGHTS = "check-rights"
+MEMBERS = "check-members"
+QUORUM = "check-quorum"
 # The test that fails with each error. All other errors belong to the first test.
 FAILED_TEST = {
     "ssh-wrong-host-key": HOST_KEY,
@@ -84,7 +89,7 @@ async def _check_login(transport: Transport) -> list[Finding]:
     """Test address, host key and login with one connection."""
     tests = (REACH,) if isinstance(transport, Local) else (REACH, HOST_KEY, LOGIN)
     try:
-        await transport.run(("true",), DEADLINE_S)
+        await transport.run(("true",), DEADLINE_SECONDS)
     except TransportError as error:
         code = error.message.code
         failed = tests.index(stop) if (stop := FAILED_TEST.get(code, REACH)) in tests else 0
@@ -104,7 +109,7 @@ async def _run_test(name: str, question: Awaitable[Message | Finding]) -> Findin
 
 async def _check_programs(transport: Transport) -> Message:
     """Test whether the necessary programs are installed, in supported versions."""
-    results = [await transport.run(argv, DEADLINE_S) for argv in VERSIONS]
+    results = [await transport.run(argv, DEADLINE_SECONDS) for argv in VERSIONS]
     first_lines = [finished.out.strip().splitlines()[:1] for finished in results]
     versions = [lines[0][:60] if lines else "" for lines in first_lines]
     return say("check-versions", pacemaker=versions[0], libvirt=versions[-1])
@@ -113,8 +118,8 @@ async def _check_programs(transport: Transport) -> Message:
 async def _check_account(transport: Transport) -> Finding:
     """Report the account. An account that may change the cluster has the same power as root."""
     try:
-        user = (await transport.run(("id", "-u", "-n"), DEADLINE_S)).out.strip()
-        groups = (await transport.run(("id", "-G", "-n"), DEADLINE_S)).out.split()
+        user = (await transport.run(("id", "-u", "-n"), DEADLINE_SECONDS)).out.strip()
+        groups = (await transport.run(("id", "-G", "-n"), DEADLINE_SECONDS)).out.split()
     except TransportError as error:
         return Finding(ACCOUNT, Verdict.FAILED, error.message)
     if user == "root":
@@ -127,7 +132,7 @@ async def _check_account(transport: Transport) -> Finding:
 async def _check_name(transport: Transport) -> Finding:
     """Test whether the node has the configured name."""
     try:
-        finished = await transport.run(("crm_node", "-n"), DEADLINE_S)
+        finished = await transport.run(("crm_node", "-n"), DEADLINE_SECONDS)
     except TransportError as error:
         return Finding(NAME, Verdict.FAILED, error.message)
     reported = finished.out.strip()

@@ -101,9 +101,11 @@ class ObservedCluster:
     async def ask(self, question: Question) -> Answer:
         """Answer "forecast" with Pacemaker's scheduler, and "reach" with the nodes that do not respond."""
         if question.kind == "forecast" and question.command:
-            view, transport = self._trusted_view(), self.transports[self._executor.trusted_node]
+            view = self._trusted_view()
+            transport = self.transports[self._executor.trusted_node]
             assert self.chosen is not None
-            commands, at = (question.command, *question.also), self._cluster_time(view)
+            commands = (question.command, *question.also)
+            at = self._cluster_time(view)
             return await forecast(commands, transport, self.chosen, self._answers, self._state, at)
         if question.kind != "reach":
             return Answer((say("request-not-supported", kind=question.kind),))

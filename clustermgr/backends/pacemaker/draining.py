@@ -30,7 +30,7 @@ from clusters.domain.operations import Phase, Task
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
 
-SUBMITTED_WITHIN_S = 60.0  # after a start of the console, open operations are submitted again within this time
+SUBMITTED_WITHIN_SECONDS = 60.0  # after a start of the console, open operations are submitted again within this time
 
 
 class Draining:
@@ -45,8 +45,12 @@ class Draining:
         now: Callable[[], float] = time.monotonic,
     ) -> None:
         self.lock = asyncio.Lock()
-        self._executor, self._operations, self._queue, self._checks = executor, operations, queue, checks
-        self._now, self._started_at = now, now()
+        self._executor = executor
+        self._operations = operations
+        self._queue = queue
+        self._checks = checks
+        self._now = now
+        self._started_at = now()
         self._obstacles: dict[str, Message] = {}  # by operation key: why its next step is held back
 
     async def continue_all(self, view: View, transport: Transport, at: datetime) -> None:
@@ -64,7 +68,8 @@ class Draining:
         deadline = self._now() + command.time_limit.total_seconds()
 
         def task_of(view: View) -> Task:
-            task, obstacle = goal(view), self._obstacles.get(key)
+            task = goal(view)
+            obstacle = self._obstacles.get(key)
             if task.phase is Phase.RUNNING and self._now() > deadline:
                 return Task(Phase.FAILED, message=say("deadline-passed"))
             return Stalled(Phase.RUNNING, message=obstacle) if obstacle and task.phase is Phase.RUNNING else task
@@ -83,7 +88,7 @@ class Draining:
 
     def _has_ended(self, key: str) -> bool:
         is_waiting = key in self._operations.open_keys or key in self._queue.queued or key in self._queue.submitting
-        is_known = key in self._operations.ended or self._now() - self._started_at > SUBMITTED_WITHIN_S
+        is_known = key in self._operations.ended or self._now() - self._started_at > SUBMITTED_WITHIN_SECONDS
         return self._operations.is_own(key) and is_known and not is_waiting
 
     def _may_continue(self, ban: NodeBan, view: View, at: datetime) -> bool:

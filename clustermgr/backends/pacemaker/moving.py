@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.acting import commands, move_cancellation, mo
 from clustermgr.backends.pacemaker.acting.migration_queue import ANY, MigrationQueue, PlannedMove, QueuedRequest
 from clustermgr.backends.pacemaker.acting.operation_tracker import OperationTracker
 from clustermgr.backends.pacemaker.cluster import ObservedCluster
-from clustermgr.backends.pacemaker.forecasting.forecasting import MOVE_CHECK_S
+from clustermgr.backends.pacemaker.forecasting.forecasting import MOVE_CHECK_SECONDS
 from clustermgr.backends.pacemaker.observing.queries import EXISTS, query_node
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.state import overrides
@@ -27,7 +27,8 @@ class MovingCluster(ObservedCluster):
 
     def __init__(self, transports: Iterable[Transport], name: str, own: str, now: Callable[[], datetime]) -> None:
         super().__init__(transports, name, now)
-        self._queue, self._operations = MigrationQueue(), OperationTracker(own)
+        self._queue = MigrationQueue()
+        self._operations = OperationTracker(own)
         self._cancelled_moves: set[str] = set()
 
     def against_moving(self, role: str, live: bool = True) -> Message:
@@ -71,8 +72,9 @@ class MovingCluster(ObservedCluster):
     async def _write_moves(self, planned_moves: Sequence[PlannedMove]) -> None:
         """Write moves in one change. Moves that Pacemaker would not carry out fail."""
         view = self._trusted_view()
-        planned, ended = [move for move, _ in planned_moves], self._operations.ended_keys()
-        self._queue.record_planned(planned, MOVE_CHECK_S)
+        planned = [move for move, _ in planned_moves]
+        ended = self._operations.ended_keys()
+        self._queue.record_planned(planned, MOVE_CHECK_SECONDS)
         refusals = await self.harm_checks.against_moves(planned, ended, view, self._cluster_time(view))
         self._operations.refuse(refusals)
         changes = []
@@ -127,5 +129,6 @@ class MovingCluster(ObservedCluster):
                     await self._executor.change(program)
 
     def _has_to_wait(self, request: QueuedRequest | None, view: View) -> bool:
-        at, ended = self._cluster_time(view), self._operations.ended
+        at = self._cluster_time(view)
+        ended = self._operations.ended
         return request is not None and self._queue.add_if_blocked(request, view, at, ended)

@@ -13,7 +13,7 @@ from clusters.domain.values.legible import legible
 
 FILES = {"pacemaker": (LOG,), "corosync": ("/var/log/corosync/corosync.log", "/var/log/cluster/corosync.log")}
 """By service: where distributions put its log. The first that exists counts."""
-SILENCE_S = 600.0  # nothing comes while the node skips older lines
+SILENCE_SECONDS = 600.0  # nothing comes while the node skips older lines
 MAX_REASON = 400
 NOT_READABLE = 66  # as exit code of the scripts
 
@@ -66,7 +66,8 @@ class PacemakerLogs:
 
     async def _read_service(self, transport: Transport, service: str, minutes: int, received: Received) -> Message:
         """Return why there is no such log, or NOTHING. Raises Refused if it ends too early."""
-        paths, node = self._files[service], transport.node
+        paths = self._files[service]
+        node = transport.node
         places = (f"{service}.log", FROM_FILES, paths), (f"{service}-journal.log", FROM_JOURNAL, [service])
         for name, script, arguments in places:
             finished = await _send(transport, name, (script, "logs", str(minutes), *arguments), received)
@@ -83,4 +84,4 @@ async def _send(transport: Transport, name: str, script: Sequence[str], received
     async def pass_on(data: bytes) -> None:
         await received(LogPart(name, data))
 
-    return await transport.stream(("bash", "-o", "pipefail", "-c", *script), pass_on, SILENCE_S)
+    return await transport.stream(("bash", "-o", "pipefail", "-c", *script), pass_on, SILENCE_SECONDS)

@@ -86,18 +86,19 @@ def _address(node: str, options: Mapping[str, Any]) -> Address:
         missing.append("known_hosts_file")  # other logins may have a host key that is not confirmed yet
     if missing:
         raise Refused(say("options-missing", node=node, names=", ".join(missing)))
-    host, port = str(options.get("host", "")).strip(), _port(options.get("port", SSH_PORT))
+    host = str(options.get("host", "")).strip()
+    port = _port(options.get("port", SSH_PORT))
     if not host or port is None:
         raise Refused(say("address-unreadable", node=node, address=f"{host}:{options.get('port', '')}"))
     return Address(
-        host,
-        str(options["user"]),
-        _file(options.get("key_file")),
-        _file(options.get("known_hosts_file")),
-        port,
-        str(options.get("credential") or ""),
-        bool(options.get("agent")),
-        str(options.get("host_key") or ""),
+        host=host,
+        user=str(options["user"]),
+        key_file=_file(options.get("key_file")),
+        known_hosts_file=_file(options.get("known_hosts_file")),
+        port=port,
+        credential=str(options.get("credential") or ""),
+        agent=bool(options.get("agent")),
+        host_key=str(options.get("host_key") or ""),
     )
 
 

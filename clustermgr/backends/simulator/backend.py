@@ -27,14 +27,15 @@ from clusters.domain.state import State
 
 T = TypeVar("T")
 
-CHECKPOINT_S = 600.0  # between checkpoints, in wall time; a restart repeats what happened since, but much faster
-MIN_CHECKPOINT_S = 30.0
+CHECKPOINT_SECONDS = 600.0  # between checkpoints, in wall time; a restart repeats what happened since, but much faster
+MIN_CHECKPOINT_SECONDS = 30.0
 MAX_REPEATED = 10_000  # changes and timers after which a checkpoint is saved earlier: about two seconds of work
-SLOW_RECOVERY_S = 2.0
-MAX_STEP_S = 60.0  # maximum time that one observation adds, for example after the computer was suspended
+SLOW_RECOVERY_SECONDS = 2.0
+MAX_STEP_SECONDS = 60.0  # maximum time that one observation adds, for example after the computer was suspended
 # Between observations. Changes are never late, because the next timer is known. Pages show that the state is less than
 # 20 seconds old, and they learn its age every 10 seconds.
-MIN_INTERVAL_S, MAX_INTERVAL_S = 0.25, 8.0
+MIN_INTERVAL_SECONDS = 0.25
+MAX_INTERVAL_SECONDS = 8.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +77,7 @@ class Simulator:
         store: Store,
         clock: Callable[[], float] = time.monotonic,
         zone: tzinfo = UTC,
-        checkpoint_s: float = CHECKPOINT_S,
+        checkpoint_s: float = CHECKPOINT_SECONDS,
         complete: Callable[[State], State] = lambda state: state,
     ) -> None:
         self._build = build
@@ -190,7 +191,7 @@ class Simulator:
         self._inbox.extendleft(reversed(unapplied))  # a repeated key has no effect
         self._observed_at = self._saved_at = self._clock()
         # After a slow recovery, a checkpoint is due soon, because another crash would repeat it.
-        unsaved = MAX_REPEATED + 1 if self._observed_at - began > SLOW_RECOVERY_S else 1
+        unsaved = MAX_REPEATED + 1 if self._observed_at - began > SLOW_RECOVERY_SECONDS else 1
         self._saved_count = engine.journal.count + engine.timeline.count - unsaved
         return engine
 
@@ -200,7 +201,8 @@ class Simulator:
             _apply(engine, key, command)
         engine.run_until(engine.now + self._passed_ms(engine))
         transitions, log = engine.journal.since(cursor)
-        at, state = engine.moment(), engine.state()
+        at = engine.moment()
+        state = engine.state()
         copying = tuple(copying for of in engine.tables.copying for copying in of(engine))
         return Observation(
             at=at, state=self._complete(state), tasks=dict(engine.tasks), transitions=transitions, log=log,
@@ -217,7 +219,7 @@ class Simulator:
     def _passed_ms(self, engine: Engine) -> int:
         """Return the cluster time since the last observation, and keep the fraction of a millisecond."""
         now = self._clock()
-        passed = min(now - self._observed_at, MAX_STEP_S)
+        passed = min(now - self._observed_at, MAX_STEP_SECONDS)
         self._observed_at = now
         self._fraction_ms += passed * 1000 * engine.facts.cluster.speed
         whole = int(self._fraction_ms)
@@ -226,21 +228,24 @@ class Simulator:
 
     def _interval_s(self, engine: Engine) -> float:
         """Return the time until the next timer expires, within limits."""
-        speed, at = engine.facts.cluster.speed, engine.timeline.next_at()
+        speed = engine.facts.cluster.speed
+        at = engine.timeline.next_at()
         # Idle clusters are observed together, at full seconds: waking the process takes longer than an observation.
-        longest = MAX_INTERVAL_S - self._clock() % 1
+        longest = MAX_INTERVAL_SECONDS - self._clock() % 1
         if not speed or at is None:
             return longest
-        return min(max((at - engine.now) / 1000 / speed, MIN_INTERVAL_S), longest)
+        return min(max((at - engine.now) / 1000 / speed, MIN_INTERVAL_SECONDS), longest)
 
     def _is_checkpoint_due(self, engine: Engine) -> bool:
-        now, count = self._clock(), engine.journal.count + engine.timeline.count
+        now = self._clock()
+        count = engine.journal.count + engine.timeline.count
         # A restart repeats everything since the last checkpoint. After a storm of failures, that would take minutes.
         has_much_to_repeat = count - self._saved_count > MAX_REPEATED
-        wait_s = min(MIN_CHECKPOINT_S, self._checkpoint_s) if has_much_to_repeat else self._checkpoint_s
+        wait_s = min(MIN_CHECKPOINT_SECONDS, self._checkpoint_s) if has_much_to_repeat else self._checkpoint_s
         if now - self._saved_at < wait_s or count == self._saved_count:
             return False
-        self._saved_at, self._saved_count = now, count
+        self._saved_at = now
+        self._saved_count = count
         return True
 
 

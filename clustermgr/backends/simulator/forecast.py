@@ -42,7 +42,8 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     # Disks can be copied for hours. That work continues, and no other change waits for its end.
     copying = frozenset(job.task for job in engine.jobs.values())
     baseline, expected = _without_commands(engine, copying)
-    began, seen = engine.now, engine.journal.count
+    began = engine.now
+    seen = engine.journal.count
     for number, command in enumerate(commands):
         engine.submit(_key(number), command)
     settled = rest.settle(engine, MAX_FORECAST_MS, MAX_TIMERS, copying)
@@ -61,7 +62,8 @@ def _without_commands(engine: Engine, copying: Collection[str]) -> tuple[State |
     are none, or if it takes too long."""
     if rest.at_rest(engine, copying):
         return None, ()
-    copy, seen = checkpoint.fork(engine), engine.journal.count
+    copy = checkpoint.fork(engine)
+    seen = engine.journal.count
     if not rest.settle(copy, MAX_FORECAST_MS, MAX_TIMERS, copying):
         return None, ()
     return copy.state(), copy.journal.since(seen)[0]

@@ -80,7 +80,8 @@ def _note(command: Command) -> str:
 
 def _refusal(engine: Engine, command: Command, announced: Collection[str]) -> Message:
     """A node without power has no running machines, whatever the cluster still believes."""
-    loss, now = announced_stops.loss_by(engine.facts, command), engine.moment()
+    loss = announced_stops.loss_by(engine.facts, command)
+    now = engine.moment()
     machines = announced_stops.machines_of(engine.facts, engine.world.powered.intersection(loss.nodes))
     proofs = (
         announced_stops.proof_of(node, (found for found in machines if found.node == node), now, loss, announced)

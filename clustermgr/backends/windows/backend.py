@@ -22,8 +22,8 @@ from clusters.domain.messages import Message, say
 from clusters.domain.operations import ENDINGS, Task
 from clusters.domain.state import State
 
-INTERVAL_S = 3.0  # between observations while nothing changes: they bring readings and the age of the data
-RIGHTS_S = 3.0  # the longest wait for the first test of the rights
+INTERVAL_SECONDS = 3.0  # between observations while nothing changes: they bring readings and the age of the data
+RIGHTS_SECONDS = 3.0  # the longest wait for the first test of the rights
 READ_ONLY = say("cluster-read-only")
 
 Forecast = Callable[[State, Question], Awaitable[Answer]]
@@ -95,24 +95,25 @@ class Windows:
                 executor
             )  # before the state, which must show the effects of those that have ended
         self._has_state, self._at = True, max(self._at, datetime.now(UTC))
-        sources = observer.sources(INTERVAL_S)
+        sources = observer.sources(INTERVAL_SECONDS)
         snapshot, report = await observer.interpreter.report(cursor, self._at)
         transitions = executor.attribute(report.transitions, self._observed) if executor else report.transitions
         self._observed = snapshot.state
         return Observation(
             at=self._at, state=self._with_limits(snapshot.state), tasks=tasks, transitions=transitions,
             explained=report.explained, log=report.log, has_own_log=True, cursor=report.cursor, sources=sources,
-            readings=snapshot.readings, interval_s=0.1 if report.has_more else INTERVAL_S,
+            readings=snapshot.readings, interval_s=0.1 if report.has_more else INTERVAL_SECONDS,
         )  # fmt: skip
 
     async def submit(self, key: str, command: Command) -> None:
         if self._acting is None:
             raise Refused(READ_ONLY)
-        executor, observer = self._executor, self._observer
+        executor = self._executor
+        observer = self._observer
         if executor is None or observer is None or not (observer.interpreter.snapshot or self._has_state):
             raise Refused(say("windows-still-reading"))
         if creates_program(command):
-            await self._rights.wait(RIGHTS_S)
+            await self._rights.wait(RIGHTS_SECONDS)
         await executor.load()
         if executor.knows(key):
             return
@@ -142,7 +143,7 @@ class Windows:
             return Answer((say("request-not-supported", kind=question.kind),))
         observer.read_everything()
         await self._wait_for_reads(observer)
-        errors = filter(None, (observer.failure, *(source.error for source in observer.sources(INTERVAL_S))))
+        errors = filter(None, (observer.failure, *(source.error for source in observer.sources(INTERVAL_SECONDS))))
         return Answer(tuple(errors) or (say("windows-all-read" if observer.is_idle else "windows-still-reading"),))
 
     async def open_screen(self, role: str, state: State) -> Stream:
@@ -155,8 +156,12 @@ class Windows:
 
     async def close(self) -> None:
         """End all sessions."""
-        observing, self._observing, self._observer, self._has_state = self._observing, None, None, False
-        executor, self._executor = self._executor, None
+        observing = self._observing
+        self._observing = None
+        self._observer = None
+        self._has_state = False
+        executor = self._executor
+        self._executor = None
         await self._rights.close()
         if executor:
             await executor.close()
@@ -169,7 +174,9 @@ class Windows:
     async def _observe_outage(self, observer: Observer, reason: Message, cursor: str) -> Observation:
         """Return the last known state if nodes can be started, or an operation has just ended, such as the shutdown of
         the last node. Otherwise raise Unreachable."""
-        executor, errors, reported = self._executor, observer.errors, self._ended
+        executor = self._executor
+        errors = observer.errors
+        reported = self._ended
         if executor is None or not errors:
             raise Unreachable(reason)
         if is_startable := can_start(observer.state, errors):
@@ -183,7 +190,7 @@ class Windows:
         state = during_outage(self._with_limits(observer.state), observer.errors, reason)
         sources = (Source(MAIN_SOURCE, None, reason),)
         return Observation(
-            self._at, state, tasks, cursor=cursor, sources=sources, interval_s=INTERVAL_S, has_own_log=True
+            self._at, state, tasks, cursor=cursor, sources=sources, interval_s=INTERVAL_SECONDS, has_own_log=True
         )
 
     async def _tasks(self, executor: Executor) -> dict[str, Task]:
@@ -212,7 +219,7 @@ class Windows:
         if settings.allows_actions:
             self._rights.refresh(settings.address(node))
             if not self._has_state:
-                await self._rights.wait(RIGHTS_S)
+                await self._rights.wait(RIGHTS_SECONDS)
 
     def _notify(self) -> None:
         self._wake()
@@ -224,7 +231,8 @@ class Windows:
                 ended.result()  # a fault of the console: the controller logs it, and observes again
             if self._observer is None:
                 self._observed = last_seen = await self._last_seen()
-                mirror, history = self._mirror(last_seen), History(cursor, last_seen)
+                mirror = self._mirror(last_seen)
+                history = History(cursor, last_seen)
                 self._observer = Observer(self._account, self._timing, mirror, history, self._notify, last_seen)
                 self._observing = asyncio.create_task(self._observer.run())
                 if self._acting:
@@ -233,7 +241,8 @@ class Windows:
 
     async def _wait_for_reads(self, observer: Observer) -> None:
         """Wait until all is read, for a limited time. A failure ends this only when the nodes were tried again."""
-        began, observing = time.monotonic(), self._observing
+        began = time.monotonic()
+        observing = self._observing
         end = began + self._timing.start_s
         while observing and not observing.done() and not observer.is_idle and time.monotonic() < end:
             # Ever longer pauses: after a start of the console, all its clusters wait here at the same time.

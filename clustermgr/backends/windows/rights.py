@@ -12,8 +12,9 @@ from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingErr
 from clustermgr.backends.windows.remoting.session import Session, short_session
 from clusters.domain.messages import NOTHING, Message, say
 
-LIMIT_S = 20
-REFRESH_S, RETRY_S = 300.0, 30.0
+LIMIT_SECONDS = 20
+REFRESH_SECONDS = 300.0
+RETRY_SECONDS = 30.0
 
 
 class Rights(StrEnum):
@@ -48,7 +49,7 @@ async def _against_hops(session: Session, rights: Rights) -> Message:
 
 async def _has_command(session: Session, name: str) -> bool:
     try:
-        return bool(await session.call(("Get-Command", {"Name": name}), limit_s=LIMIT_S))
+        return bool(await session.call(("Get-Command", {"Name": name}), limit_s=LIMIT_SECONDS))
     except CallRefused as error:
         if error.error_id != "CommandNotFoundException":
             raise
@@ -58,7 +59,7 @@ async def _has_command(session: Session, name: str) -> bool:
 async def _access(session: Session) -> Rights:
     """No cmdlet tells an account its access, but this one needs full access. It needs a shared volume, too."""
     try:
-        volumes = await session.call(("Get-ClusterSharedVolumeState", {}), limit_s=LIMIT_S)
+        volumes = await session.call(("Get-ClusterSharedVolumeState", {}), limit_s=LIMIT_SECONDS)
     except CallRefused as error:
         return Rights.READ_ACCESS if error.message.code == "windows-right-missing" else Rights.UNKNOWN
     return Rights.FULL_ACCESS if volumes else Rights.UNKNOWN
@@ -73,7 +74,8 @@ class KnownRights:
     def __init__(self, account: Account, changed: Callable[[], None]) -> None:
         self.rights = Rights.UNKNOWN
         self.against_hops = NOTHING if account.settings.endpoint else say("report-needs-endpoint")
-        self._account, self._changed = account, changed
+        self._account = account
+        self._changed = changed
         self._testing: asyncio.Task[None] | None = None
         self._due = 0.0
 
@@ -88,13 +90,15 @@ class KnownRights:
             await asyncio.wait([self._testing], timeout=seconds)
 
     async def close(self) -> None:
-        testing, self._testing, self._due = self._testing, None, 0.0
+        testing = self._testing
+        self._testing = None
+        self._due = 0.0
         if testing:
             testing.cancel()
             await asyncio.gather(testing, return_exceptions=True)
 
     async def _test(self, address: Address) -> None:
-        self._due = time.monotonic() + RETRY_S
+        self._due = time.monotonic() + RETRY_SECONDS
         try:
             async with short_session(address, self._account) as session:
                 has_endpoint = bool(self._account.settings.endpoint)
@@ -102,7 +106,8 @@ class KnownRights:
                 against_hops = await _against_hops(session, found) if has_endpoint else self.against_hops
         except RemotingError:
             return  # the reads of the cluster report why a node cannot be used
-        self._due = time.monotonic() + REFRESH_S
+        self._due = time.monotonic() + REFRESH_SECONDS
         if (found, against_hops) != (self.rights, self.against_hops):
-            self.rights, self.against_hops = found, against_hops
+            self.rights = found
+            self.against_hops = against_hops
             self._changed()

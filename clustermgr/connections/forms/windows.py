@@ -90,7 +90,8 @@ class NodeForm(StepForm):
         """Connect to the node. Raises Refused."""
         place, transport, port = (self.cleaned_data[name] for name in ("address", "transport", "port"))
         if self.cleaned_data["use_http"]:
-            place, port = entries.Place(place.host, transport=HTTP), None
+            place = entries.Place(place.host, transport=HTTP)
+            port = None
         self.draft = windows_probes.with_contacts(members.with_first_node(self.draft, place, transport, port))
         if error := members.first_error(self.draft):
             raise Refused(error)
@@ -206,7 +207,8 @@ class AccessForm(StepForm):
     def apply(self) -> Draft:
         """Log on, and find the members. Raises BackendError, keyring.Unreadable."""
         self.draft = self._answered(self.cleaned_data)
-        account, password = self.cleaned_data["user"], passwords.password_of(self.draft)
+        account = self.cleaned_data["user"]
+        password = passwords.password_of(self.draft)
         logons.allow_again(account, password, self.cleaned_data["again"])
         try:
             return windows_probes.with_members(self.draft)

@@ -49,7 +49,8 @@ class MembersForm(StepForm):
         return node
 
     def shown(self) -> dict[str, Any]:
-        nodes, contacts = self.draft.nodes(), members.contacts(self.draft)
+        nodes = self.draft.nodes()
+        contacts = members.contacts(self.draft)
         spelled = {name.casefold(): name for name in nodes}
         rows = []
         for member in self.members:
@@ -70,7 +71,8 @@ class MembersForm(StepForm):
         draft = windows_probes.with_contacts(members.with_addresses(self.draft, self.cleaned_data["nodes"]))
         compared = {self.cleaned_data[f"confirm-{member.name}"] for member in self.members}
         self.draft = draft = members.with_confirmed(draft, compared)
-        contacts, waiting = members.contacts(draft), members.unconfirmed(draft)
+        contacts = members.contacts(draft)
+        waiting = members.unconfirmed(draft)
         is_down = {member.name for member in self.members if member.state is NodeState.DOWN}
         is_news = any(
             contact != before.get(name) and (name in waiting or (contact.error and name not in is_down))

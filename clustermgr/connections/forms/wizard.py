@@ -28,7 +28,9 @@ from clusters.forms.time_zones import own_zone, zones
 from clusters.models import Cluster
 from clusters.presenters.words.sentences import sentence
 
-SIMULATOR, PACEMAKER, WINDOWS = "simulator", "pacemaker", "windows"
+SIMULATOR = "simulator"
+PACEMAKER = "pacemaker"
+WINDOWS = "windows"
 ACCOUNT = r"^[A-Za-z0-9_][A-Za-z0-9_.@\\-]{0,63}$"
 
 
@@ -264,7 +266,8 @@ class JumpForm(StepForm):
         return {**cleaned, "private_key": "", "passphrase": ""}
 
     def apply(self) -> Draft:
-        answers, before = self.cleaned_data, self.draft.options.get("jump") or {}
+        answers = self.cleaned_data
+        before = self.draft.options.get("jump") or {}
         if answers["way"] == "direct":
             return replace(self.draft.with_options(jump=None), unseen={})
         jump = {**answers["host"], **({"user": answers["user"]} if answers["user"] else {})}

@@ -202,7 +202,8 @@ def _row(finding: Finding) -> HostRow:
 
 def _host(name: str, options: Mapping[str, Any], received: Mapping[str, list[str]], errors: Mapping[str, Any]) -> Host:
     _public, kind, fingerprint = received.get(name, ("", "", ""))
-    host, port = str(options.get("host", "")), str(options.get("port", ""))
+    host = str(options.get("host", ""))
+    port = str(options.get("port", ""))
     return Host(
         id=name,
         name=host_name(name),

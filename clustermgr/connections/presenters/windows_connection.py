@@ -51,10 +51,12 @@ def member_row(member: Member, node: Mapping[str, Any] | None, contact: Contact 
     if contact.error:
         word = _("Name not known here") if contact.error.code == "windows-name-unknown" else _("No connection")
         return MemberRow(member, state, StateMark("warn", "warn", word), True, windows_findings.problem(contact.error))
-    certificate, confirmed = contact.certificate, node.get("fingerprint", "")
+    certificate = contact.certificate
+    confirmed = node.get("fingerprint", "")
     if certificate is None or certificate.is_trusted(confirmed):
         return MemberRow(member, state, StateMark("good", "good", _("Responds")))
-    changed, new = StateMark("crit", "crit", _("Certificate changed")), StateMark("warn", "warn", _("Not confirmed"))
+    changed = StateMark("crit", "crit", _("Certificate changed"))
+    new = StateMark("warn", "warn", _("Not confirmed"))
     return MemberRow(member, state, changed if confirmed else new, certificate=certificate, is_changed=bool(confirmed))
 
 

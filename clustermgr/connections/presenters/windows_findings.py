@@ -87,7 +87,8 @@ def tally(rows: Iterable[Result]) -> str:
 
 def _result(check: str, findings: list[Finding], nodes: int) -> Result:
     findings = sorted(findings, key=lambda finding: WORST_FIRST.index(finding.verdict))
-    verdict, bad = findings[0].verdict, (Verdict.FAILED, Verdict.WARNING)
+    verdict = findings[0].verdict
+    bad = (Verdict.FAILED, Verdict.WARNING)
     problems = tuple(dict.fromkeys(problem(finding.message) for finding in findings if finding.verdict in bad))
     remarks = dict.fromkeys(sentence(finding.message) for finding in findings if finding.verdict not in bad)
     passed = sum(finding.verdict is Verdict.WELL for finding in findings)
@@ -95,4 +96,13 @@ def _result(check: str, findings: list[Finding], nodes: int) -> Result:
     figures = (*remarks, count % {"passed": passed, "count": nodes} if verdict is not Verdict.SKIPPED else "")
     shape, tone, word = MARKS[verdict]
     figure = ", ".join(filter(None, figures))
-    return Result(verdict, str(CHECKS[check]), shape, tone, str(word), figure, problems[:MAX_OPEN], problems[MAX_OPEN:])
+    return Result(
+        verdict=verdict,
+        title=str(CHECKS[check]),
+        shape=shape,
+        tone=tone,
+        word=str(word),
+        figure=figure,
+        problems=problems[:MAX_OPEN],
+        more=problems[MAX_OPEN:],
+    )

@@ -29,7 +29,8 @@ async def run(cluster: Cluster, progress: Progress, listen_s: float) -> Report:
     """Run the self-test with the stored connection, without storing its result. Raises Refused."""
     if not await asyncio.to_thread(has_self_test, cluster):  # the first call loads the backends
         raise Refused(say("self-test-unavailable"))
-    secrets, mark_refused = credentials.secrets_of(cluster), partial(credentials.amark_refused, cluster)
+    secrets = credentials.secrets_of(cluster)
+    mark_refused = partial(credentials.amark_refused, cluster)
     return await _self_tests()[cluster.backend](cluster.options, secrets, mark_refused, progress, listen_s)
 
 

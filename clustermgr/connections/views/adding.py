@@ -85,7 +85,8 @@ def _show_form(request: UserRequest, draft: Draft, at: WizardStep) -> HttpRespon
     assert at.form
     if request.method != "POST":
         return render_step(request, draft, at, at.form(draft))
-    form, extra = at.form(draft, request.POST, request.FILES), {}
+    form = at.form(draft, request.POST, request.FILES)
+    extra = {}
     try:
         if form.is_valid():
             changed = form.apply()
@@ -111,7 +112,8 @@ def _show_form(request: UserRequest, draft: Draft, at: WizardStep) -> HttpRespon
 
 def _finish(request: UserRequest, draft: Draft) -> HttpResponseRedirect:
     """Store the cluster. Raises Unreadable, IntegrityError, Refused."""
-    plan, changed = draft.to_registration(), draft.cluster()
+    plan = draft.to_registration()
+    changed = draft.cluster()
     if changed:
         registration.change(changed, plan.options, plan.keys, request.user)
         drafts.delete(request.session)
@@ -124,7 +126,8 @@ def _finish(request: UserRequest, draft: Draft) -> HttpResponseRedirect:
 
 def _host_keys(request: UserRequest, draft: Draft, at: WizardStep) -> HttpResponse:
     """Read the host keys and confirm them. Behind a jump host, this needs the confirmed key of the jump host."""
-    error, status = "", 200
+    error = ""
+    status = 200
     if request.method == "POST" and "confirm" in request.POST:
         waiting = draft.hosts_to_confirm()
         # Split at the last space, because names may contain spaces, but fingerprints do not.
@@ -136,7 +139,8 @@ def _host_keys(request: UserRequest, draft: Draft, at: WizardStep) -> HttpRespon
         if draft.hosts_to_confirm() != waiting:
             return redirect(address(at))
         text = _("Host key not confirmed yet: %(names)s.")
-        error, status = text % {"names": connection.host_names(waiting)}, 422
+        error = text % {"names": connection.host_names(waiting)}
+        status = 422
     elif request.method == "POST":
         draft, error = _read_host_keys(request, draft)
     context = {"hosts": _ssh_hosts(draft), "error": error, "step": at, "ready": not draft.unconfirmed()}

@@ -120,7 +120,8 @@ def render_step(
     extra: Mapping[str, Any] | None = None,
 ) -> HttpResponse:
     """Return the page of a step."""
-    order, is_windows = steps(draft), draft.backend == forms.WINDOWS and at is not KIND
+    order = steps(draft)
+    is_windows = draft.backend == forms.WINDOWS and at is not KIND
     place = order.index(at)
     adding = _("Add a Windows cluster") if is_windows else _("Add cluster")
     title = _("Change the connection of %(name)s") % {"name": draft.name} if draft.changes else adding

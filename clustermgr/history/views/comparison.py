@@ -16,7 +16,8 @@ from clusters.views.visit import Visit
 @cluster_page
 def page(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show what differs between two moments."""
-    cluster, choice = visit.cluster, Choice.of(request.GET)
+    cluster = visit.cluster
+    choice = Choice.of(request.GET)
     context: dict[str, object] = {"presets": tuple(presets(cluster, choice))}
     try:
         compared = present_comparison(cluster, read_moments(cluster, choice.since, choice.until), choice)
@@ -31,7 +32,8 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
 @cluster_view
 def sheet(request: UserRequest, visit: Visit) -> HttpResponseBase:
     """Return all differences that match the filter of the page."""
-    cluster, choice = visit.cluster, Choice.of(request.GET)
+    cluster = visit.cluster
+    choice = Choice.of(request.GET)
     try:
         moments = read_moments(cluster, choice.since, choice.until)
     except NotComparable as problem:  # an empty file would look like a result

@@ -26,7 +26,8 @@ LISTS = {"role": "roles", "vm": "roles", "node": "nodes", "disk": "storage", "ne
 @cluster_view
 def moment(request: UserRequest, visit: Visit) -> HttpResponse:
     """Open the moment of a record, which `time` names by the clock of the cluster, or `wall` by that of the console."""
-    cluster, is_wall = visit.cluster, "wall" in request.GET
+    cluster = visit.cluster
+    is_wall = "wall" in request.GET
     time = _exact_time(request.GET.get("wall" if is_wall else "time", ""))
     if time is None:
         text = _("Copy the whole link and try again.")

@@ -78,7 +78,8 @@ def decide_patching_run(
     end: end now, and leave these nodes as they are.
     """
     found = request.caller.cluster(cluster)
-    row, snapshot = row_of(found.patching_runs.all(), run), snapshot_of(found)
+    row = row_of(found.patching_runs.all(), run)
+    snapshot = snapshot_of(found)
     stored = runs.run_of(row)
     work = _work(stored, snapshot.state, decision, body.node)
     changed = not choices.is_in_effect(stored, decision, work)

@@ -34,7 +34,8 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
     found = request.caller.cluster(cluster)
     moment = moment_of(found)
     state = moment.snapshot.state
-    checked, names = find(state, "node", node), names_of(state)
+    checked = find(state, "node", node)
+    names = names_of(state)
     if moment.stale:
         reasons = [say("patching-without-current-data")]
     else:

@@ -91,7 +91,8 @@ class PatchingPlan(Output):
 )
 def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, check: bool = False) -> HttpResponse:
     """Patch the nodes one after another, now or at a later time."""
-    found, now = request.caller.cluster(cluster), timezone.now()
+    found = request.caller.cluster(cluster)
+    now = timezone.now()
     snapshot = snapshot_of(found)
     run = _run(found, snapshot, body, now)
     if not check:
@@ -138,7 +139,8 @@ def _nodes(state: State, named: list[str] | None) -> list[str]:
 
 
 def _planned(state: State, run: Run) -> list[dict[str, Any]]:
-    names, bookings = names_of(state), Bookings.of(state)
+    names = names_of(state)
+    bookings = Bookings.of(state)
     return [
         {
             "id": work.node,

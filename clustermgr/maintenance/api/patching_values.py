@@ -72,7 +72,8 @@ class PatchingRun(Output):
 
 def describe_run(slug: str, row: Row, names: Names) -> dict[str, Any]:
     """Return the values of `PatchingRun`."""
-    run, has_ended = run_of(row), row.ended_at is not None
+    run = run_of(row)
+    has_ended = row.ended_at is not None
     return {
         "id": str(row.pk),
         "cluster": slug,

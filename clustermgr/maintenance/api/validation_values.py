@@ -68,7 +68,8 @@ class Validation(Output):
 
 def describe_validation(slug: str, row: ValidationRun) -> dict[str, Any]:
     """Return the values of `Validation`."""
-    run, has_ended = run_of(row), row.ended_at is not None
+    run = run_of(row)
+    has_ended = row.ended_at is not None
     worst = next((result for result in Result if run.count(result)), Result.NOT_RUN)
     return {
         "id": str(row.pk),

@@ -11,7 +11,8 @@ from clustermgr.maintenance.words import log_notes
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
-HOUR, DAY = 60, 24 * 60
+HOUR = 60
+DAY = 24 * 60
 PERIODS = (15, HOUR, 4 * HOUR, 12 * HOUR, DAY, 3 * DAY, 7 * DAY, 30 * DAY)  # in minutes
 MARKS = {
     Stage.WAITING: ("queued", "calm"), Stage.PREPARING: ("moving", "work"), Stage.READY: ("queued", "calm"),
@@ -58,7 +59,8 @@ def period(minutes: int) -> str:
 def present_progress(download: LogDownload) -> Progress:
     shares = [1 if logs.stage in ENDED else logs.sent / logs.size if logs.size else 0 for logs in download.nodes]
     rows = tuple(_row(logs, has_failed=bool(download.failure)) for logs in download.nodes)
-    version, percent = str(crc32(ascii(download).encode())), int(100 * sum(shares) / len(shares))
+    version = str(crc32(ascii(download).encode()))
+    percent = int(100 * sum(shares) / len(shares))
     return Progress(download, version, period(download.minutes), *_status(download), percent, rows)
 
 

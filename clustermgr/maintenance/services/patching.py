@@ -140,7 +140,8 @@ def refresh_updating(cluster: Cluster, state: State, now: datetime) -> None:
 def decide(row: PatchingRun, decision: str, node: str, user: User, at: datetime) -> None:
     """Store what a user decides. `at` is cluster time. Raises Denied, and KeyError for an unknown decision."""
     permissions.require_operator(user, row.cluster)
-    change, by = DECISIONS[decision], user.get_username()
+    change = DECISIONS[decision]
+    by = user.get_username()
 
     def decided(run: Run) -> Run:
         changed = change(run, node, at)
@@ -162,7 +163,8 @@ def step(row: PatchingRun) -> None:
     if snapshot.at is None:
         return
     _correct_beginning(row, snapshot, now)
-    at, state = clocks.present_time(row.cluster_id, snapshot, now), snapshot.state
+    at = clocks.present_time(row.cluster_id, snapshot, now)
+    state = snapshot.state
     if services.connection_error(row.cluster):  # nothing is known about the nodes now
         RUNS.change(row, lambda run: continue_unseen(run, state, results, at))
         return

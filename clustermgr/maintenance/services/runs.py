@@ -88,7 +88,8 @@ class StoredRuns(Generic[Row, Run]):
                 transaction.set_rollback(True)
                 return before
             stored.run = codec.encode(after) if after != before and after.total else stored.run
-            stored.ended_at, stored.seq = timezone.now() if after.has_ended else None, number
+            stored.ended_at = timezone.now() if after.has_ended else None
+            stored.seq = number
             stored.save(update_fields=["run", "ended_at", "seq"])
             return after
 

@@ -20,7 +20,8 @@ from clusters.views.visit import Visit
 @cluster_page
 def page(request: UserRequest, visit: Visit) -> HttpResponseBase:
     """Show the periods and the latest download (GET), or respond with the zip file (POST)."""
-    error, minutes = "", HOUR
+    error = ""
+    minutes = HOUR
     if request.method == "POST":
         minutes = _minutes(request.POST.get("minutes", ""))
         try:

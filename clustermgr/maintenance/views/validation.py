@@ -80,7 +80,8 @@ def report(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
 @cluster_view
 def latest(request: UserRequest, visit: Visit) -> HttpResponse:
     """Open the newest report; without any, the page that creates one."""
-    slug, newest = visit.cluster.slug, ValidationRun.objects.filter(cluster=visit.cluster).first()
+    slug = visit.cluster.slug
+    newest = ValidationRun.objects.filter(cluster=visit.cluster).first()
     address = reverse("validation-report", args=[slug, newest.pk]) if newest else reverse("validation", args=[slug])
     return HttpResponseClientRedirect(address) if request.htmx else redirect(address)
 

@@ -21,7 +21,8 @@ STAGES = {
     Stage.INCOMPLETE: pgettext_lazy("logs", "Incomplete"),
     Stage.MISSING: pgettext_lazy("logs", "Missing"),
 }
-KB, MB = 1024, 1024 * 1024
+KB = 1024
+MB = 1024 * 1024
 
 
 def about(cluster: str, download: LogDownload, summary_file: str) -> str:

@@ -8,7 +8,7 @@ from django.utils import timezone
 from clustermgr.maintenance.services.logs import downloads
 from clusters.ledger.database.threads import in_database_thread
 
-PAUSE_S = 15.0
+PAUSE_SECONDS = 15.0
 
 log = logging.getLogger(__name__)
 
@@ -19,7 +19,7 @@ class DownloadWorker:
     async def run(self) -> None:
         """Run until cancelled."""
         while True:
-            await asyncio.sleep(PAUSE_S)
+            await asyncio.sleep(PAUSE_SECONDS)
             try:
                 await in_database_thread(downloads.end_abandoned, timezone.now())
             except Exception:

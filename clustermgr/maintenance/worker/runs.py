@@ -39,7 +39,9 @@ class RunWorker(Generic[Row]):
         needs_response: bool = False,
         process: str = "",
     ) -> None:
-        self._model, self._step, self._pause_seconds = model, step, pause_seconds
+        self._model = model
+        self._step = step
+        self._pause_seconds = pause_seconds
         self._process = process or processes.own_name()
         self._responds_since = timezone.now() if needs_response else None
 

@@ -88,7 +88,8 @@ def _title(finding: Finding, outcome: Outcome) -> str:
 def _why(finding: Finding, compared: Compared) -> str:
     if not finding.count and finding.reason:
         return sentence(finding.reason, compared.names)
-    case, roles = finding.cases[0], _names(finding)
+    case = finding.cases[0]
+    roles = _names(finding)
     first = {
         Obstacle.QUORUM: _("Votes that are left: %(left)s of %(votes)s. That is not enough for quorum."),
         Obstacle.OWNERS: _("%(condition)s, no possible owner is left."),
@@ -114,7 +115,8 @@ def _why(finding: Finding, compared: Compared) -> str:
 
 
 def _names(finding: Finding) -> str:
-    names, rest = ", ".join(role.name for role in finding.roles[:MAX_NAMES]), finding.count - MAX_NAMES
+    names = ", ".join(role.name for role in finding.roles[:MAX_NAMES])
+    rest = finding.count - MAX_NAMES
     if rest <= 0:
         return names
     text = ngettext("%(names)s and %(count)s more", "%(names)s and %(count)s more", rest)

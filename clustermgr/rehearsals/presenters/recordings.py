@@ -111,9 +111,11 @@ def present_listed(row: Recording) -> ListedRecording:
     """Return a recording with the worst difference of its latest repetition."""
     changes = [difference.change for difference in _repetition(row).differences]
     worst = _change_mark(min(changes, key=list(Change).index)) if changes else StateMark("good", "calm", _("Same"))
-    mark, at = worst if row.repeated_at else None, row.repeated_at
+    mark = worst if row.repeated_at else None
+    at = row.repeated_at
     if row.has_job_failed:
-        mark, at = StateMark("unk", "unk", _("No result")), None
+        mark = StateMark("unk", "unk", _("No result"))
+        at = None
     return ListedRecording(row.pk, row.name, row.recorded_on_name, row.started_at, len(row.steps), at, mark)
 
 
@@ -122,7 +124,9 @@ def present_recording(row: Recording) -> RecordingPage | None:
     if row.evaluation is None:
         return None
     evaluation: Evaluation = codec.decode_as(Evaluation, row.evaluation)
-    steps, repetition, names = decode_steps(row.steps), _repetition(row), names_of(state_of(row.cluster))
+    steps = decode_steps(row.steps)
+    repetition = _repetition(row)
+    names = names_of(state_of(row.cluster))
     lines = [_line(number, step, names) for number, step in enumerate(steps, start=1)]
     real = dict(repetition.real_names)
     repeated = [_line(number, _with_names(step, real), names) for number, step in enumerate(steps, start=1)]
@@ -153,7 +157,8 @@ def _with_names(step: Step, names: Names) -> Step:
 
 
 def _line(number: int, step: Step, present: Names) -> StepLine:
-    names, command = {**present, **dict(step.names)}, json.loads(step.requests[0].stored)
+    names = {**present, **dict(step.names)}
+    command = json.loads(step.requests[0].stored)
     action = operation_label(step.action, command)
     first = Operation(subject_kind=step.subject_kind, subject=step.subject, subject_name=step.subject_name)
     subject = subject_name(first, names)
@@ -175,10 +180,15 @@ def _compared(line: StepLine, step: Step, comparison: Comparison) -> ComparedSte
         for role in comparison.deviations
     )
     return ComparedStep(
-        line, mark, words.tally_lines(comparison.predicted) if comparison.predicted else (),
-        words.tally_lines(comparison.happened), step.shown is not None,
-        comparison.is_cut_short and not comparison.agrees, deviations, comparison.deviating - len(deviations),
-    )  # fmt: skip
+        step=line,
+        mark=mark,
+        predicted=words.tally_lines(comparison.predicted) if comparison.predicted else (),
+        happened=words.tally_lines(comparison.happened),
+        was_shown=step.shown is not None,
+        is_cut_short=comparison.is_cut_short and not comparison.agrees,
+        deviations=deviations,
+        more=comparison.deviating - len(deviations),
+    )
 
 
 def _answer(comparisons: Sequence[Comparison]) -> str:

@@ -49,11 +49,15 @@ def present_drills(compared: Compared, slug: str) -> ShownReport:
     )
     findings = sorted(present_findings(compared, slug), key=_urgency)
     return ShownReport(
-        extent % {"count": count, "time": duration(max(report.seconds, 1))}, answer_of(compared),
-        _("New since the earlier run: %(loss)s") % {"loss": outcome_sentence(worse[0])} if worse else "",
-        report.running, tuple(_figures(report.outcomes, len(worse))), tuple(findings), tuple(sections(compared)),
-        tuple(_assumptions(report)),
-    )  # fmt: skip
+        extent=extent % {"count": count, "time": duration(max(report.seconds, 1))},
+        answer=answer_of(compared),
+        news=_("New since the earlier run: %(loss)s") % {"loss": outcome_sentence(worse[0])} if worse else "",
+        running=report.running,
+        figures=tuple(_figures(report.outcomes, len(worse))),
+        findings=tuple(findings),
+        sections=tuple(sections(compared)),
+        assumptions=tuple(_assumptions(report)),
+    )
 
 
 def answer_of(compared: Compared) -> str:
@@ -89,7 +93,8 @@ def _importance(outcome: Outcome) -> tuple[bool, int, int]:
 
 def _figures(outcomes: Sequence[Outcome], worse: int) -> Iterator[Figure]:
     verdicts = [outcome.verdict for outcome in outcomes]
-    good, stops = verdicts.count(Verdict.SURVIVES), verdicts.count(Verdict.STOPS)
+    good = verdicts.count(Verdict.SURVIVES)
+    stops = verdicts.count(Verdict.STOPS)
     loses = verdicts.count(Verdict.LOSES) + verdicts.count(Verdict.BLOCKED)
     yield Figure(good, _("without losses"), "")
     yield Figure(loses, _("with losses or blocked"), "warn" if loses else "")

@@ -81,13 +81,16 @@ def drill_lines(compared: Compared) -> Iterator[Line]:
         _("Interruption in seconds"), _("Earlier run"), _("Note"),
     )  # fmt: skip
     for outcome in compared.report.outcomes:
-        row, figures = _row(compared, outcome), (outcome.restarted, outcome.lost, outcome.interruption_s)
+        row = _row(compared, outcome)
+        figures = (outcome.restarted, outcome.lost, outcome.interruption_s)
         cells = ("" if outcome.verdict is Verdict.UNKNOWN else str(figure) for figure in figures)
         yield heading(outcome.case.drill), row.name, row.mark.word, *cells, row.before, row.note
 
 
 def _row(compared: Compared, outcome: Outcome, is_printed: bool = True) -> Row:
-    running, mark, accepted = max(compared.report.running, 1), outcome_mark(outcome), compared.is_accepted(outcome)
+    running = max(compared.report.running, 1)
+    mark = outcome_mark(outcome)
+    accepted = compared.is_accepted(outcome)
     return Row(
         key=outcome.case.key,
         name=row_name(outcome),

@@ -52,7 +52,9 @@ from clusters.operations import services
 from clusters.operations.services import Refused
 
 REPLACED_NAME = "CLUSTER"
-MAX_NAME_START, MAX_SLUG_START = 230, 44  # leave room for a word and a number
+# Leave room for a word and a number.
+MAX_NAME_START = 230
+MAX_SLUG_START = 44
 HISTORY = (Change, ChangeCount, Transition, LogEntry, Incident, PatchingRun, StoredState, Outage)
 
 
@@ -76,7 +78,8 @@ def create_copy(
     if replace_names:
         setup, numbers = setup_format().replaced_setup(state, taken_at, zone, name, numbers)
     else:
-        setup, numbers = setup_format().write_setup(state, taken_at, zone, name), {}
+        setup = setup_format().write_setup(state, taken_at, zone, name)
+        numbers = {}
     origin = Copy(
         original=original, original_name=original.name, taken_at=taken_at, names_replaced=replace_names,
         numbers=numbers, setup=setup,
@@ -120,7 +123,8 @@ def setup_file(original: Cluster, user: User, at: datetime | None, replace_names
 
 def state_to_copy(original: Cluster, at: datetime | None = None) -> tuple[State, datetime]:
     """Return the state of that moment or the last observed one, with its time. Raises Refused."""
-    snapshot, now = snapshots.current(original.pk), past.present_moment(original.pk)
+    snapshot = snapshots.current(original.pk)
+    now = past.present_moment(original.pk)
     if snapshot.at is None or now is None or not snapshot.state.nodes():
         raise Refused(say("copy-never-observed"))
     if at is None:

@@ -20,7 +20,9 @@ T = TypeVar("T")
 
 NICENESS = 10  # a tenth of what other processes get; with 19, a job on a busy computer would never end
 LENGTH_BYTES = 8
-PROGRESS, RESULT, FAILURE = "progress", "result", "failure"
+PROGRESS = "progress"
+RESULT = "result"
+FAILURE = "failure"
 
 _to_caller: list[BinaryIO] = []
 

@@ -81,7 +81,13 @@ def _step(entries: Sequence[Entry], state: State) -> Step:
     worst = next((row for _, row in entries if row.status != Status.SUCCEEDED), first)
     items = (state.get(Key(kind, word)) for word in request.words() for kind in NAMED_KINDS)
     return Step(
-        tuple(request for request, _ in entries), first.requested_at, first.action, first.subject_kind, first.subject,
-        first.subject_name, Status(worst.status), codec.decode(worst.message) if worst.message else NOTHING,
-        tuple((item.id, item.name) for item in items if item),
-    )  # fmt: skip
+        requests=tuple(request for request, _ in entries),
+        requested_at=first.requested_at,
+        action=first.action,
+        subject_kind=first.subject_kind,
+        subject=first.subject,
+        subject_name=first.subject_name,
+        status=Status(worst.status),
+        message=codec.decode(worst.message) if worst.message else NOTHING,
+        names=tuple((item.id, item.name) for item in items if item),
+    )

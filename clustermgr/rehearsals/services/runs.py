@@ -46,7 +46,8 @@ def cancel(row: DrillRun, user: User, now: datetime) -> bool:
 def accept(row: DrillRun, key: str, reason: str, user: User, now: datetime) -> None:
     """Accept the loss in one row of a report. Raises Denied or Refused."""
     permissions.require_operator(user, row.cluster)
-    outcome, reason = loss_in(row, key), " ".join(reason.replace("\0", "").split())[:MAX_REASON]
+    outcome = loss_in(row, key)
+    reason = " ".join(reason.replace("\0", "").split())[:MAX_REASON]
     values = {"outcome": codec.encode(outcome), "accepted_by_name": user.get_username(), "accepted_at": now}
     with transaction.atomic():
         AcceptedLoss.objects.update_or_create(cluster=row.cluster, key=key, defaults={**values, "reason": reason})

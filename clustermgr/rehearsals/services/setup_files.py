@@ -16,8 +16,8 @@ from clusters.forms.time_zones import own_zone
 from clusters.models import Cluster, Copy
 from clusters.operations.services import Refused
 
-MAX_PROCESSOR_S = 15
-MAX_WAIT_S = 120  # on a busy computer, the process has to wait for others
+MAX_PROCESSOR_SECONDS = 15
+MAX_WAIT_SECONDS = 120  # on a busy computer, the process has to wait for others
 TOO_LARGE = say("setup-file-too-large", most=MAX_BYTES // 1024**2)
 
 
@@ -29,7 +29,8 @@ def add_from_file(raw: bytes, file_name: str, user: User | None, name: str = "",
     if name:
         copies.require_free_name(name)
     found = _checked(raw)
-    original_name, file_name = legible(found.name)[:MAX_NAME], legible(file_name)[:MAX_NAME]
+    original_name = legible(found.name)[:MAX_NAME]
+    file_name = legible(file_name)[:MAX_NAME]
     if not name:
         stem = file_name.rpartition(".")[0].strip()
         name = copies.name_for_copy_of(original_name) if original_name else copies.numbered(stem or file_name)
@@ -42,9 +43,10 @@ def _checked(raw: bytes) -> CheckedSetup:
     """Create the cluster once in another process, so that no file can occupy this one. Raises Refused."""
     if len(raw) > MAX_BYTES:
         raise Refused(TOO_LARGE)
-    check, call = import_string(settings.BACKEND_SETUP_CHECK), async_to_sync(call_with_low_priority)
+    check = import_string(settings.BACKEND_SETUP_CHECK)
+    call = async_to_sync(call_with_low_priority)
     try:
-        found: CheckedSetup | Message = call(check, raw, MAX_PROCESSOR_S, timeout_s=MAX_WAIT_S)
+        found: CheckedSetup | Message = call(check, raw, MAX_PROCESSOR_SECONDS, timeout_s=MAX_WAIT_SECONDS)
     except (ProcessFailed, TimeoutError) as error:
         raise Refused(say("setup-file-too-slow")) from error
     if isinstance(found, Message):

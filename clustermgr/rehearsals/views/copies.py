@@ -137,7 +137,8 @@ def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 2
 
 
 def _contents(state: State) -> dict[str, Any]:
-    names, found = names_of(state), setup_format().differences(state)
+    names = names_of(state)
+    found = setup_format().differences(state)
     rows = [(one.matters, sentence(one.what, names), sentence(one.effect, names)) for one in found]
     count = len(state.all(Role))
     copying = ngettext("Copying %(count)s role…", "Copying %(count)s roles…", count)

@@ -32,7 +32,9 @@ def page(request: UserRequest) -> HttpResponse:
             return redirect("cluster", added.slug)
         except Refused as refused:
             form.add_error("file", sentence(refused.message))
-    title, first, address = _("Add cluster"), reverse("add"), reverse("add-file")
+    title = _("Add cluster")
+    first = reverse("add")
+    address = reverse("add-file")
     context = {
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(title)),
         "themes": themes(),

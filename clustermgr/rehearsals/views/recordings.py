@@ -52,7 +52,8 @@ def listing(request: UserRequest, visit: Visit) -> HttpResponse:
 @cluster_page
 def page(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     """Show a recording (GET), or save, repeat or delete it (POST)."""
-    slug, error = visit.cluster.slug, ""
+    slug = visit.cluster.slug
+    error = ""
     if request.method == "POST":
         visit.require_operator()
     row = get_object_or_404(recordings.of_cluster(visit.cluster), cluster__in=_readable_owners(visit), pk=number)

@@ -29,7 +29,8 @@ USUAL_HOUR = 2
 @cluster_page
 def page(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the newest report, and the run that has not ended."""
-    cluster, row = visit.cluster, drill_runs.with_reports(visit.cluster).first()
+    cluster = visit.cluster
+    row = drill_runs.with_reports(visit.cluster).first()
     compared = drill_page.compare(row, visit.names) if row else None
     nightly = NightlyDrill.objects.filter(cluster=cluster).first()
     context = {
@@ -91,7 +92,8 @@ def nights(request: UserRequest, visit: Visit) -> HttpResponse:
 def accept(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     """Show the dialog for the loss in one row (GET), or accept it or stop accepting it (POST)."""
     visit.require_operator()
-    row, key = get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), request.GET.get("row", "")
+    row = get_object_or_404(DrillRun, cluster=visit.cluster, pk=number)
+    key = request.GET.get("row", "")
     try:
         if request.method != "POST":
             context = {"loss": outcome_sentence(drill_runs.loss_in(row, key)), "href": request.get_full_path()}

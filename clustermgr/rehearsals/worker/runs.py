@@ -26,15 +26,15 @@ from clusters.operations.services import Refused
 from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.lists.summary import contact_of
 
-PAUSE_S = 2.0
-NIGHTS_S = 120.0
+PAUSE_SECONDS = 2.0
+NIGHTS_SECONDS = 120.0
 """Between the checks for nightly runs, and before the first: until then, clusters may not have responded."""
 ABANDONED = timedelta(minutes=1)
 """Without a sign of life for this time, another process takes the run over."""
 MAX_AGE = timedelta(minutes=5)  # of the state that is copied
 RESPONSE_TIME = timedelta(minutes=1)
 MAX_ATTEMPTS = 3  # the run itself may be the reason why the console stops
-TIMEOUT_S = 4 * 3600.0  # on a busy computer, the process gets little time
+TIMEOUT_SECONDS = 4 * 3600.0  # on a busy computer, the process gets little time
 
 log = logging.getLogger(__name__)
 
@@ -42,7 +42,7 @@ log = logging.getLogger(__name__)
 class DrillWorker:
     """Carries out one run at a time."""
 
-    def __init__(self, process: str = "", pause_s: float = PAUSE_S) -> None:
+    def __init__(self, process: str = "", pause_s: float = PAUSE_SECONDS) -> None:
         self._process = process or processes.own_name()
         self._pause_s = pause_s
         self._percent = 0
@@ -53,7 +53,7 @@ class DrillWorker:
         checked = time.monotonic()
         while True:
             try:
-                if time.monotonic() - checked >= NIGHTS_S:
+                if time.monotonic() - checked >= NIGHTS_SECONDS:
                     checked = time.monotonic()
                     await in_database_thread(nights.request_due, timezone.now())
                 await self.step()
@@ -84,7 +84,7 @@ class DrillWorker:
             state, at = await in_database_thread(_present_state, row.cluster)
             report: Report = await call_with_low_priority(
                 import_string(settings.BACKEND_DRILLS), state, at, row.cluster.time_zone,
-                timeout_s=TIMEOUT_S, on_progress=self._note_progress,
+                timeout_s=TIMEOUT_SECONDS, on_progress=self._note_progress,
             )  # fmt: skip
         except Refused as refused:
             return refused.message
@@ -137,7 +137,8 @@ def _has_responded(cluster: Cluster, now: datetime) -> bool:
 
 def _present_state(cluster: Cluster) -> tuple[State, datetime]:
     """Return the state with its cluster time. Raises Refused if rehearsals on it would say nothing about today."""
-    snapshot, now = snapshot_of(cluster), timezone.now()
+    snapshot = snapshot_of(cluster)
+    now = timezone.now()
     if snapshot.at is None or not _has_responded(cluster, now):
         raise Refused(say("drill-needs-response"))
     if not (snapshot.state.cluster.has_quorum and serving_nodes(snapshot.state)):

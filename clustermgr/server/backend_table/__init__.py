@@ -11,7 +11,7 @@ from datetime import datetime
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from clustermgr.backends.simulator.backend import CHECKPOINT_S, Input, Saved, Simulator
+from clustermgr.backends.simulator.backend import CHECKPOINT_SECONDS, Input, Saved, Simulator
 from clustermgr.backends.simulator.engine import checkpoint
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, samples
@@ -58,7 +58,7 @@ def _windows(cluster: Cluster, secrets: Secrets) -> Backend:
 
 
 def create_simulator(
-    cluster: Cluster, clock: Callable[[], float] = time.monotonic, checkpoint_s: float = CHECKPOINT_S
+    cluster: Cluster, clock: Callable[[], float] = time.monotonic, checkpoint_s: float = CHECKPOINT_SECONDS
 ) -> Simulator:
     """Return a simulated cluster that uses the given clock, in seconds.
 
@@ -67,14 +67,17 @@ def create_simulator(
     and KeyError for an unknown time zone. A copy has no further options: its set-up is stored with it.
     """
     if cluster.is_copy:
-        stored, zone = CopyStorage(cluster, SimulatorStorage(SimulatorStore(cluster.pk))), ZoneInfo(cluster.time_zone)
+        stored = CopyStorage(cluster, SimulatorStorage(SimulatorStore(cluster.pk)))
+        zone = ZoneInfo(cluster.time_zone)
         return Simulator(stored.build, VIRTUAL_MACHINES, stored, clock, zone, checkpoint_s, GuestAddresses())
-    start, name = simulated_clusters.start_time(cluster.options), simulated_clusters.sample(cluster.options, SAMPLES)
+    start = simulated_clusters.start_time(cluster.options)
+    name = simulated_clusters.sample(cluster.options, SAMPLES)
     if name == simulated_clusters.SIZED:
         build = partial(samples.sized, start, *astuple(simulated_clusters.size(cluster.options, cluster.slug)))
     else:
         build = partial(SAMPLES[name], start)
-    zone, mode = ZoneInfo(cluster.time_zone), simulated_clusters.balancer_mode(cluster.options)
+    zone = ZoneInfo(cluster.time_zone)
+    mode = simulated_clusters.balancer_mode(cluster.options)
     build = build if mode is None else partial(samples.with_balancer_mode, build, mode)
     storage = SimulatorStorage(SimulatorStore(cluster.pk))
     return Simulator(build, VIRTUAL_MACHINES, storage, clock, zone, checkpoint_s, GuestAddresses())

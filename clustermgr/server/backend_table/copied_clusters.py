@@ -15,7 +15,9 @@ class CopyStorage:
     """Stores a copy like any simulated cluster. Until it has a checkpoint, `load` also reads the set-up for `build`."""
 
     def __init__(self, cluster: Cluster, store: Store) -> None:
-        self._cluster, self._store, self._setup = cluster, store, ""
+        self._cluster = cluster
+        self._store = store
+        self._setup = ""
         self.save = store.save
         self.record_arrivals = store.record_arrivals
 
@@ -27,7 +29,8 @@ class CopyStorage:
 
     def build(self) -> Engine:
         """Return the cluster in its first state. Raises checkpoint.Unreadable."""
-        setup, self._setup = self._setup, ""
+        setup = self._setup
+        self._setup = ""
         try:
             engine = engine_from_setup(setup)
         except ScenarioError as error:

@@ -58,7 +58,8 @@ COMMANDS = (*commands.COMMANDS, *machine_commands.COMMANDS)
 def create_pacemaker(cluster: Cluster, secrets: Secrets) -> Backend:
     """Return the backend for Pacemaker with libvirt. `transports` describes the options. Raises Refused."""
     nodes = transports(cluster.options, secrets)
-    command, transport = patch_command(cluster.options), migration_transport(cluster.options)
+    command = patch_command(cluster.options)
+    transport = migration_transport(cluster.options)
     backend = Libvirt(
         Pacemaker(nodes, cluster.name, cluster.key_prefix, patch_command=command, migration_transport=transport)
     )
@@ -76,7 +77,8 @@ def create_windows(cluster: Cluster, secrets: Secrets) -> Backend:
     acts = cluster.options.get("acts") is True
     acting = Acting(WINDOWS_HANDLERS, COMMANDS, JournalStore(cluster.pk), acts) if cluster.pk else None
     forecast = Forecaster(VIRTUAL_MACHINES, copies.assumptions, ZoneInfo(cluster.time_zone))
-    mirror, screens = partial(HyperVMirror, lists_files=acts), HyperVScreens(account, last_seen)
+    mirror = partial(HyperVMirror, lists_files=acts)
+    screens = HyperVScreens(account, last_seen)
     backend = Windows(account, mirror, last_seen, acting=acting, forecast=forecast, screens=screens)
     return backend if acts else ReadOnly(backend)
 

@@ -24,7 +24,8 @@ from clusters.domain.state import State
 
 def evaluate(recorded: Recorded) -> tuple[str, Evaluation]:
     """Return the recording as a scenario, and compare each step with its forecast."""
-    first, zone = recorded.state(), ZoneInfo(recorded.zone)
+    first = recorded.state()
+    zone = ZoneInfo(recorded.zone)
     periods = history.periods_of(recorded, first)
     setup = write_setup(first, recorded.began, zone, first.cluster.name)
     text, written = write_scenario(setup, periods, Progress(VIRTUAL_MACHINES, VOCABULARY), WRITERS)

@@ -52,7 +52,8 @@ def size(options: Mapping[str, Any], slug: str) -> Size:
     nodes = _count(options, "nodes", 1, profile.max_nodes, profile)
     machines = _count(options, "machines", 0, profile.max_vms, profile)
     name = str(options.get("name") or slug.upper()[:NODE_PREFIX_LETTERS].strip("-"))
-    address, names = str(options.get("address") or ""), node_names(str(options.get("node_names") or ""))
+    address = str(options.get("address") or "")
+    names = node_names(str(options.get("node_names") or ""))
     if reason := names_refusal(names, nodes) or address_refusal(address):
         raise ValueError(sentence(reason))
     return Size(name, profile.name, nodes, machines, str(options.get("cluster_name") or ""), address, names)

@@ -31,7 +31,8 @@ def keep_present_sessions(restore: Restore) -> Iterator[str]:
 
 
 def end_tokens(restore: Restore) -> Iterator[str]:
-    known, unconfirmed = restore.previous.tokens, 0
+    known = restore.previous.tokens
+    unconfirmed = 0
     for token in ApiToken.objects.filter(ended_at=None):
         if token.key not in known and restore.ends_unconfirmed:
             tokens.end(token, restore.now)
@@ -45,7 +46,8 @@ def end_tokens(restore: Restore) -> Iterator[str]:
 
 
 def revoke_screens(restore: Restore) -> Iterator[str]:
-    known, unconfirmed = restore.previous.screens, 0
+    known = restore.previous.screens
+    unconfirmed = 0
     for screen in Screen.objects.filter(revoked_at=None):
         if screen.key_digest not in known and restore.ends_unconfirmed:
             screens.revoke(screen, restore.now)

@@ -30,7 +30,8 @@ def end_operations_as_unknown(restore: Restore) -> Iterator[str]:
     """End queued operations in this way, too: they may have been sent after the backup."""
     message = codec.encode(say("open-in-backup"))
     for row in Operation.objects.filter(status__in=list(OPEN)).select_related("cluster").order_by("pk"):
-        number, rows = ledger.next_seq(row.cluster_id), Operation.objects.filter(pk=row.pk)
+        number = ledger.next_seq(row.cluster_id)
+        rows = Operation.objects.filter(pk=row.pk)
         end_operations(rows, status=Status.UNKNOWN, message=message, ended_at=restore.now, seq=number)
         yield f"{row.cluster.slug}: the operation {legible(str(row))} does not continue. Its result is unknown."
 

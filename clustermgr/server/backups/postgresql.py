@@ -77,7 +77,8 @@ def migrations(backup: Path) -> set[tuple[str, str]]:
 
 def _run(database: Mapping[str, Any], program: str, options: Sequence[str]) -> str:
     """Run one of PostgreSQL's programs and return its output. Raises CommandError."""
-    arguments, password = list(options), None
+    arguments = list(options)
+    password = None
     if database:
         # The password travels in the environment, because every user of the machine can read a command line.
         (_psql, *arguments), password = DatabaseClient.settings_to_cmd_args_env(dict(database), list(options))

@@ -9,7 +9,8 @@ from collections.abc import Collection
 from ipaddress import ip_address
 from urllib.parse import urlsplit
 
-YES, NO = frozenset({"1", "true", "yes", "y", "on"}), frozenset({"", "0", "false", "no", "n", "off"})
+YES = frozenset({"1", "true", "yes", "y", "on"})
+NO = frozenset({"", "0", "false", "no", "n", "off"})
 DEFAULT_PORTS = {"http": 80, "https": 443}
 _NUMBER = re.compile(r"[0-9]{1,9}")
 _SECRET = re.compile(r"[A-Za-z0-9._~+/-]{16,}=*")  # what a header "Authorization: Bearer" can contain

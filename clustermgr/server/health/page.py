@@ -20,7 +20,8 @@ from clusters.views.superusers import superusers_only
 )
 def health(request: UserRequest) -> HttpResponse:
     """Show each part of the console with its state."""
-    parts, processes = check_parts(), check_processes()
+    parts = check_parts()
+    processes = check_processes()
     page: dict[str, object] = {
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Console health"))),
         "themes": themes(),

@@ -115,10 +115,13 @@ async def _reaches_channel_layer() -> bool:
 
 def _clusters(clusters: Sequence[Cluster]) -> Iterator[Part]:
     """Return each cluster that no process controls or that does not respond, then the number of the others."""
-    now, working = timezone.now(), 0
-    controlled, observed = lease.held(lease.clock()), {row.cluster_id: row for row in Source.objects.filter(name=MAIN)}
+    now = timezone.now()
+    working = 0
+    controlled = lease.held(lease.clock())
+    observed = {row.cluster_id: row for row in Source.objects.filter(name=MAIN)}
     for cluster in clusters:
-        contact, source = summarize(cluster).contact, observed.get(cluster.pk)
+        contact = summarize(cluster).contact
+        source = observed.get(cluster.pk)
         # A lease alone does not prove that its process still observes the cluster: the data has to be current, too.
         is_observed = source is not None and (source.failing_since is not None or has_current_data(source, now))
         if cluster.pk not in controlled or not is_observed:
@@ -149,7 +152,8 @@ def _alerts() -> Iterator[Part]:
 
 def _audit_log() -> Iterator[Part]:
     """Return the seal of the audit log, and each of its receivers."""
-    now, href = timezone.now(), reverse("audit-log")
+    now = timezone.now()
+    href = reverse("audit-log")
     seal = seal_state(now)
     yield Part("shield-lock", _("Audit log"), seal.mark, seal.text, href=href)
     for state in receiver_states(now):

@@ -29,7 +29,9 @@ class WindowsSteps:
     """Prints through the command. The public methods raise CommandError."""
 
     def __init__(self, command: BaseCommand, typed: Mapping[str, Any]) -> None:
-        self._out, self._err, self._typed = command.stdout, command.stderr, typed
+        self._out = command.stdout
+        self._err = command.stderr
+        self._typed = typed
 
     def plan(self) -> Registration:
         """Connect, find the members, test them, and return what to store."""

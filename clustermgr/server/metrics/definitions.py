@@ -69,7 +69,8 @@ OF_ROLES = (ROLE_ONLINE, LAST_BLACKOUT)
 def values_of(figures: Figures) -> dict[Metric, Values]:
     """Return the values of a cluster, except the age of its data, which changes all the time. Unknown values are left
     out."""
-    state, responds = figures.state, figures.contact.responds
+    state = figures.state
+    responds = figures.contact.responds
     return {
         CLUSTER: {(legible(figures.cluster.name),): 1},
         RESPONDING: {(): responds},

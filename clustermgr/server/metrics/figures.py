@@ -69,7 +69,8 @@ def read_figures(clusters: Sequence[Cluster], contacts: Mapping[int, Contact]) -
     """Return the figures of these clusters, with two queries if their states are loaded."""
     if not clusters:
         return []
-    events, incidents = _count_events(clusters), _count_incidents(clusters)
+    events = _count_events(clusters)
+    incidents = _count_incidents(clusters)
     return [
         Figures(cluster, contacts[cluster.pk], state_of(cluster), events[cluster.pk], incidents[cluster.pk])
         for cluster in clusters

@@ -24,7 +24,8 @@ class WaitingPage:
 
     def __init__(self, scope: Any, send: Any) -> None:
         self.is_accepted = False
-        self._scope, self._send = scope, send
+        self._scope = scope
+        self._send = send
 
     async def keep_open(self) -> None:
         """Run until cancelled. Pages of earlier versions get no message."""

@@ -58,7 +58,9 @@ def _user_of(request: HttpRequest) -> Person:
 
 def _note_refusal(request: HttpRequest, response: HttpResponseBase, source: Origin) -> None:
     """Record refused access, and every change that a known person has requested in vain."""
-    status, user, is_api = response.status_code, _user_of(request), source.way is Way.TOKEN
+    status = response.status_code
+    user = _user_of(request)
+    is_api = source.way is Way.TOKEN
     # For pages, 401 only says that the session has ended.
     is_denied = status == HTTPStatus.FORBIDDEN or (is_api and status in (401, 429))
     is_in_vain = _is_change(request) and bool(source.reasons or _is_refusal(response))
@@ -68,10 +70,12 @@ def _note_refusal(request: HttpRequest, response: HttpResponseBase, source: Orig
     slug = request.resolver_match.kwargs.get("cluster" if is_api else "slug") if request.resolver_match else None
     has_cluster = is_known and slug and "/clusters/" in request.path_info
     cluster = Cluster.objects.filter(slug=slug).first() if has_cluster else None
-    subject, details = f"{request.method} {request.path}", _details(request, response, has_objects=bool(cluster))
+    subject = f"{request.method} {request.path}"
+    details = _details(request, response, has_objects=bool(cluster))
     # 404 is also the answer for a cluster that the user may not see.
     if status == HTTPStatus.NOT_FOUND and user and cluster and not permissions.audience(user).may_read(cluster.pk):
-        is_denied, details["reason"] = True, "no-access"
+        is_denied = True
+        details["reason"] = "no-access"
     if is_denied:
         if source.reasons:
             details.setdefault("reason", source.reasons[-1].message.code)
@@ -108,7 +112,8 @@ class RecordedSockets:
     """Records websockets that are refused when they open. `has_user` says whether the session has been read before."""
 
     def __init__(self, inner: Any, *, has_user: bool) -> None:
-        self._inner, self._has_user = inner, has_user
+        self._inner = inner
+        self._has_user = has_user
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> Any:
         """Serve the websocket. With a user, it is refused by a close code; before, by not being accepted."""

@@ -21,7 +21,8 @@ class OwnPagesOnly:
         """Accept or deny the websocket. The scheme may differ, because a proxy may end TLS."""
         # Browsers always send an Origin with a websocket. Without one, the request is not from a page.
         headers = {name: value.decode("latin1").lower() for name, value in scope["headers"]}
-        origin, host = headers.get(b"origin", ""), headers.get(b"host", "")
+        origin = headers.get(b"origin", "")
+        host = headers.get(b"host", "")
         is_own = bool(host) and urlsplit(origin).netloc == host
         allowed = is_own or origin in settings.CSRF_TRUSTED_ORIGINS
         return await (self._inner if allowed else WebsocketDenier())(scope, receive, send)

@@ -26,7 +26,8 @@ class Running:
 
 def report_alive(address: str, controls: bool) -> None:
     """Record a sign of life of this process. The first one removes processes that have ended."""
-    now, name = lease.clock(), processes.own_name()
+    now = lease.clock()
+    name = processes.own_name()
     if Process.objects.filter(name=name).update(seen_at=now, controls=controls):
         return
     Process.objects.filter(seen_at__lt=now - LISTED).delete()
@@ -63,7 +64,8 @@ def is_alive(process: Process, now: datetime) -> bool:
 
 def running() -> Running:
     """Return the processes that use the database. It may have the format of any version, or be empty."""
-    tables, now = connection.introspection.table_names(), lease.clock()
+    tables = connection.introspection.table_names()
+    now = lease.clock()
     known = list(Process.objects.order_by("computer", "pid")) if Process._meta.db_table in tables else []
     # Versions before 1.1 do not register, but their leases show them.
     leased = Ledger.objects.filter(lease_until__gt=now).exclude(lease_holder="").values_list("lease_holder", flat=True)

@@ -20,7 +20,8 @@ def share() -> None:
     """Store the files of this version that are missing, and delete those that no version has used for a week."""
     if not settings.REDIS_URL:
         return  # the only process
-    now, names = timezone.now(), set(getattr(staticfiles_storage, "hashed_files", {}).values())
+    now = timezone.now()
+    names = set(getattr(staticfiles_storage, "hashed_files", {}).values())
     own = StaticFile.objects.filter(name__in=names)
     own.filter(used_at__lt=now - timedelta(days=1)).update(used_at=now)
     missing = sorted(names - set(own.values_list("name", flat=True)))

@@ -32,7 +32,8 @@ class Difference:
 
 def difference() -> Difference:
     """Return how the database differs from this version. Raises django.db.Error."""
-    known, applied = own_migrations(), _applied()
+    known = own_migrations()
+    applied = _applied()
     own_apps = {app for app, _name in known}
     unknown = frozenset(key for key in applied - known if key[0] in own_apps)
     return Difference(_names(known - applied), _names(unknown))

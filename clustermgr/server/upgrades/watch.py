@@ -32,7 +32,8 @@ class Watch:
     """Runs the work of a process, such as its controllers. `on_mismatch` is called while the work is suspended."""
 
     def __init__(self, work: Work | None, on_mismatch: Callable[[], None] = lambda: None) -> None:
-        self._work, self._on_mismatch = work, on_mismatch
+        self._work = work
+        self._on_mismatch = on_mismatch
         self._address = ""
         self._share_at = 0.0
 

@@ -17,8 +17,13 @@ from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words import counts, states
 
-WIDTH, MIN_WIDTH, MAX_WIDTH, LIST_WIDTH = 1796, 460, 1240, 836
-HEIGHT, MIN_HEIGHT, TEXT_HEIGHT = 928, 300, 422
+WIDTH = 1796
+MIN_WIDTH = 460
+MAX_WIDTH = 1240
+LIST_WIDTH = 836
+HEIGHT = 928
+MIN_HEIGHT = 300
+TEXT_HEIGHT = 422
 """The drawing gets what the list of problems and all lines of text leave of the screen. They need more or less by the
 factor for all sizes. `static/walls/css/wall.css` has the same widths."""
 MIN_NODE_ICON = 26
@@ -105,16 +110,19 @@ def present_board(clusters: Sequence[Cluster], settings: WallSettings) -> Board:
 def _block(cluster: Cluster, masked: bool) -> _Block:
     """Return the nodes of a cluster. Roles without a node, or on a node that is gone, are in a column of their own."""
     state = state_of(cluster)
-    nodes, by_node = state.nodes(), tiles_by_node(cluster.pk, state).tiles
+    nodes = state.nodes()
+    by_node = tiles_by_node(cluster.pk, state).tiles
     node_ids = {node.id for node in nodes}
     homeless = [tiles for owner, tiles in by_node.items() if owner not in node_ids]
     labels = Names(cluster, True).numbers("node", [node.id for node in nodes]) if masked else None
-    listed, tiles = nodes, tuple(by_node.get(node.id, Tiles()) for node in nodes)
+    listed = nodes
+    tiles = tuple(by_node.get(node.id, Tiles()) for node in nodes)
     if homeless:
         together = Tiles(
             "".join(tile.letters for tile in homeless), tuple(role for tile in homeless for role in tile.roles)
         )
-        listed, tiles = (*listed, Node(NOWHERE, UNNAMED)), (*tiles, together)
+        listed = (*listed, Node(NOWHERE, UNNAMED))
+        tiles = (*tiles, together)
     marks = tuple(map(summarize(cluster).node_mark, listed))
     return _Block(cluster, listed, tiles, marks, labels, acknowledged_roles(cluster), summarize(cluster).contact.old)
 
@@ -131,7 +139,8 @@ def _labels(block: _Block, size: TileSize) -> list[str]:
 
 def _node(block: _Block, column: Column, label: str, size: TileSize) -> NodeTiles:
     node = block.nodes[column.node]
-    mark, icon = block.marks[column.node], max(size.mark, MIN_NODE_ICON)
+    mark = block.marks[column.node]
+    icon = max(size.mark, MIN_NODE_ICON)
     return NodeTiles(
         dom_id=f"tiles-{block.cluster.pk}-{column.node}",
         x=column.x,

@@ -17,7 +17,8 @@ from clusters.presenters.pages.last_moves import last_moves
 from clusters.presenters.pages.spare_capacity import memory_after_loss, unplaced
 from clusters.presenters.words import values
 
-MEMORY_LIMIT, VOLUME_LIMIT = 90, 80  # percent
+MEMORY_LIMIT = 90  # percent
+VOLUME_LIMIT = 80  # percent
 MAX_MOVES = 3
 
 
@@ -55,7 +56,9 @@ def present_capacity(clusters: Sequence[Cluster], settings: WallSettings) -> tup
 
 @cached_until_change
 def _meters(cluster: Cluster, masked: bool) -> tuple[Meter | None, Meter | None]:
-    state, names, is_old = state_of(cluster), Names(cluster, masked), summarize(cluster).contact.old
+    state = state_of(cluster)
+    names = Names(cluster, masked)
+    is_old = summarize(cluster).contact.old
     loss = memory_after_loss(state.nodes())
     volumes = {disk: space.percent for disk in state.all(Disk) if (space := disk.space)}
     fullest = max(volumes, key=volumes.__getitem__, default=None)
@@ -84,7 +87,9 @@ def _moves(cluster: Cluster, masked: bool) -> tuple[WallMove, ...]:
 
 
 def _find_moves(cluster: Cluster, masked: bool) -> Iterator[WallMove]:
-    state, names, is_old = state_of(cluster), Names(cluster, masked), summarize(cluster).contact.old
+    state = state_of(cluster)
+    names = Names(cluster, masked)
+    is_old = summarize(cluster).contact.old
     nodes = {node.id: node.name for node in state.nodes()}
     for transition in last_moves(cluster, MAX_MOVES):
         role = state.find(Role, transition.key)

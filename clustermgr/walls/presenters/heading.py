@@ -18,5 +18,6 @@ class Heading:
 def present_heading(clusters: Sequence[Cluster], settings: WallSettings) -> Heading:
     """Return the heading with the numbers of nodes and roles."""
     summaries = [summarize(cluster) for cluster in clusters]
-    nodes, roles = sum(len(summary.nodes) for summary in summaries), sum(summary.roles for summary in summaries)
+    nodes = sum(len(summary.nodes) for summary in summaries)
+    roles = sum(summary.roles for summary in summaries)
     return Heading(settings, f"{counts.count_text('nodes', nodes)}, {counts.count_text('roles', roles)}")

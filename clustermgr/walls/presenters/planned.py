@@ -36,7 +36,8 @@ def present_planned(clusters: Sequence[Cluster], settings: WallSettings) -> tupl
 
 
 def _planned(silence: Silence, cluster: Cluster, masked: bool) -> PlannedWork:
-    names, node = Names(cluster, masked), state_of(cluster).find(Node, silence.node)
+    names = Names(cluster, masked)
+    node = state_of(cluster).find(Node, silence.node)
     reason = _("Maintenance") if masked or not silence.reason else silence.reason
     where = names.of_object("node", node.id, node.name) if node else names.of_cluster
     return PlannedWork(f"{reason}, {where}", silence.begins_at, silence.ends_at)

@@ -131,7 +131,8 @@ def _incidents(cluster: Cluster, masked: bool) -> tuple[tuple[Problem, ...], ...
     incidents = []
     for same_cause in by_cause(_open(cluster), cause_of_row):
         is_acknowledged = all(row.acknowledged_at for row in same_cause)
-        first, count = incident_of(same_cause[0]), len(same_cause)
+        first = incident_of(same_cause[0])
+        count = len(same_cause)
         has_lost_paths = count > 1 and lost_paths(first.rule, first.summary)
         rows = _lost_paths(cluster, first, count, masked) if has_lost_paths else _rows(cluster, first, masked)
         incidents.append(tuple(replace(problem, is_acknowledged=is_acknowledged) for problem in rows))
@@ -140,7 +141,9 @@ def _incidents(cluster: Cluster, masked: bool) -> tuple[tuple[Problem, ...], ...
 
 def _lost_paths(cluster: Cluster, first: Incident, count: int, masked: bool) -> Iterator[Problem]:
     """Return one row for the nodes that lost their path to several volumes."""
-    names, real_names, tone = Names(cluster, masked), names_of(state_of(cluster)), level_mark(first.level).tone
+    names = Names(cluster, masked)
+    real_names = names_of(state_of(cluster))
+    tone = level_mark(first.level).tone
     ids = lost_paths(first.rule, first.summary)
     nodes = names.of_objects("node", {node: real_names.get(node, node) for node in ids})
     text = ngettext("No direct path to %(count)s volume", "No direct path to %(count)s volumes", count)
@@ -151,8 +154,11 @@ def _lost_paths(cluster: Cluster, first: Incident, count: int, masked: bool) -> 
 
 
 def _rows(cluster: Cluster, incident: Incident, masked: bool) -> Iterator[Problem]:
-    names, clock, real_names = Names(cluster, masked), clock_of(cluster), names_of(state_of(cluster))
-    kind, tone = incident.subject.kind, level_mark(incident.level).tone
+    names = Names(cluster, masked)
+    clock = clock_of(cluster)
+    real_names = names_of(state_of(cluster))
+    kind = incident.subject.kind
+    tone = level_mark(incident.level).tone
     is_cluster = kind in ("cluster", "witness")
     name = names.of_cluster if is_cluster else names.of_object(kind, incident.subject.id, incident.name)
     text = _restarts(incident) or names.sentence(incident.summary, real_names) or _word(incident)

@@ -29,7 +29,7 @@ MAX_LINES = 4  # of strips, on a wall whose sizes have the factor 1: about half 
 MAX_SHARED_LINES = 2
 SHORT_NAME = 10  # letters that fit where clusters share a line
 NOT_RUNNING = ("failed", "waiting")
-DEFAULT_INTERVAL_S = 1.0
+DEFAULT_INTERVAL_SECONDS = 1.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,12 +81,14 @@ def present_strips(clusters: Sequence[Cluster], settings: WallSettings) -> Strip
     strips = sorted(
         (_strip(cluster, settings.masked) for cluster in clusters), key=lambda strip: (-strip.severity, strip.name)
     )
-    lines, in_line = max(1, round(MAX_LINES / settings.scale)), 1 if settings.is_far else IN_LINE
+    lines = max(1, round(MAX_LINES / settings.scale))
+    in_line = 1 if settings.is_far else IN_LINE
     if len(strips) <= min(MAX_OWN_STRIPS, lines):
         return Strips(tuple(strips))
     severe = [strip for strip in strips if strip.severity >= NEEDS_ATTENTION]
     healthy = strips[len(severe) :]
-    own, others = severe[: max(1, lines - 1)], severe[max(1, lines - 1) :]
+    own = severe[: max(1, lines - 1)]
+    others = severe[max(1, lines - 1) :]
     shown = Strips(tuple(own), tuple(others[:in_line]), more=_more(len(others) - in_line))
     if others or len(healthy) > in_line * min(MAX_SHARED_LINES, max(1, lines - len(own))):
         return replace(shown, healthy=_summary(healthy))
@@ -95,7 +97,8 @@ def present_strips(clusters: Sequence[Cluster], settings: WallSettings) -> Strip
 
 def _summary(strips: Sequence[Strip]) -> Healthy | None:
     text = ngettext("%(count)s cluster OK", "%(count)s clusters OK", len(strips)) % {"count": len(strips)}
-    names, clusters = " · ".join(strip.name for strip in strips), " ".join(str(strip.cluster) for strip in strips)
+    names = " · ".join(strip.name for strip in strips)
+    clusters = " ".join(str(strip.cluster) for strip in strips)
     return Healthy(text, names, clusters) if strips else None
 
 
@@ -125,7 +128,7 @@ def _strip(cluster: Cluster, masked: bool) -> Strip:
         work=_work(cluster, summary, masked),
         is_old=summary.contact.old or summary.never_responded,
         since=summary.contact.failing_since,
-        interval_s=summary.contact.every_s or DEFAULT_INTERVAL_S,
+        interval_s=summary.contact.every_s or DEFAULT_INTERVAL_SECONDS,
     )
 
 

@@ -35,7 +35,8 @@ class Answers:
         questions = (replace(asked, optional=not is_required(action, asked)) for asked in action.questions)
         self._action = replace(action, questions=tuple(questions))
         self._given = {name: getattr(body, name) for name in body.model_fields_set}
-        self._state, self._finder = state, finder
+        self._state = state
+        self._finder = finder
 
     def command(self, key: Key) -> Command:
         """Return the command for the object. Raises Problem for an answer that is not valid."""

@@ -68,7 +68,8 @@ def _objects_field(action: Action) -> Any:
 
 
 def _field(action: Action, question: Question) -> tuple[Any, Any]:
-    value, required = _value_type(question), is_required(action, question)
+    value = _value_type(question)
+    required = is_required(action, question)
     may_be_null = question.clears or not required
     annotation = Annotated[value | None if may_be_null else value, BeforeValidator(partial(_as_typed, question))]  # type: ignore[valid-type]
     # A factory keeps the default out of the schema: to leave a field out is not the same as to send null.

@@ -39,7 +39,8 @@ class ActionCheck(ForecastFields):
 
 def check_action(request: ApiRequest, moment: Moment, action: Action, body: ActionBody) -> HttpResponseBase:
     """Return the answer, as soon as the forecast is known. Raises Problem for a wrong answer."""
-    state, names = moment.state, names_of(moment.state)
+    state = moment.state
+    names = names_of(moment.state)
     steps = plans.plan(moment, action, body)
     denied = plans.denials(request.caller, moment, steps)
     steps = _as_if_requested(moment, plans.without_denied(steps, denied))

@@ -91,7 +91,8 @@ def _find(request: ApiRequest, cluster: str, key: str) -> Operation:
 
 def _check(request: ApiRequest, operation: Operation, stored: codec.Json, refusal: Message) -> HttpResponse:
     """Answer `?check=yes`. Raises Problem or Denied if the request would be refused."""
-    cluster, command = operation.cluster, command_in(stored)
+    cluster = operation.cluster
+    command = command_in(stored)
     state = state_of(cluster)
     names = names_of(state)
     if refusal or command is None:

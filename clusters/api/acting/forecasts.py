@@ -90,7 +90,8 @@ class _Reply(NamedTuple):
 
 
 def _read(number: int) -> _Reply:
-    inquiry, now = Inquiry.objects.get(pk=number), timezone.now()
+    inquiry = Inquiry.objects.get(pk=number)
+    now = timezone.now()
     if forecast := inquiries.shown_forecast(inquiry, now):
         return _Reply(forecast, NOTHING, not inquiries.is_next_loss_pending(inquiry, now))
     error = inquiries.failure_reason(inquiry, now)
@@ -100,7 +101,8 @@ def _read(number: int) -> _Reply:
 def _forecast_json(
     moment: Moment, commands: Sequence[Command], forecast: Forecast | None, error: Message
 ) -> dict[str, Any]:
-    names, subject = names_of(moment.state), forecast_subject(commands)
+    names = names_of(moment.state)
+    subject = forecast_subject(commands)
     is_estimate = bool(error and subject.node and not subject.lost and error.code not in WITHOUT_ESTIMATE)
     if is_estimate:
         forecast = plan.estimate(moment.cluster, subject.node)

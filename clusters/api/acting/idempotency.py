@@ -17,7 +17,9 @@ from clusters.models import Cluster, Operation
 
 HEADER = "Idempotency-Key"
 MAX_KEY = 255
-KEY_DIGITS, REQUEST_DIGITS = 22, 12  # together with one more, they fit into the batch of an undo
+# Together with one more, they fit into the batch of an undo.
+KEY_DIGITS = 22
+REQUEST_DIGITS = 12
 
 PARAMETER = {
     "name": HEADER,

@@ -98,12 +98,15 @@ def list_actions(request: ApiRequest, cluster: str, query: Query[MenuQuery]) -> 
     """
     found = request.caller.cluster(cluster)
     state = state_of(found)
-    keys, names = _keys(found, state, query), names_of(state)
+    keys = _keys(found, state, query)
+    names = names_of(state)
     rights = request.caller.audience.rights(found.pk)
     entries = registry.menu(state, keys, rights)
     if Trait.SIMULATED in state.cluster.traits:
         entries += registry.break_panel(state, keys, rights)
-    unavailable, limits, items = services.unavailable_reason(found), Refusals(state), []
+    unavailable = services.unavailable_reason(found)
+    limits = Refusals(state)
+    items = []
     for entry in entries:
         refusal = permission_refusal(request.caller, found, entry.action, state, keys)
         refusal = refusal or (NOTHING if limits.is_exempt(entry.action.command) else unavailable) or entry.refusal
@@ -114,7 +117,8 @@ def list_actions(request: ApiRequest, cluster: str, query: Query[MenuQuery]) -> 
 def _keys(cluster: Cluster, state: State, query: MenuQuery) -> list[Key]:
     if not query.object and query.kind != CLUSTER.kind:
         raise Problem(422, say("object-missing"), field="object")
-    finder, keys = Finder(state), list[Key]()
+    finder = Finder(state)
+    keys = list[Key]()
     for text in query.object or [CLUSTER.id]:
         found = find_key(finder, cluster, query.kind, text)
         if isinstance(found, Message):
@@ -140,7 +144,8 @@ def _action_json(
 def _question_json(
     question: Question, action: Action, state: State, keys: Sequence[Key], names: dict[str, str]
 ) -> dict[str, Any]:
-    field, present = dialog_field(question, action, state, keys, names), current(question, action, state, keys)
+    field = dialog_field(question, action, state, keys, names)
+    present = current(question, action, state, keys)
     options = [
         {"value": option.value, "name": option.label, "possible": not option.refused, "detail": option.hint}
         for option in field.options

@@ -30,7 +30,8 @@ from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests.scopes import Scope
 from clusters.models import Operation
 
-EARLIEST, LATEST = datetime(1970, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
+EARLIEST = datetime(1970, 1, 1, tzinfo=UTC)
+LATEST = datetime(9000, 1, 1, tzinfo=UTC)
 
 
 class OperationFilters(Paging):
@@ -81,7 +82,9 @@ def _after(moment: Moment, rows: QuerySet[Operation], key: str) -> QuerySet[Oper
 
 
 def _conditions(query: OperationFilters) -> Q:
-    kind, name, text = query.kind.strip().lower(), query.object.strip(), query.q.strip()
+    kind = query.kind.strip().lower()
+    name = query.object.strip()
+    text = query.q.strip()
     values = {
         "status": query.status,
         "subject_kind": "role" if kind == "vm" else kind,

@@ -78,7 +78,8 @@ def operations_json(operations: Iterable[Operation], state: State) -> list[dict[
 
 
 def _fields(operation: Operation, state: State, names: Names) -> dict[str, Any]:
-    is_open, message = operation.status in OPEN, _message(operation)
+    is_open = operation.status in OPEN
+    message = _message(operation)
     target = getattr(command_in(operation.command), "target", "") if operation.action != "clear-fault" else ""
     return {
         "id": operation.key,

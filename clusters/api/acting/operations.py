@@ -75,7 +75,8 @@ def wait_for_operations(request: ApiRequest, cluster: str, body: OperationsToWai
 
     This changes nothing. It is a POST because the ids do not fit into an address.
     """
-    found, keys = request.caller.cluster(cluster), list(dict.fromkeys(body.ids))
+    found = request.caller.cluster(cluster)
+    keys = list(dict.fromkeys(body.ids))
     find_operations(found, keys)
     still_open = found.operations.filter(key__in=keys, status__in=list(OPEN))
 

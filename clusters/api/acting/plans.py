@@ -81,7 +81,9 @@ def are_all_denied(steps: Sequence[Step], denied: Mapping[int, Message]) -> bool
 
 def _found(moment: Moment, action: Action, body: ActionBody, done: Container[int]) -> list[Step]:
     """Return the steps with their commands. An object that is named twice has one."""
-    finder, seen, steps = Finder(moment.state), set[Key](), list[Step]()
+    finder = Finder(moment.state)
+    seen = set[Key]()
+    steps = list[Step]()
     answers = Answers(action, body, moment.state, finder)
     for position, text in enumerate(body.objects):
         found = find_key(finder, moment.cluster, body.kind, text)
@@ -98,7 +100,8 @@ def _found(moment: Moment, action: Action, body: ActionBody, done: Container[int
 
 def _with_goals(moment: Moment, action: Action, steps: Sequence[Step]) -> list[Step]:
     """Mark the steps whose goal is reached. That counts only if the state is current, and is not about to change."""
-    state, cluster = moment.state, moment.cluster
+    state = moment.state
+    cluster = moment.cluster
     outdated = services.unavailable_reason(cluster) or (say("state-is-outdated") if moment.stale else NOTHING)
     claims = Claim.objects.filter(cluster=cluster).select_related("operation")
     users = {Key(claim.kind, claim.key): claim.operation for claim in claims}
@@ -106,7 +109,8 @@ def _with_goals(moment: Moment, action: Action, steps: Sequence[Step]) -> list[S
     def marked(step: Step) -> Step:
         if step.key is None or step.command is None:
             return step
-        applies, subject = action.applies(state, step.key), step.command.subject
+        applies = action.applies(state, step.key)
+        subject = step.command.subject
         if (applies or isinstance(step.command, SWITCHES)) and goals.is_reached(state, step.command):
             doubt = outdated or (services.Busy(users[subject], subject).message if subject in users else NOTHING)
             return replace(step, refusal=doubt, is_reached=not doubt)

@@ -35,7 +35,8 @@ class ActionResult(Output):
 
 def request_action(request: ApiRequest, moment: Moment, action: Action, body: ActionBody) -> HttpResponse:
     """Store an operation for each object that needs one, and return the answer. Raises Problem."""
-    cluster, state = moment.cluster, moment.state
+    cluster = moment.cluster
+    state = moment.state
     beginning, earlier = idempotency.earlier_request(request, cluster, action, body)
     steps = plans.plan(moment, action, body, earlier)
     denied = plans.denials(request.caller, moment, steps)
@@ -50,7 +51,8 @@ def request_action(request: ApiRequest, moment: Moment, action: Action, body: Ac
     # The same request may have arrived twice at the same time.
     stored = {operation.token for operation in operations}
     steps = [step for step in steps if tokens[step.position] not in stored]
-    unchanged, refused = unchanged_json(steps, state), refused_json(steps, state)
+    unchanged = unchanged_json(steps, state)
+    refused = refused_json(steps, state)
     if not operations and not unchanged:
         raise Problem(409, steps[0].refusal, names=names_of(state), refused=refused)
     result = {"operations": operations_json(operations, state), "unchanged": unchanged, "refused": refused}

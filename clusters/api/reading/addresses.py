@@ -70,7 +70,8 @@ def _list(request: ApiRequest, moment: Moment, kind: Kind, query: Searching) -> 
     tests = tests_of(kind, query, moment.state)
 
     def respond() -> HttpResponse:
-        texts, name = texts_of(moment.cluster.pk, moment.state), kind.item.kind
+        texts = texts_of(moment.cluster.pk, moment.state)
+        name = kind.item.kind
         ids = texts.ids(name)
         # By comparison, not by place: the last object of the previous part may be gone.
         objects = (texts.described(name, identity) for identity in ids[bisect_right(ids, query.after) :])

@@ -87,7 +87,8 @@ def list_clusters(request: ApiRequest, query: Query[ClusterQuery]) -> HttpRespon
     The list is ordered by id.
     """
     refuse_unknown_parameters(request, query)
-    states, words = words_in(query.state or STATES), words_of(query.q)
+    states = words_in(query.state or STATES)
+    words = words_of(query.q)
     require_known("state", states, set(STATES))
     clusters = sorted(load_states_once(selectors.clusters(request.caller.audience)), key=lambda cluster: cluster.slug)
     moments = moments_of([cluster for cluster in clusters if cluster.slug > query.after])
@@ -110,8 +111,11 @@ def describe_cluster(cluster: Cluster, audience: Audience = NOBODY) -> Descripti
 
 
 def _describe(moment: Moment, audience: Audience) -> Description:
-    cluster, source, info = moment.cluster, moment.source, moment.state.cluster
-    summary, names = summarize(cluster), names_of(moment.state)
+    cluster = moment.cluster
+    source = moment.source
+    info = moment.state.cluster
+    summary = summarize(cluster)
+    names = names_of(moment.state)
     quorum = _quorum(moment, summary)
     return {
         "id": cluster.slug,

@@ -133,7 +133,8 @@ def _matching(moment: Moment, query: EventQuery) -> QuerySet[LogEntry]:
 
 
 def _conditions(moment: Moment, query: EventQuery) -> Conditions:
-    since, until = query.since.strip(), query.until.strip()
+    since = query.since.strip()
+    until = query.until.strip()
     parts = {
         "event_ids": Conditions(ids=query.event_ids),
         "since": Conditions(Period(since=since)),

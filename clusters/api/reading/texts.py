@@ -50,7 +50,8 @@ class Texts:
     """
 
     def __init__(self, state: State, earlier: "Texts | None" = None) -> None:
-        self.state, self.lookups = state, Lookups(state)
+        self.state = state
+        self.lookups = Lookups(state)
         self._kept: Kept = earlier._kept if earlier else {}  # of any state, and shared with later ones
         self._checked: Kept = {}
         self._ids: dict[str, list[str]] = {}
@@ -100,7 +101,8 @@ _latest: dict[int, dict[str, Texts]] = {}
 
 def texts_of(cluster_id: int, state: State) -> Texts:
     """Return the objects of this state in the active language. This needs no query."""
-    by_language, language = _latest.setdefault(cluster_id, {}), get_language() or ""
+    by_language = _latest.setdefault(cluster_id, {})
+    language = get_language() or ""
     texts = by_language.get(language)
     if texts is None or texts.state is not state:
         texts = by_language[language] = Texts(state, texts)

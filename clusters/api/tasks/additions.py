@@ -74,14 +74,14 @@ def _role(body: NewRole, state: State) -> Wanted:
     if body.priority not in PRIORITIES:
         raise Problem(422, say("not-a-value", value=body.priority), field="priority")
     command = CreateRole(
-        body.name.strip(),
-        RoleType(body.type),
-        body.runs.strip(),
-        body.access_name.strip(),
-        body.address.strip(),
-        find(state, "disk", body.disk, field="disk").id if body.disk else "",
-        find(state, "node", body.node, field="node").id if body.node else "",
-        body.priority,
+        new_role=body.name.strip(),
+        role_type=RoleType(body.type),
+        runs=body.runs.strip(),
+        access_name=body.access_name.strip(),
+        address=body.address.strip(),
+        disk=find(state, "disk", body.disk, field="disk").id if body.disk else "",
+        node=find(state, "node", body.node, field="node").id if body.node else "",
+        priority=body.priority,
     )
     return command, ()
 

@@ -52,7 +52,8 @@ def list_incidents(request: ApiRequest, cluster: str, query: Query[IncidentFilte
     """List the incidents, newest first. One whose problem has returned counts from that time."""
     found = request.caller.cluster(cluster)
     refuse_unknown_parameters(request, query)
-    moment, rows = moment_of(found), Row.objects.filter(matching_words(query.q), cluster=found)
+    moment = moment_of(found)
+    rows = Row.objects.filter(matching_words(query.q), cluster=found)
     if query.state:
         rows = rows.filter(ended_at__isnull=query.state == "open")
     if query.acknowledged is not None:
@@ -96,7 +97,8 @@ def acknowledge_incident(request: ApiRequest, cluster: str, incident: str, body:
 
     Open incidents with the same cause are acknowledged, too. They all stay open until their problem has ended.
     """
-    found, user = request.caller.cluster(cluster), request.caller.user
+    found = request.caller.cluster(cluster)
+    user = request.caller.user
     row = row_of(found.incidents.all(), incident)
     acknowledging.require_permission(row, user)
     note = row.note if body.note is None else body.note.strip()

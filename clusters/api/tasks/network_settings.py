@@ -39,7 +39,8 @@ def change_network_settings(
 def _wanted(name: str, body: ChangedNetwork, state: State) -> Wanted:
     network = find(state, Network.kind, name)
     assert isinstance(network, Network)
-    stored, given = stored_settings(state, network), body.model_dump(exclude={"reason"}, exclude_none=True)
+    stored = stored_settings(state, network)
+    given = body.model_dump(exclude={"reason"}, exclude_none=True)
     texts: dict[str, Any] = {field: str(value).strip() for field, value in given.items()}
     entered = replace(stored, **texts)
     lines = [Line(network.name, text) for text in summarize(state, network, stored, entered).changes]

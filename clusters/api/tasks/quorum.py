@@ -24,7 +24,8 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.editing.quorum_changes import changes_between
 from clusters.presenters.words.names import names_of
 
-PATH, TAG = "clusters/{cluster}/quorum", "Settings"
+PATH = "clusters/{cluster}/quorum"
+TAG = "Settings"
 WitnessType = Literal["none", "disk", "share", "cloud"]
 PLACES: dict[str, WitnessType] = {"disk": "disk", "share": "share", "account": "cloud"}
 """By field: the type of witness that has it."""

@@ -71,7 +71,8 @@ class _Poll:
     """Moves past the changes that are not selected, so that each is read only once."""
 
     def __init__(self, since: Mark, selection: Selection) -> None:
-        self._last, self._selection = without_changes(since, selection), selection
+        self._last = without_changes(since, selection)
+        self._selection = selection
 
     def read(self) -> Update:
         wish = (self._last.upto, self._selection)

@@ -45,7 +45,9 @@ class Feed:
     def __init__(self, cluster_id: int) -> None:
         self.count = 0
         self._cluster_id = cluster_id
-        self._hub, self._loop, self._woken = local_hub(), asyncio.get_running_loop(), asyncio.Event()
+        self._hub = local_hub()
+        self._loop = asyncio.get_running_loop()
+        self._woken = asyncio.Event()
         self._waiting: dict[Follower, Future[bytes | None]] = {}
         self._shared: WeakValueDictionary[tuple[int, str], Permit] = WeakValueDictionary()  # to check each token once
         self._comment_at = self._loop.time() + open_responses.SILENCE_SECONDS
@@ -118,7 +120,8 @@ class Feed:
             update = updates[wish]
             for follower in followers:
                 if follower.permit in valid:
-                    follower.position, follower.is_new = update.upto, False
+                    follower.position = update.upto
+                    follower.is_new = False
                     if update.event:
                         self._send(follower, update.as_event)
         return True

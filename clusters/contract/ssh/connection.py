@@ -29,10 +29,11 @@ from clusters.contract.ssh.errors import (
     WrongHostKey,
 )
 
-CONNECT_TIMEOUT_S = 5.0
-KEEPALIVE_INTERVAL_S = 2.0  # a broken cable causes no error, so a lost connection is detected after three of these
+CONNECT_TIMEOUT_SECONDS = 5.0
+# A broken cable causes no error, so a lost connection is detected after three of these.
+KEEPALIVE_INTERVAL_SECONDS = 2.0
 KEEPALIVE_COUNT_MAX = 3
-REFUSED_PAUSE_S = 60.0  # after a refused key or a wrong host key: repeated attempts can lock the account
+REFUSED_PAUSE_SECONDS = 60.0  # after a refused key or a wrong host key: repeated attempts can lock the account
 AGENT_VARIABLE = "SSH_AUTH_SOCK"
 # Requested in this order after the type of the confirmed key, so that a machine always shows the same one of its keys.
 HOST_KEY_ALGORITHMS = (
@@ -97,11 +98,12 @@ class Connection:
         self._users = max(0, self._users - 1)
         if self._users:
             return
-        connection, self._connection = self._connection, None
+        connection = self._connection
+        self._connection = None
         if connection:
             connection.abort()
             with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout(CONNECT_TIMEOUT_S):
+                async with asyncio.timeout(CONNECT_TIMEOUT_SECONDS):
                     await connection.wait_closed()
         if self._jump_host:
             await self._jump_host.close()
@@ -120,7 +122,7 @@ class Connection:
         recorder = _HostKeyRecorder()
         async with self._translated_errors(recorder):
             with contextlib.suppress(asyncssh.HostKeyNotVerifiable):
-                async with asyncio.timeout(CONNECT_TIMEOUT_S):
+                async with asyncio.timeout(CONNECT_TIMEOUT_SECONDS):
                     await self._open_connection(recorder, tunnel, client_keys=None, known_hosts=([], [], []))
             if recorder.key is None:
                 raise NotReached(self.name, reason="no host key")
@@ -137,7 +139,7 @@ class Connection:
             async with self._login() as keys, self._translated_errors(recorder):
                 return await self._open_connection(recorder, tunnel, client_keys=keys, known_hosts=known_hosts)
         except (WrongHostKey, HostKeyChanged, AuthenticationRefused, KeyRefused) as refusal:
-            self._refusal = (now + REFUSED_PAUSE_S, refusal)
+            self._refusal = (now + REFUSED_PAUSE_SECONDS, refusal)
             raise
 
     async def _open_connection(
@@ -156,9 +158,9 @@ class Connection:
             preferred_auth=["publickey"],
             agent_path=None,
             config=None,
-            connect_timeout=CONNECT_TIMEOUT_S,
-            login_timeout=CONNECT_TIMEOUT_S,
-            keepalive_interval=KEEPALIVE_INTERVAL_S,
+            connect_timeout=CONNECT_TIMEOUT_SECONDS,
+            login_timeout=CONNECT_TIMEOUT_SECONDS,
+            keepalive_interval=KEEPALIVE_INTERVAL_SECONDS,
             keepalive_count_max=KEEPALIVE_COUNT_MAX,
         )
 
@@ -211,7 +213,7 @@ class Connection:
     async def _agent_keys(self) -> AsyncIterator[Sequence[object]]:
         path = os.environ.get(AGENT_VARIABLE, "")
         try:
-            async with asyncio.timeout(CONNECT_TIMEOUT_S):
+            async with asyncio.timeout(CONNECT_TIMEOUT_SECONDS):
                 agent = await asyncssh.connect_agent(path)
                 keys = await agent.get_keys()
         except (OSError, ValueError, TimeoutError, asyncssh.Error) as error:
@@ -235,7 +237,8 @@ class Connection:
             yield
         except asyncssh.HostKeyNotVerifiable as error:
             if address.host_key and recorder.key:
-                old, new = _public_key(self.name, address.host_key).get_fingerprint(), recorder.key.get_fingerprint()
+                old = _public_key(self.name, address.host_key).get_fingerprint()
+                new = recorder.key.get_fingerprint()
                 raise HostKeyChanged(self.name, old=old, new=new) from error
             raise WrongHostKey(self.name, file=address.known_hosts_file) from error
         except asyncssh.PermissionDenied as error:

@@ -9,7 +9,7 @@ from clusters.contract.ssh.connection import Connection, error_text
 from clusters.contract.ssh.errors import ForwardingForbidden, NotReached
 
 LOOPBACK = "127.0.0.1"
-OPEN_S = 10.0  # includes the login
+OPEN_SECONDS = 10.0  # includes the login
 MAX_CHUNK_BYTES = 65536
 
 
@@ -29,7 +29,8 @@ class PortStream:
     """See `clusters.contract.backend.Stream`."""
 
     def __init__(self, reader: Reader, writer: Writer) -> None:
-        self._reader, self._writer = reader, writer
+        self._reader = reader
+        self._writer = writer
 
     async def read(self) -> bytes:
         try:
@@ -51,7 +52,7 @@ class PortStream:
 async def open_local_port(node: str, port: int) -> PortStream:
     """Connect to a port of this machine. Raises TransportError."""
     try:
-        async with asyncio.timeout(OPEN_S):
+        async with asyncio.timeout(OPEN_SECONDS):
             return PortStream(*await asyncio.open_connection(LOOPBACK, port))
     except (OSError, TimeoutError) as error:
         raise NotReached(node, reason=error_text(error)) from error
@@ -60,7 +61,7 @@ async def open_local_port(node: str, port: int) -> PortStream:
 async def open_port(node: str, connection: Connection, port: int) -> PortStream:
     """Connect to a port of the node, through its SSH server. Raises TransportError."""
     try:
-        async with asyncio.timeout(OPEN_S):
+        async with asyncio.timeout(OPEN_SECONDS):
             opened = await connection.open()
             reader, writer = await opened.open_connection(LOOPBACK, port, encoding=None)
     except asyncssh.ChannelOpenError as error:

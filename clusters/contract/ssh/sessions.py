@@ -17,13 +17,14 @@ import asyncssh
 from clusters.contract.ssh.connection import Connection
 
 MAX_SESSIONS = 6  # sshd allows ten per connection by default, and notifications always use two
-GRACE_S = 2.0  # the console stops waiting before the node kills the program, so that this is not taken for a result
-STUCK_AFTER_S = 10.0  # a program that has been hanging for so long will never end
+# The console stops waiting before the node kills the program, so that this is not taken for a result.
+GRACE_SECONDS = 2.0
+STUCK_AFTER_SECONDS = 10.0  # a program that has been hanging for so long will never end
 MAX_STUCK = MAX_SESSIONS - 1
-HANGING_AFTER_S = 3.0  # a program that has not ended so long after it was killed is hanging
-RETRY_AFTER_S = 600.0  # pause for hanging programs after their connection was closed
+HANGING_AFTER_SECONDS = 3.0  # a program that has not ended so long after it was killed is hanging
+RETRY_AFTER_SECONDS = 600.0  # pause for hanging programs after their connection was closed
 ATTEMPTS = 10
-ATTEMPT_PAUSE_S = 0.2  # a busy server needs a moment to notice that a session has ended
+ATTEMPT_PAUSE_SECONDS = 0.2  # a busy server needs a moment to notice that a session has ended
 KILL_SIGNAL = "KILL"  # hanging programs ignore other signals
 # The output must not be translated, and the PATH of a login over SSH often lacks the sbin directories.
 ENVIRONMENT = ("env", "LC_ALL=C", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin")
@@ -62,7 +63,8 @@ class Sessions:
         """Run a program with a time limit, without waiting for its end on leaving. Raises StillHanging."""
         if self._is_hanging(argv[0]):
             raise StillHanging
-        life_s, loop = within_s + GRACE_S, asyncio.get_running_loop()
+        life_s = within_s + GRACE_SECONDS
+        loop = asyncio.get_running_loop()
         opening = await self._start(argv, life_s)
         ends_at = loop.time() + life_s
         try:
@@ -90,7 +92,8 @@ class Sessions:
 
     async def _start(self, argv: Sequence[str], life_s: float) -> Opening:
         """Start a program. If the server refuses the session, wait until another one has ended."""
-        refusals, command = 0, ["timeout", f"--signal={KILL_SIGNAL}", f"{life_s:g}", *argv]
+        refusals = 0
+        command = ["timeout", f"--signal={KILL_SIGNAL}", f"{life_s:g}", *argv]
         ended: set[Opening] = set()
         while True:
             await self._slots.acquire()
@@ -109,7 +112,7 @@ class Sessions:
                     raise
                 ended |= await self._end_streams(self._streams - ended)
                 if refusals:
-                    await asyncio.sleep(ATTEMPT_PAUSE_S)
+                    await asyncio.sleep(ATTEMPT_PAUSE_SECONDS)
             except BaseException:
                 if opening:
                     self._close_session(opening, life_s, argv[0])
@@ -129,7 +132,7 @@ class Sessions:
         for stream in streams:
             close_when_open(stream)
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(GRACE_S):
+            async with asyncio.timeout(GRACE_SECONDS):
                 await asyncio.gather(*map(self._stream_ended, streams))
         return streams
 
@@ -175,11 +178,11 @@ class Sessions:
         """Wait until the server has ended the session."""
         with contextlib.suppress(asyncssh.Error, OSError):
             process = await opening
-            if await _is_closed_within(process, life_s + HANGING_AFTER_S):
+            if await _is_closed_within(process, life_s + HANGING_AFTER_SECONDS):
                 return
             self._hanging[program] += 1
             try:
-                if not await _is_closed_within(process, STUCK_AFTER_S):
+                if not await _is_closed_within(process, STUCK_AFTER_SECONDS):
                     await self._wait_for_stuck(process)
             finally:
                 self._hanging[program] -= 1
@@ -190,7 +193,7 @@ class Sessions:
         try:
             if self._stuck >= MAX_STUCK:
                 self._abandoned = frozenset(+self._hanging)
-                self._retry_at = asyncio.get_running_loop().time() + RETRY_AFTER_S
+                self._retry_at = asyncio.get_running_loop().time() + RETRY_AFTER_SECONDS
                 process.channel.get_connection().abort()
             await process.wait_closed()
         finally:

@@ -34,7 +34,7 @@ Chunks = Callable[[bytes], Awaitable[None]]
 MAX_OUTPUT_BYTES = 128 * 1024 * 1024  # the status of 64 nodes with 2,000 resources has 76 MB
 MAX_LINE_BYTES = 4096  # of a permanent program
 CHUNK_BYTES = 256 * 1024
-FOLLOW_START_S = 10.0  # within which a permanent program must have started
+FOLLOW_START_SECONDS = 10.0  # within which a permanent program must have started
 SIGNAL_CODES = range(129, 160)  # exit codes of programs that a signal ended; Pacemaker and virsh do not use them
 
 
@@ -148,13 +148,13 @@ class Ssh:
         if self._sessions.is_limited:
             raise TooFewSessions(self.node)
         try:
-            async with asyncio.timeout(FOLLOW_START_S) as begins, self._sessions.stream(argv) as process:
+            async with asyncio.timeout(FOLLOW_START_SECONDS) as begins, self._sessions.stream(argv) as process:
                 begins.reschedule(None)
                 started()
                 await _read_lines(process.stdout, received)
                 return -1 if process.returncode is None else process.returncode
         except TimeoutError as error:
-            raise TimedOut(self.node, program=argv[0], seconds=f"{FOLLOW_START_S:.1f}") from error
+            raise TimedOut(self.node, program=argv[0], seconds=f"{FOLLOW_START_SECONDS:.1f}") from error
         except (asyncssh.Error, OSError) as error:
             raise NotReached(self.node, reason=error_text(error)) from error
 
@@ -163,7 +163,7 @@ class Ssh:
         try:
             opening = start_program(await self._connection.open(), argv)
             try:
-                process = await within(FOLLOW_START_S, asyncio.shield(opening), self.node, argv)
+                process = await within(FOLLOW_START_SECONDS, asyncio.shield(opening), self.node, argv)
                 return await _pass_on(self.node, argv, process, received, silence_s)
             finally:
                 close_when_open(opening)

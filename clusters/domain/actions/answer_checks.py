@@ -23,7 +23,8 @@ def refusal(action: Action, context: ActionContext, key: Key, command: Command) 
 def target_refusal(action: Action, context: ActionContext, key: Key, target: str) -> Message:
     """Return why the node cannot take the object, or the roles of a drained node, or NOTHING."""
     state = context.state
-    node, role = state.find(Node, target), state.find(Role, key.id) if key.kind in ("role", "vm") else None
+    node = state.find(Node, target)
+    role = state.find(Role, key.id) if key.kind in ("role", "vm") else None
     if node is None:
         return say("no-such-node", node=target)
     if role is None:

@@ -186,7 +186,7 @@ def any_version(state: State, command: Command) -> Message:
     return NOTHING
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Action:
     """An action that users can do with an object. `letter` is the keyboard shortcut.
     `uses_migration_slot`: it counts as one of the live migrations that a node allows at the same time."""

@@ -82,10 +82,18 @@ def _inject(definition: FaultDefinition) -> Action:
     # Between clock and random events (below 100) and the actions that end faults (300).
     place = 100 + 10 * FAULT_DEFINITIONS.index(definition)
     return Action(
-        f"break-{definition.type}", definition.kinds, Group.BREAK, place, Risk.REVERSIBLE, definition.icon, InjectFault,
-        make, _not_active(definition), _effects(definition),
+        name=f"break-{definition.type}",
+        kinds=definition.kinds,
+        group=Group.BREAK,
+        place=place,
+        risk=Risk.REVERSIBLE,
+        icon=definition.icon,
+        command=InjectFault,
+        make=make,
+        check=_not_active(definition),
+        effects=_effects(definition),
         questions=definition.questions,
-    )  # fmt: skip
+    )
 
 
 def _effects(definition: FaultDefinition) -> Effects:
@@ -119,9 +127,25 @@ def _any_fault(context: ActionContext, key: Key) -> Message:
 
 ACTIONS = (
     *(_inject(definition) for definition in FAULT_DEFINITIONS),
-    Action("heal", kinds("fault"), Group.BREAK, 300, Risk.HARMLESS, "arrow-back-up", ClearFault, _clear),
     Action(
-        "heal-all", kinds("cluster"), Group.BREAK, 310, Risk.HARMLESS, "circle-check", ClearFault,
-        lambda key, answers: ClearFault(), _any_fault,
+        name="heal",
+        kinds=kinds("fault"),
+        group=Group.BREAK,
+        place=300,
+        risk=Risk.HARMLESS,
+        icon="arrow-back-up",
+        command=ClearFault,
+        make=_clear,
     ),
-)  # fmt: skip
+    Action(
+        name="heal-all",
+        kinds=kinds("cluster"),
+        group=Group.BREAK,
+        place=310,
+        risk=Risk.HARMLESS,
+        icon="circle-check",
+        command=ClearFault,
+        make=lambda key, answers: ClearFault(),
+        check=_any_fault,
+    ),
+)

@@ -73,7 +73,8 @@ def _is_on_target(role: Role, command: Any) -> bool:
 
 
 def _has_resource_settings(state: State, command: commands.SetResource) -> bool:
-    resource, values = state.find(Resource, command.resource), dict(command.values)
+    resource = state.find(Resource, command.resource)
+    values = dict(command.values)
     if resource is None or set(values) != {"possible_owners"}:
         return _is_own_undo(state, command)
     # Without a list, nodes that are added later are possible owners, too.

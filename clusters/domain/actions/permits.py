@@ -112,7 +112,8 @@ def refusal(rights: Rights, action: str, state: State, key: Key) -> Message:
 
 def _outside(state: State, limits: Collection[Limit]) -> Message:
     """Return the message that names the limits."""
-    kinds, values = {limit.kind for limit in limits}, sorted(limit.value for limit in limits)
+    kinds = {limit.kind for limit in limits}
+    values = sorted(limit.value for limit in limits)
     if kinds == {LimitKind.TAG}:
         return say("only-with-tag", tags=", ".join(values))
     if kinds == {LimitKind.NODE}:

@@ -8,9 +8,17 @@ from clusters.domain.messages import say
 from clusters.domain.values.traits import Trait
 
 WINDOWS_REPORT = Action(
-    "create-windows-report", kinds("cluster"), Group.CHANGE, 25, Risk.REVERSIBLE, "file-text", CreateWindowsReport,
-    lambda key, answers: CreateWindowsReport(), when.has_quorum,
-    lambda state, key: (say("report-interrupts-nothing"), say("report-is-on-validation-page")),
-    applies=lambda state, key: Trait.WINDOWS in state.cluster.traits, submenu=REPORTS,
-)  # fmt: skip
+    name="create-windows-report",
+    kinds=kinds("cluster"),
+    group=Group.CHANGE,
+    place=25,
+    risk=Risk.REVERSIBLE,
+    icon="file-text",
+    command=CreateWindowsReport,
+    make=lambda key, answers: CreateWindowsReport(),
+    check=when.has_quorum,
+    effects=lambda state, key: (say("report-interrupts-nothing"), say("report-is-on-validation-page")),
+    applies=lambda state, key: Trait.WINDOWS in state.cluster.traits,
+    submenu=REPORTS,
+)
 ACTIONS = (WINDOWS_REPORT,)

@@ -88,7 +88,8 @@ def disk_taken_away(command: commands.AssignDisk, state: State) -> Iterator[Effe
 
 def addresses_lost(command: commands.SetNetwork, state: State) -> Iterator[Effect]:
     """Roles can have addresses only on a network for clients."""
-    network, for_clients = state.find(Network, command.network), NetworkUse.CLUSTER_AND_CLIENT
+    network = state.find(Network, command.network)
+    for_clients = NetworkUse.CLUSTER_AND_CLIENT
     if network and network.use is for_clients and dict(command.values)["use"] != for_clients:
         addresses = (one for one in state.all(Resource) if one.type == "ip-address")
         used = (one for one in addresses if one.state is not ResourceState.OFFLINE and _may_be_in(one.setting, network))
@@ -97,7 +98,8 @@ def addresses_lost(command: commands.SetNetwork, state: State) -> Iterator[Effec
 
 
 def owner_excluded(command: commands.SetResource, state: State) -> Iterator[Effect]:
-    resource, allowed = state.find(Resource, command.resource), split_names(dict(command.values)["possible_owners"])
+    resource = state.find(Resource, command.resource)
+    allowed = split_names(dict(command.values)["possible_owners"])
     if resource and _places_continuously(state) and allowed != ("all",):
         yield from _forced_away(role for role in _running(state, [resource.role]) if role.owner not in allowed)
 

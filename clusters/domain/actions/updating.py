@@ -26,7 +26,16 @@ def effects(state: State, key: Key) -> tuple[Message, ...]:
 
 ACTIONS = (
     Action(
-        "start-updating", kinds("cluster"), Group.MORE, 30, Risk.INTERRUPTS, "refresh", StartUpdating,
-        lambda key, answers: StartUpdating(), first(when.has_quorum, is_not_running), effects, applies=has_role,
+        name="start-updating",
+        kinds=kinds("cluster"),
+        group=Group.MORE,
+        place=30,
+        risk=Risk.INTERRUPTS,
+        icon="refresh",
+        command=StartUpdating,
+        make=lambda key, answers: StartUpdating(),
+        check=first(when.has_quorum, is_not_running),
+        effects=effects,
+        applies=has_role,
     ),
-)  # fmt: skip
+)

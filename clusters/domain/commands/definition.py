@@ -51,7 +51,9 @@ def as_command(name: str, replay: Replay, *, scenario: str = "", time_limit_h: i
 
     def complete(fields: type[C]) -> type[C]:
         made = dataclass(frozen=True, slots=True)(fields)
-        made.name, made.replay, made.scenario = name, replay, scenario
+        made.name = name
+        made.replay = replay
+        made.scenario = scenario
         made.time_limit = timedelta(hours=time_limit_h)
         return made
 

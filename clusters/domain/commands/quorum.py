@@ -33,7 +33,8 @@ class SetWitness(OfCluster):
 
 def present_settings(state: State) -> SetWitness:
     """Return the command that would set what is set now."""
-    witness, cluster = state.find(Witness, "witness"), state.cluster
+    witness = state.find(Witness, "witness")
+    cluster = state.cluster
     kind, name = (witness.type, witness.name) if witness else (WitnessKind.NONE, "")
     return SetWitness(
         kind.value,

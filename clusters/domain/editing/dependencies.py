@@ -48,7 +48,8 @@ def dependents(resource: str, resources: Iterable[Resource]) -> tuple[Resource, 
     """Return the resources that cannot stay online without this one, directly or through others."""
     parts = tuple(resources)
     online = {part.id for part in parts if part.state in AVAILABLE}
-    lost, affected = {resource}, list[Resource]()
+    lost = {resource}
+    affected = list[Resource]()
     while more := [part for part in parts if part.id not in lost and _needs_one_of(part, lost, online)]:
         affected += more
         lost |= {part.id for part in more}

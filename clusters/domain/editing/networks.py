@@ -116,7 +116,8 @@ def _use_refusal(state: State, network: Network, text: str) -> Message:
 def _pair_without(state: State, network: str, others: set[str]) -> tuple[str, str] | None:
     """Return two members that only this network connects, or None."""
     members = {node.id for node in state.all(Node) if node.state in IN_SERVICE}
-    here, elsewhere = _connected_nodes(state, {network}), _connected_nodes(state, others)
+    here = _connected_nodes(state, {network})
+    elsewhere = _connected_nodes(state, others)
     pairs = combinations(sorted(members & here.keys()), 2)
     return next((pair for pair in pairs if not elsewhere.get(pair[0], set()) & elsewhere.get(pair[1], set())), None)
 

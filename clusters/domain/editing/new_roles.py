@@ -80,7 +80,8 @@ def role_of(command: CreateRole) -> Role:
 
 def resources_of(state: State, command: CreateRole) -> tuple[Resource, ...]:
     """Return the resources of the new role: what it needs comes first."""
-    role, own_name = command.new_role, access_name(command)
+    role = command.new_role
+    own_name = access_name(command)
     point = _access_point(role, own_name, command.address, f"{role}.ip", f"{role}.name")
     disk = state.find(Disk, command.disk) if command.disk else None
     disks = (Resource(disk.id, disk.name, role, "physical-disk"),) if disk else ()
@@ -98,7 +99,8 @@ def resources_of(state: State, command: CreateRole) -> tuple[Resource, ...]:
 
 def added_resources(state: State, command: AddResource) -> tuple[Resource, ...]:
     """Return the resources that the command adds. Only the name of a client access point has a dependency."""
-    role, runs = command.role, command.runs
+    role = command.role
+    runs = command.runs
     match command.resource_type:
         case NewResource.DISK:
             disk = state.find(Disk, runs)
@@ -118,7 +120,8 @@ def _access_point(role: str, name: str, address: str, address_id: str, name_id: 
 
 def _free_id(state: State, role: str, part: str) -> str:
     """Return an id that no resource has: "files.ip", or "files.ip2" after it."""
-    number, identity = 1, f"{role}.{part}"
+    number = 1
+    identity = f"{role}.{part}"
     while state.find(Resource, identity):
         number += 1
         identity = f"{role}.{part}{number}"
@@ -129,7 +132,8 @@ def rename_refusal(state: State, command: Command) -> Message:
     """Return why a role cannot get its new name, or NOTHING."""
     if not isinstance(command, SetRole):
         return NOTHING
-    role, name = state.find(Role, command.role), dict(command.values).get("name")
+    role = state.find(Role, command.role)
+    name = dict(command.values).get("name")
     is_same = role is not None and name is not None and name.casefold() in (role.name.casefold(), role.id.casefold())
     return NOTHING if name is None or is_same else _name_refusal(state, name)
 
@@ -166,7 +170,8 @@ def free_disks(state: State) -> tuple[Disk, ...]:
 
 
 def _node_refusal(state: State, command: CreateRole) -> Message:
-    role, capacity = role_of(command), Capacity(state)
+    role = role_of(command)
+    capacity = Capacity(state)
     if command.node:
         is_known = state.find(Node, command.node) is not None
         return placement.refusal(role, command.node, capacity) if is_known else say("no-such-node", node=command.node)

@@ -29,7 +29,8 @@ def can_configure(state: State) -> bool:
 
 def recommended_settings(state: State) -> SetWitness:
     """Return the settings that Windows recommends: all nodes vote, with a witness unless static votes are odd."""
-    present, nodes = present_settings(state), tuple(node.id for node in state.nodes())
+    present = present_settings(state)
+    nodes = tuple(node.id for node in state.nodes())
     profile = windows_version(state.cluster)
     dynamic = profile is None or profile.dynamic_quorum
     settings = replace(present, voters=nodes, dynamic=dynamic, disk_only=False)
@@ -55,7 +56,8 @@ def model_for(dynamic: bool, kind: WitnessKind, disk_only: bool = False) -> Quor
 
 def votes_after(ballot: Ballot, command: SetWitness, *, online: bool = True) -> Ballot:
     """Return the votes after the command. `online` says whether its witness can be reached."""
-    kind, dynamic = WitnessKind(command.type), ballot.dynamic if command.dynamic is None else command.dynamic
+    kind = WitnessKind(command.type)
+    dynamic = ballot.dynamic if command.dynamic is None else command.dynamic
     voters = ballot.voters
     if command.voters is not None:
         voters = tuple(replace(voter, assigned=int(voter.id in command.voters)) for voter in voters)
@@ -66,7 +68,8 @@ def votes_after(ballot: Ballot, command: SetWitness, *, online: bool = True) -> 
 
 def expected_votes(state: State, command: SetWitness) -> Ballot:
     """Return the votes after the command. A new witness is expected to work, the present one stays as it is."""
-    witness, present = state.find(Witness, "witness"), present_settings(state)
+    witness = state.find(Witness, "witness")
+    present = present_settings(state)
     is_kept = _place(command) == _place(present)
     online = witness is None or not is_kept or witness.state is WitnessState.ONLINE
     return votes_after(quorum.ballot_of(state), command, online=online)

@@ -12,7 +12,8 @@ from clusters.domain.state import State
 from clusters.domain.states import WitnessKind
 from clusters.domain.values.node_states import IN_SERVICE
 
-WITNESS, DYNAMIC = "witness", "dynamic quorum"
+WITNESS = "witness"
+DYNAMIC = "dynamic quorum"
 """Steps. Each other step is the id of a node whose vote changes."""
 
 
@@ -33,7 +34,9 @@ def needed(state: State, command: SetWitness) -> list[str]:
 
 def in_safe_order(state: State, command: SetWitness) -> list[str]:
     """Return the steps in an order in which none stops the cluster, as far as there is one."""
-    settings, waiting, ordered = present_settings(state), needed(state, command), []
+    settings = present_settings(state)
+    waiting = needed(state, command)
+    ordered = []
     while safe := next((step for step in waiting if not _loss(state, _after(settings, step, command))), ""):
         settings = _after(settings, safe, command)
         waiting.remove(safe)

@@ -11,7 +11,7 @@ from clusters.domain.text.role_names import find_roles, parts, unknown_role
 
 TRIGGERS = ("delay", "online")
 """When the delay of a set begins: all its roles have begun to start, or are online."""
-MAX_DELAY_S = 86_400
+MAX_DELAY_SECONDS = 86_400
 
 
 def refusal(state: State, command: Command) -> Message:
@@ -37,8 +37,9 @@ def _invalid_value(state: State, command: AddStartSet | ChangeStartSet) -> Messa
     for name in parts(values.get("providers", "")):
         if _find_set(state, name) is None:
             return say("no-start-set-named", name=name)
-    delay, trigger = values.get("startup_delay_s", "0"), values.get("trigger", "delay")
-    if trigger not in TRIGGERS or not is_between(delay, 0, MAX_DELAY_S):
+    delay = values.get("startup_delay_s", "0")
+    trigger = values.get("trigger", "delay")
+    if trigger not in TRIGGERS or not is_between(delay, 0, MAX_DELAY_SECONDS):
         return say("not-a-value", value=delay if trigger in TRIGGERS else trigger)
     group = set_of(command, state)
     if not group.members:
@@ -49,7 +50,9 @@ def _invalid_value(state: State, command: AddStartSet | ChangeStartSet) -> Messa
 
 def _waits_for(group: GroupSet, wanted: set[str], groups: Iterable[GroupSet]) -> bool:
     """Return whether the set waits for one of these, directly or through others."""
-    by_id, seen, waiting = {other.id: other for other in groups}, set[str](), list(group.providers)
+    by_id = {other.id: other for other in groups}
+    seen = set[str]()
+    waiting = list(group.providers)
     while waiting:
         provider = waiting.pop()
         if provider in wanted:
@@ -62,7 +65,8 @@ def _waits_for(group: GroupSet, wanted: set[str], groups: Iterable[GroupSet]) ->
 
 def set_of(command: AddStartSet | ChangeStartSet, state: State) -> GroupSet:
     """Return the set after the command, which must be possible."""
-    name, values = command.start_set, dict(command.values)
+    name = command.start_set
+    values = dict(command.values)
     before = state.find(GroupSet, name) or GroupSet(name, name)
     providers = (_find_set(state, part) for part in parts(values.get("providers", "")))
     return GroupSet(
@@ -78,7 +82,8 @@ def set_of(command: AddStartSet | ChangeStartSet, state: State) -> GroupSet:
 
 def in_order(groups: Iterable[GroupSet]) -> tuple[GroupSet, ...]:
     """Return the sets in the order of their start. Those that wait for each other in a circle come last."""
-    remaining, ordered = sorted(groups, key=lambda group: group.name), list[GroupSet]()
+    remaining = sorted(groups, key=lambda group: group.name)
+    ordered = list[GroupSet]()
     while remaining:
         left = {group.id for group in remaining}
         ready = [group for group in remaining if not left & set(group.providers)] or remaining
@@ -89,6 +94,7 @@ def in_order(groups: Iterable[GroupSet]) -> tuple[GroupSet, ...]:
 
 def _find_set(state: State, name: str) -> GroupSet | None:
     """Return the set with that name, in any letter case."""
-    folded, sets = name.casefold(), state.all(GroupSet)
+    folded = name.casefold()
+    sets = state.all(GroupSet)
     same = (group for group in sets if folded in (group.name.casefold(), group.id.casefold()))
     return state.find(GroupSet, name) or next(same, None)

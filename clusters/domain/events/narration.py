@@ -76,7 +76,8 @@ def _failures(changes: Sequence[Change]) -> Failures:
     lost: dict[str, str] = {}
     failed: dict[str, str] = {}
     for change in changes:
-        before, after = change.before, change.after
+        before = change.before
+        after = change.after
         if isinstance(after, Node) and isinstance(before, Node) and after.state is not before.state:
             if after.state in LOST:
                 lost[after.id] = after.name
@@ -94,7 +95,8 @@ def _transitions(
     if change.before is None or change.after is None:
         return
     for what in RECORDED_FIELDS.get(change.key.kind, ()):
-        old, new = getattr(change.before, what), getattr(change.after, what)
+        old = getattr(change.before, what)
+        new = getattr(change.after, what)
         if old != new and (before := field_text(old)) != (after := field_text(new)):
             reason = _reason(change, what, failures, claimed)
             yield Transition(at, change.key, what, before, after, reason.cause, reason.evidence, reason.operation)
@@ -115,7 +117,8 @@ def _reason(change: Change, what: str, failures: Failures, claimed: dict[Key, Op
 
 def _stops(change: Change, what: str) -> bool:
     """Return whether this change of a field belongs to a role that has just stopped or failed."""
-    before, after = change.before, change.after
+    before = change.before
+    after = change.after
     if not isinstance(before, Role) or not isinstance(after, Role) or (Role.kind, what) in MANUAL_FIELDS:
         return False
     return after.state in INACTIVE and after.state is not before.state

@@ -70,7 +70,8 @@ def _role_before(affected: AffectedRole, incident: Incident, end: datetime, stat
         return affected
     over = [restart for restart in affected.former if restart.since < end]
     following = next(outcome for outcome in (*affected.former, affected) if outcome.since >= end)
-    role, stopped_at = state.find(Role, affected.id), following.stopped_at or incident.began_at
+    role = state.find(Role, affected.id)
+    stopped_at = following.stopped_at or incident.began_at
     if role and stopped_at < end:
         return as_in_state(following, role, stopped_at)
     return over[-1] if over else None

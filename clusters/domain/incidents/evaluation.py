@@ -64,7 +64,9 @@ class _Evaluation:
 
     def __init__(self, known: Mapping[Identity, Incident], step: ObservedStep, latest: Latest) -> None:
         self.incidents = dict(known)
-        self._state, self._at, self._latest = step.after, step.at, latest
+        self._state = step.after
+        self._at = step.at
+        self._latest = latest
         # Roles that depend on others come last: they belong to the incident of those.
         changes = role_changes(step.before, step.after)
         self._changes = sorted(changes, key=lambda change: change.after is not None and any(partners(change.after)))

@@ -54,7 +54,8 @@ def returned(incident: Incident, problem: Problem, began_at: datetime) -> Incide
 
 def _with_few_roles(failures: tuple[EarlierFailure, ...]) -> tuple[EarlierFailure, ...]:
     """Return the failures, each with all its roles or none. The newest ones keep theirs first."""
-    room, kept = MAX_EARLIER_ROLES, []
+    room = MAX_EARLIER_ROLES
+    kept = []
     for failure in reversed(failures):
         kept.append(failure if len(failure.roles) <= room else replace(failure, roles=()))
         room -= len(kept[-1].roles)

@@ -27,7 +27,8 @@ Last = Mapping[Key, Transition]
 
 def explains(problem: Problem, state: State, last: Last, losing: Collection[str] = ()) -> bool:
     """Return whether a user caused the problem on purpose. `losing` are the nodes that just lost running roles."""
-    item, change = state.get(problem.subject), last.get(problem.subject)
+    item = state.get(problem.subject)
+    change = last.get(problem.subject)
     if isinstance(item, Node):
         return problem.rule == RuleCode.NODE_DOWN and _is_in_maintenance(item, change, losing)
     if isinstance(item, Role):

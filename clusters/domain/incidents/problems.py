@@ -137,7 +137,8 @@ def threshold(rule: RuleCode, thresholds: Thresholds) -> int:
 
 def _quorum_problems(state: State, wanted: int) -> Iterator[Problem]:
     cluster = state.cluster
-    present, votes = cluster.votes_present, cluster.votes
+    present = cluster.votes_present
+    votes = cluster.votes
     if cluster.has_quorum is False:
         yield _problem(RuleCode.QUORUM, cluster, say("incident-no-quorum", present=present, votes=votes))
     elif cluster.is_frozen:

@@ -47,7 +47,8 @@ class Rule:
     alerts: bool = True
 
 
-_W, _C = IncidentLevel.WARNING, IncidentLevel.CRITICAL
+_W = IncidentLevel.WARNING
+_C = IncidentLevel.CRITICAL
 
 RULES: dict[str, Rule] = {
     rule.code.value: rule

@@ -73,7 +73,8 @@ def created_by(operations: Iterable[Operation]) -> set[str]:
 
 def verdict(seen: LastSeen, old: State, new: State, role: str, created: Collection[str]) -> Verdict:
     """Return whether the role in the new state is the one that was seen. The console is creating those in `created`."""
-    present, identity = new.find(Role, role), identity_of(new, role)
+    present = new.find(Role, role)
+    identity = identity_of(new, role)
     if present is None:
         return Verdict.UNREAD
     if identity and seen.identity:

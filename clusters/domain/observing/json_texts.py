@@ -14,7 +14,8 @@ from typing import Any
 
 from clusters.domain import codec
 
-WITH_SPACES, COMPACT = json.JSONEncoder(), json.JSONEncoder(separators=(",", ":"))
+WITH_SPACES = json.JSONEncoder()
+COMPACT = json.JSONEncoder(separators=(",", ":"))
 FEW = 8  # so many values are converted faster one by one
 
 

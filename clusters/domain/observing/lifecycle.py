@@ -88,7 +88,8 @@ ROLE_STATUSES: dict[RoleState, str] = {
     RoleState.UNKNOWN: "unknown",
 }
 
-RUNNING_TWICE, RUNNING_OUTSIDE = "running-twice", "running-outside"
+RUNNING_TWICE = "running-twice"
+RUNNING_OUTSIDE = "running-outside"
 """A virtual machine runs on several hosts, or on a host where the cluster does not run it."""
 
 ROLE_SEVERITY: dict[str, int] = {

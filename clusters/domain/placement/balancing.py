@@ -78,7 +78,9 @@ class _Load:
     def __init__(
         self, kind: str, total: dict[str, float], used: dict[str, float], amount: Callable[[Role], float], at: Level
     ) -> None:
-        self.kind, self.amount, self._used = kind, amount, used
+        self.kind = kind
+        self.amount = amount
+        self._used = used
         self._total = {node: figure for node, figure in total.items() if figure and node in used}
         average = sum(map(self.share, self._total)) / max(len(self._total), 1)
         self.limit = LIMITS.get(at, average + ABOVE_AVERAGE)
@@ -128,7 +130,9 @@ class _Plan:
     def __init__(
         self, state: State, processors: ProcessorUse, can_move: Callable[[Role], bool], capacity: Capacity
     ) -> None:
-        self._state, self._can_move, self._capacity = state, can_move, capacity
+        self._state = state
+        self._can_move = can_move
+        self._capacity = capacity
         self._moved = set[str]()
         self.loads = _loads(capacity, processors, level(state.cluster))
 

@@ -191,7 +191,9 @@ def _node_with_most_free_memory(role: Role, capacity: Capacity, exclude: Collect
     """
     if _exceeds_cluster_limit(role, capacity):
         return ""
-    here, booked, needed_mb = nodes_in_use(role), capacity.bookings, role.known_memory_mb
+    here = nodes_in_use(role)
+    booked = capacity.bookings
+    needed_mb = role.known_memory_mb
     most = capacity.max_vms_per_node if role.type is RoleType.VIRTUAL_MACHINE else None
     found = min(
         (

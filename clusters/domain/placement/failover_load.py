@@ -45,7 +45,8 @@ def _loads_after(failed: Node, amount: int, running: Iterable[tuple[Node, Utiliz
 
 def _level_after(amount: int, free: Mapping[str, int]) -> float:
     """Return the free memory of the nodes that get something. It is negative if the amount does not fit."""
-    total, level = 0, 0.0
+    total = 0
+    level = 0.0
     for count, free_mb in enumerate(sorted(free.values(), reverse=True), 1):
         if total and level >= free_mb:
             break

@@ -103,7 +103,8 @@ def failback_opens(role: Role, now: datetime) -> datetime:
     A window needs both hours. It may contain midnight. Equal hours mean the whole day.
     """
     # Without both hours there is no window, and failback is immediate (P12, P13).
-    start, end = role.failback_from_h, role.failback_to_h
+    start = role.failback_from_h
+    end = role.failback_to_h
     if start is None or end is None or _inside(now.hour, start, end):
         return now
     opening = now.replace(hour=start, minute=0, second=0, microsecond=0)

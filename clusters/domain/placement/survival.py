@@ -29,7 +29,8 @@ def survival(state: State) -> Survival:
     if stranding := tuple(loss for loss in losses(state) if loss.stranded):
         return Survival(0, losses=stranding)
     nodes = [node.id for node in state.nodes() if node.state in IN_SERVICE]
-    roles, bookings = [role for role in state.all(Role) if fails_over(role)], Bookings.of(state)
+    roles = [role for role in state.all(Role) if fails_over(role)]
+    bookings = Bookings.of(state)
     for count in range(2, len(nodes)):
         if comb(len(nodes), count) * count * max(len(roles), len(nodes)) > MAX_COMPARISONS:
             return Survival(count - 1, is_exact=False)

@@ -38,7 +38,8 @@ def check(
 ) -> Closed | None:
     """Return why a step that affects these nodes must not run, or None if it may."""
     affected = frozenset(nodes)
-    answered, harmed = set[str](), set[str]()
+    answered = set[str]()
+    harmed = set[str]()
     for proof in proofs:
         if proof.node in affected and proof.machines is not None and abs(now - proof.asked_at) <= FRESH_FOR:
             answered.add(proof.node)

@@ -15,5 +15,6 @@ class Scope(StrEnum):
 
 def included(scopes: Iterable[str]) -> tuple[Scope, ...]:
     """Return these scopes and all that they include. Unknown ones, which a later version has stored, give nothing."""
-    ordered, given = tuple(Scope), set(scopes)
+    ordered = tuple(Scope)
+    given = set(scopes)
     return ordered[: max((place + 1 for place, scope in enumerate(ordered) if scope in given), default=0)]

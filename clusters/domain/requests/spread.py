@@ -6,7 +6,8 @@ from collections.abc import Collection, Mapping
 
 def planned(holders: Mapping[int, str], processes: Collection[str]) -> dict[int, str]:
     """Return the process for each cluster. One without a holder ("") goes to the process with the fewest."""
-    counts, plan = Counter(holders.values()), dict(holders)
+    counts = Counter(holders.values())
+    plan = dict(holders)
     for cluster in sorted(cluster for cluster, holder in holders.items() if not holder):
         plan[cluster] = min(processes, key=lambda process: (counts[process], process))
         counts[plan[cluster]] += 1

@@ -7,7 +7,8 @@ from clusters.domain.messages import Message, from_parameter
 from clusters.domain.values.legible import legible
 
 ORIGINAL = "original"  # the parameter
-MAX_LINE, MAX_LINES = 2000, 60
+MAX_LINE = 2000
+MAX_LINES = 60
 
 
 def with_original(message: Message, *texts: str) -> Message:

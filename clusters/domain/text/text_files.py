@@ -56,5 +56,6 @@ def _is_windows_1252(raw: bytes) -> bool:
     """Whether most characters outside ASCII are invalid in UTF-8. With fewer, the file is UTF-8 and damaged."""
     if raw.isascii() or raw.startswith(codecs.BOM_UTF8):
         return False
-    text, valid = raw.decode("utf-8", "replace"), raw.decode("utf-8", "ignore")
+    text = raw.decode("utf-8", "replace")
+    valid = raw.decode("utf-8", "ignore")
     return len(text) - len(valid) > len(valid) - len(valid.encode("ascii", "ignore"))

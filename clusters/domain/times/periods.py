@@ -8,7 +8,9 @@ LAST: dict[str, timedelta] = {"hour": timedelta(hours=1), "day": timedelta(days=
 
 MINUTE = timedelta(minutes=1)
 DAY = timedelta(days=1)
-FIRST_YEAR, LAST_YEAR = 1970, 9998  # no time zone leads from these to years that Python does not know
+# No time zone leads from these to years that Python does not know.
+FIRST_YEAR = 1970
+LAST_YEAR = 9998
 
 
 class InvalidMoment(ValueError):

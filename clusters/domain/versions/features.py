@@ -33,7 +33,8 @@ FEATURES: Mapping[type, tuple[str, str]] = {
 
 def missing_feature(state: State, command: type) -> Message:
     """Return why the version never accepts this kind of command, or NOTHING. Menus show it."""
-    profile, feature = windows_version(state.cluster), FEATURES.get(command)
+    profile = windows_version(state.cluster)
+    feature = FEATURES.get(command)
     if profile is None or feature is None or getattr(profile, feature[0]):
         return NOTHING
     return say(feature[1], version=profile.label)
@@ -41,7 +42,8 @@ def missing_feature(state: State, command: type) -> Message:
 
 def not_in_version(state: State, command: Command) -> Message:
     """Return why the cluster's version of Windows refuses the command, or NOTHING."""
-    profile, rule = windows_version(state.cluster), _RULES.get(type(command))
+    profile = windows_version(state.cluster)
+    rule = _RULES.get(type(command))
     refused = missing_feature(state, type(command))
     return refused or (rule(state, command, profile) if profile and rule else NOTHING)
 

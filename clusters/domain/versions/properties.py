@@ -84,7 +84,8 @@ PROPERTIES = {
 
 def has_effect(info: ClusterInfo, name: str) -> bool:
     """Return whether the property has an effect. In a simulated cluster some have none."""
-    version, definition = simulated_version(info), PROPERTIES.get(name)
+    version = simulated_version(info)
+    definition = PROPERTIES.get(name)
     if version is None or definition is None:
         return True
     # If the cluster has its own limit, the limit of the hosts has no effect (D02).
@@ -136,7 +137,8 @@ def refusal(state: State, command: Command) -> Message:
 
 def value_refusal(state: State, name: str, text: str) -> Message:
     """Return why Windows does not accept the value of one of the `PROPERTIES`, or NOTHING."""
-    definition, value = PROPERTIES[name], normalized(name, text)
+    definition = PROPERTIES[name]
+    value = normalized(name, text)
     match definition.kind:
         case Kind.READ_ONLY:
             return say("property-read-only", name=name)

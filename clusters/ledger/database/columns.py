@@ -40,7 +40,8 @@ class Field:
 def fields_of(kind: str) -> tuple[Field, ...]:
     """Return the fields of a kind of object."""
     item: Any = mapping.of(kind).item
-    hints, found = get_type_hints(item), []
+    hints = get_type_hints(item)
+    found = []
     for field in fields(item):
         default = field.default if field.default_factory is MISSING else field.default_factory()
         hint = hints[field.name]
@@ -84,7 +85,8 @@ class _StoredColumns(Columns):
 
     def __init__(self, kind: str, body: bytes, changed: Changed) -> None:
         self._fields = {field.name: field for field in fields_of(kind)}
-        self._text, self._changed = zlib.decompress(body).decode() if body else "", changed
+        self._text = zlib.decompress(body).decode() if body else ""
+        self._changed = changed
         self._decoded: dict[str, list[Any]] = {}
 
     def __missing__(self, name: str) -> list[Any]:
@@ -143,7 +145,8 @@ def _present_form(row: dict[str, codec.Json]) -> dict[str, codec.Json]:
 
 
 def _cells(field: Field, rows: Sequence[dict[str, codec.Json]]) -> list[Any]:
-    name, default = field.name, field.default
+    name = field.name
+    default = field.default
     values = [row.get(name, default) for row in rows]
     if field.read is None:
         return values
@@ -159,7 +162,9 @@ class StoredItems(SearchableItems):
     one virtual machine."""
 
     def __init__(self, kind: str, body: bytes, changed: Changed) -> None:
-        self._kind, self._body, self._changed = kind, body, changed
+        self._kind = kind
+        self._body = body
+        self._changed = changed
         self._made: dict[int, Item] = {}
 
     def __getitem__(self, key: Key) -> Item:

@@ -35,7 +35,8 @@ def _execute(start: str, end: str, rows: Sequence[Sequence[Any]]) -> None:
     """Write as many rows with each statement as it can have, and the rest one by one. This takes a third less time."""
     if not rows:
         return
-    size, one = VALUES_PER_STATEMENT // len(rows[0]), f"({', '.join(['%s'] * len(rows[0]))})"
+    size = VALUES_PER_STATEMENT // len(rows[0])
+    one = f"({', '.join(['%s'] * len(rows[0]))})"
     count = len(rows) - len(rows) % size
     batches = [tuple(chain.from_iterable(rows[first : first + size])) for first in range(0, count, size)]
     with connection.cursor() as cursor:
@@ -54,7 +55,8 @@ def _insert_into(model: type[Model], columns: Sequence[str]) -> str:
 @cache
 def _statement(model: type[Observed], columns: Sequence[str]) -> tuple[str, str]:
     """Return the statement that inserts or replaces rows: the parts before and after their values."""
-    quote, unique = connection.ops.quote_name, ("cluster_id", "key")
+    quote = connection.ops.quote_name
+    unique = ("cluster_id", "key")
     names = [str(getattr(model._meta.get_field(column), "column", "")) for column in (*LEDGER_COLUMNS, *columns)]
     updates = ", ".join(f"{quote(name)} = excluded.{quote(name)}" for name in names if name not in unique)
     return _insert_into(model, names), f"ON CONFLICT ({', '.join(map(quote, unique))}) DO UPDATE SET {updates}"

@@ -116,7 +116,8 @@ def _of_ended_roles(span: Span, differences: Iterable[Difference]) -> Iterator[t
     roles = [one for one in differences if (one.item.kind, one.field) == (Role.kind, EXISTENCE)]
     ends = ended_between(span.cluster_id, span.first, span.last) if roles else {}
     for difference in (one for one in roles if one.item.id in ends):
-        later, missing = Q(seq__gt=ends[difference.item.id]), Q(after__isnull=True)
+        later = Q(seq__gt=ends[difference.item.id])
+        missing = Q(after__isnull=True)
         rows = Change.objects.filter(span.condition, kind__in=(Role.kind, *IDENTITIES), key=difference.item.id)
         rows = rows.filter(later & ~missing if difference.after else later | missing).order_by("seq")
         if first := rows.values_list("seq", "at", "recorded_at").first():

@@ -34,7 +34,8 @@ class Step:
 
 def ends_of_states(cluster_id: int, seq: int, kind: str, items: Iterable[Item]) -> dict[str, datetime]:
     """Return by id when each object got another state than it had at that number, or was removed."""
-    fields, by_state = STATE_FIELDS[kind], defaultdict(list)
+    fields = STATE_FIELDS[kind]
+    by_state = defaultdict(list)
     for item in items:
         by_state[tuple(codec.encode(getattr(item, field)) for field in fields)].append(item.id)
     later = Change.objects.filter(cluster_id=cluster_id, kind=kind, key=OuterRef("key"), seq__gt=seq).order_by("seq")
@@ -50,7 +51,8 @@ def ends_of_states(cluster_id: int, seq: int, kind: str, items: Iterable[Item]) 
 
 def steps_around(cluster_id: int, seq: int, parts: Sequence[Item], count: int) -> tuple[list[Step], list[Step]]:
     """Return up to `count` changes of each part up to that number, and after it, oldest first."""
-    before, after = list[Step](), list[Step]()
+    before = list[Step]()
+    after = list[Step]()
     role = next((part.id for part in parts if part.kind == Role.kind), "")
     life = identities.lifetime(cluster_id, role, seq)
     for part in parts:

@@ -63,7 +63,8 @@ def snapshot_at(cluster_id: int, at: datetime) -> Snapshot | None:
         last = _first(_changes(cluster_id).filter(seq__lt=last.seq).order_by("-seq")) or last
         state = _state(cluster_id, head.epoch, last)
     elif state.cluster.has_quorum is None and (before := _before_failure(cluster_id, last, at, state.cluster.speed)):
-        last, state = before, _state(cluster_id, head.epoch, before)
+        last = before
+        state = _state(cluster_id, head.epoch, before)
     return Snapshot(head.epoch, last.seq, last.at, state, last.recorded_at)
 
 

@@ -66,7 +66,8 @@ class Recorder:
 
     def record(self, observation: Observation, now: datetime) -> None:
         """Store the readings of this observation. Runs in a thread and logs errors instead of raising them."""
-        started, slots = self._stopwatch(), len(self._slots or ())
+        started = self._stopwatch()
+        slots = len(self._slots or ())
         try:
             self._record(observation.readings, observation.state, now)
         except LeaseLost:
@@ -92,7 +93,8 @@ class Recorder:
             self._forget([key for key in slots if key not in state])
             if self._minute is not None and self._rows:
                 self._save(HOUR.number(self._minute), self._minute, mean(self._rows))
-            self._minute, self._rows = minute, []
+            self._minute = minute
+            self._rows = []
             for span, parts in PARTS.items():
                 self._sum_up(span, parts, minute)
         if new := [key for key in readings if key not in slots]:

@@ -26,7 +26,10 @@ class Layout:
 
 
 UNKNOWN = Reading()
-NO_CPU, NO_MEMORY, _NO_RATE, _MAX_RATE = 0xFF, 0xFFFFFFFF, -1.0, 65_504.0
+NO_CPU = 0xFF
+NO_MEMORY = 0xFFFFFFFF
+_NO_RATE = -1.0
+_MAX_RATE = 65_504.0
 USE = Layout(Struct("<BI"), (NO_CPU, NO_MEMORY))  # percent, megabytes
 RATES = Layout(Struct("<5e"), (_NO_RATE,) * 5)
 """Megabytes per second read and written, thousands of requests, megabytes per second received and sent."""
@@ -42,7 +45,9 @@ class Row:
 
 def pack(readings: Mapping[int, Reading], slots: int) -> Row:
     """Encode that number of slots. Those without a reading are unknown."""
-    use, rates, has_rates = bytearray(_blank(USE, slots)), bytearray(_blank(RATES, slots)), False
+    use = bytearray(_blank(USE, slots))
+    rates = bytearray(_blank(RATES, slots))
+    has_rates = False
     for slot, reading in readings.items():
         cpu = NO_CPU if reading.cpu is None else min(max(reading.cpu, 0), 100)
         memory = NO_MEMORY if reading.memory_mb is None else min(max(reading.memory_mb, 0), NO_MEMORY - 1)
@@ -73,7 +78,8 @@ def mean(rows: Sequence[Row]) -> Row:
 
 def without(row: Row, slots: Iterable[int]) -> Row:
     """Return the row without the readings of these slots."""
-    use, rates = bytearray(row.use), bytearray(row.rates)
+    use = bytearray(row.use)
+    rates = bytearray(row.rates)
     for slot in slots:
         for part, layout in ((use, USE), (rates, RATES)):
             if (slot + 1) * layout.size <= len(part):

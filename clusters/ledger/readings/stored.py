@@ -62,7 +62,8 @@ def _part(column: str, slot: int, layout: Layout) -> Func:
 
 def mean_processor_use(cluster_id: int, since: datetime) -> dict[Key, float]:
     """Return the busy share of the processors of each node and role since then (wall time), where it is known."""
-    total, count = Counter[int](), Counter[int]()
+    total = Counter[int]()
+    count = Counter[int]()
     rows = Sample.objects.filter(cluster_id=cluster_id, at__gte=since, minute__lte=Sample.NOW)
     for body in rows.values_list("body", flat=True):
         for slot, (cpu, _) in enumerate(USE.struct.iter_unpack(body)):

@@ -57,7 +57,8 @@ def _field_line(
 ) -> Iterator[Line]:
     """Yield the line of a field, unless it is empty and stays so."""
     if extra := EXTRA_FIELDS.get(type(command), {}).get(field):
-        label, shown = str(extra.label), [extra.text(one, names) if one is not None else "" for one in (former, value)]
+        label = str(extra.label)
+        shown = [extra.text(one, names) if one is not None else "" for one in (former, value)]
     else:
         action, question = _question(command, field, rows)
         label = question_label(question.name)
@@ -83,7 +84,8 @@ def _setting_line(command: Command, name: str, text: str, rows: list[Action], st
     if isinstance(command, commands.SetCluster) and name not in BALANCER.values():
         # Properties have the names that the cluster gives them.
         action = with_questions(registry.ACTIONS["set-cluster"], [name])
-        label, question = name, action.questions[0]
+        label = name
+        question = action.questions[0]
     else:
         action, question = _question(command, name, rows)
         label = question_label(question.name)

@@ -16,7 +16,8 @@ from clusters.presenters.actions.current_values import KNOWN, current, value_tex
 from clusters.presenters.actions.dialog import Dialog
 from clusters.presenters.words.names import Names, names_of
 
-SEEN, CHOSEN = "seen-", "chosen-"
+SEEN = "seen-"
+CHOSEN = "chosen-"
 """Prefixes of field names: the value that the dialog showed, and which of the two values the user chose."""
 STORED = "stored"
 UNCOMPARED = frozenset({Answer.NODE, Answer.DISK, Answer.OBJECT})
@@ -45,7 +46,8 @@ def changed_meanwhile(
     """Return the settings that would overwrite a value which the user has not seen, with that value."""
     changed = []
     for question in _settings(action):
-        shown, entered = posted.getlist(SEEN + question.name), _entered(question, posted)
+        shown = posted.getlist(SEEN + question.name)
+        entered = _entered(question, posted)
         stored = _stored(question, action, state, keys)
         # A setting that is selected by name has a value for each name: only the selected one would be overwritten.
         value = next((value for value in stored if value.startswith(f"{entered}: ")), stored[0])

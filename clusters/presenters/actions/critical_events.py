@@ -22,14 +22,14 @@ def events_address(slug: str, key: Key, chip: str = "") -> str:
 
 OBJECT_PAGES.append(
     ObjectPage(
-        "critical-events",
-        lazy("Show Critical Events"),
-        "calendar-event",
-        lambda state, key: key.kind in KINDS,
-        lambda state, key, rights: NOTHING,
-        lambda slug, key: events_address(slug, key, "critical,error"),
-        Group.CHANGE,
-        30,
-        REPORTS,
+        name="critical-events",
+        label=lazy("Show Critical Events"),
+        icon="calendar-event",
+        applies=lambda state, key: key.kind in KINDS,
+        refusal=lambda state, key, rights: NOTHING,
+        address=lambda slug, key: events_address(slug, key, "critical,error"),
+        group=Group.CHANGE,
+        place=30,
+        submenu=REPORTS,
     )
 )

@@ -66,7 +66,8 @@ TO_LEAVE: dict[str, CureText] = {
 
 def possible_cures(state: State, slug: str, role: str, cures: Cures) -> Iterator[Cure]:
     """Yield those of these actions that are possible for the role now."""
-    key, item = Key("role", role), state.find(Role, role)
+    key = Key("role", role)
+    item = state.find(Role, role)
     for name, words in cures.items():
         action = registry.ACTIONS[name]
         if item is None or not action.applies(state, key) or (name == "clean-up" and item.severity < WARNING):

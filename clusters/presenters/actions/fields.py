@@ -51,7 +51,8 @@ def dialog_field(
 ) -> Field:
     """Return a question with its choices and current value. `zone` is the time zone of hours."""
     present = current(question, action, state, keys)
-    name, text = (action.name, question.name), QUESTIONS.get(question.name)
+    name = (action.name, question.name)
+    text = QUESTIONS.get(question.name)
     label = question_label(question.name)
     value = (text.default if text else "") if present is None else str(present)
     # A required field cannot be sent empty, and here an empty field is an answer.
@@ -71,7 +72,8 @@ def dialog_field(
                 optional=question.optional,
             )
         case Answer.NODES:
-            widget, options = "ordered" if question.ordered else "several", _nodes(question, selected, state, keys)
+            widget = "ordered" if question.ordered else "several"
+            options = _nodes(question, selected, state, keys)
             return Field(question.name, label, widget, options=options, optional=question.optional, hint=none)
         case Answer.RESOURCES:
             options = _other_resources(state, keys[0], selected)

@@ -23,7 +23,8 @@ LIST_ACTIONS: dict[str, tuple[str, ...]] = {
 
 def list_actions(cluster: Cluster, kind: str, rights: Rights) -> tuple[MenuItem, ...]:
     """Return what can be added to the list or done with all its objects."""
-    state, wanted = state_of(cluster), LIST_ACTIONS.get(kind, ())
+    state = state_of(cluster)
+    wanted = LIST_ACTIONS.get(kind, ())
     names = names_of(state)
     found = {item.name: item for item in page_items(state, CLUSTER, rights, cluster.slug, names)} if wanted else {}
     for action in (registry.ACTIONS[name] for name in wanted if name in registry.ACTIONS):

@@ -97,7 +97,8 @@ def action_menu(
     """
     state = state_of(cluster)
     entries = _entries(state, keys, rights)
-    has_node_menus, names = not pane and not submenu, names_of(state)
+    has_node_menus = not pane and not submenu
+    names = names_of(state)
     actions = [
         Line(
             entry.action.group,
@@ -201,7 +202,8 @@ def _page_lines(state: State, keys: Sequence[Key], rights: Rights, slug: str, na
     """Return the pages of the object. Several objects have none together."""
     if len(keys) != 1 or state.get(keys[0]) is None:
         return []
-    key, lines = keys[0], []
+    key = keys[0]
+    lines = []
     for page in [page for page in OBJECT_PAGES if page.applies(state, key)]:
         reason = sentence(page.refusal(state, key, rights), names)
         item = MenuItem(
@@ -222,12 +224,14 @@ def _page_lines(state: State, keys: Sequence[Key], rights: Rights, slug: str, na
 
 def _without_repeated_reasons(items: list[MenuItem]) -> list[MenuItem]:
     """Return the items. If successive items have the same reason, only the first of them shows it."""
-    reason, reason_id = "", ""
+    reason = ""
+    reason_id = ""
     changed = []
     for item in items:
         is_repeated = bool(item.reason) and item.reason == reason
         if item.reason and not is_repeated:
-            reason, reason_id = item.reason, item.dom_id
+            reason = item.reason
+            reason_id = item.dom_id
         hint = "" if is_repeated else item.hint
         shown_by = reason_id if item.reason else ""
         changed.append(replace(item, reason_id=shown_by, hint=hint, shows_reason=not is_repeated))

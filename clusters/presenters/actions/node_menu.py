@@ -45,7 +45,8 @@ def node_menu(cluster: Cluster, action: Action, key: Key, rights: Rights) -> Nod
     role = state.find(Role, key.id)
     if role is None:
         return None
-    title, reason = action_title(action, role.name), refusal_text(action.name, state, key, rights)
+    title = action_title(action, role.name)
+    reason = refusal_text(action.name, state, key, rights)
     options = node_options(state, [key], optional=False, uses_migration_slot=action.uses_migration_slot)
     if reason:
         return NodeMenu(title, "", None, (), reason)

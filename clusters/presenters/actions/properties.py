@@ -155,7 +155,8 @@ def _pages(state: State, keys: Sequence[Key], slug: str) -> tuple[tuple[str, str
     """Return the settings of a single object that have a page, such as the disks of a virtual machine."""
     if len(keys) > 1:
         return ()
-    key, places = keys[0], (PROPERTIES, MORE_SETTINGS)
+    key = keys[0]
+    places = (PROPERTIES, MORE_SETTINGS)
     actions = [action for action in registry.ACTIONS.values() if action.submenu in places and action.name in PAGES]
     own = [action for action in actions if key.kind in action.kinds and action.applies(state, key)]
     pages = [page for page in OBJECT_PAGES if page.submenu in places and page.applies(state, key)]

@@ -83,7 +83,8 @@ def has_conflict(state: State, part: Part, posted: QueryDict) -> bool:
 
 def changed_only(part: Part, posted: QueryDict) -> QueryDict:
     """Return the answers without the shown values of unchanged settings: these cannot conflict."""
-    changed, answers = changed_answers(part, posted), posted.copy()
+    changed = changed_answers(part, posted)
+    answers = posted.copy()
     for question in part.action.questions:
         if question.name not in changed:
             answers.pop(SEEN + question.name, None)

@@ -36,7 +36,8 @@ def reordered(entered: Entered) -> Entered:
 def _moved(values: Sequence[str], node: str, step: int) -> Sequence[str]:
     if node not in values or not 0 <= values.index(node) + step < len(values):
         return values
-    position, changed = values.index(node), list(values)
+    position = values.index(node)
+    changed = list(values)
     changed[position], changed[position + step] = changed[position + step], changed[position]
     return changed
 

@@ -83,7 +83,8 @@ def _refused(node: str, reason: Message, names: dict[str, str]) -> Option:
 def _best(ranking: placement.Ranking) -> str:
     """Return why the first node is the best one."""
     first, *others = ranking.candidates
-    most, free = first.free_after_mb or 0, [other.free_after_mb for other in others]
+    most = first.free_after_mb or 0
+    free = [other.free_after_mb for other in others]
     has_most = bool(others) and not first.notes and all(amount is not None and amount < most for amount in free)
     return _("Best: most free memory after the move") if has_most else _("Best")
 
@@ -98,7 +99,8 @@ def _candidate(candidate: placement.Candidate, node: Node, needed: int, first: b
     if candidate.free_after_mb is None or node.memory_mb is None:
         return Option(candidate.node, node.name, hint, "", first)
     used = node.memory_mb - candidate.free_after_mb
-    used_percent, added_percent = percent(used, node.memory_mb), percent(needed, node.memory_mb)
+    used_percent = percent(used, node.memory_mb)
+    added_percent = percent(needed, node.memory_mb)
     figures = {"percent": used_percent, "free": values.memory(candidate.free_after_mb)}
     text = _("%(percent)s %%, %(free)s free") % figures
     meter = Meter(node.name, text, max(0, used_percent - added_percent), added_percent)

@@ -40,7 +40,8 @@ def one_by_one(call: Call, names: Sequence[str], is_confirmed: bool) -> list[Cal
 
 def property_calls(state: State, part: Part, posted: QueryDict) -> Iterator[Call]:
     """Yield the calls for the changed settings of this part. Raises ValueError for an invalid one."""
-    changed, reason = changed_answers(part, posted), posted.get("reason", "")
+    changed = changed_answers(part, posted)
+    reason = posted.get("reason", "")
     if not changed:
         return
     change(part.action, part.keys[0], changed)

@@ -52,7 +52,8 @@ def present_answers(cluster: Cluster, ids: Sequence[str], rights: Rights) -> Ans
     roles = [role for role in (state.find(Role, identity) for identity in ids) if role]
     if not roles:
         return None
-    keys, names = [Key(Role.kind, role.id) for role in roles], names_of(state)
+    keys = [Key(Role.kind, role.id) for role in roles]
+    names = names_of(state)
     what = roles[0].name if len(roles) == 1 else counts.count_text("roles", len(roles))
     memory_mb = _memory_of(roles)
     size = f" ({values.memory(memory_mb)})" if memory_mb else ""

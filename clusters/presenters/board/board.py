@@ -46,7 +46,8 @@ class NodeBoard:
 def present_board(cluster: Cluster, chosen: str = "") -> NodeBoard:
     """Return the cards of all nodes, by name. `chosen` is the look that the user has chosen, or ""."""
     state = state_of(cluster)
-    nodes, board = state.nodes(), _facts_of(cluster, state, chosen)
+    nodes = state.nodes()
+    board = _facts_of(cluster, state, chosen)
     known = {node.id for node in nodes}
     homeless = sorted(owner for owner in board.tiles.roles if owner not in known)
     cards = [present_card(board, node) for node in nodes]
@@ -57,7 +58,9 @@ def present_board(cluster: Cluster, chosen: str = "") -> NodeBoard:
 
 
 def _facts_of(cluster: Cluster, state: State, chosen: str) -> BoardFacts:
-    nodes, names, tiles = state.nodes(), names_of(state), tiles_by_node(cache_id(cluster), state)
+    nodes = state.nodes()
+    names = names_of(state)
+    tiles = tiles_by_node(cache_id(cluster), state)
     look = look_for(len(nodes), role_counts(cluster).total, chosen)
     labels = dict(zip([node.id for node in nodes], _labels([node.name for node in nodes], look), strict=True))
     board = BoardFacts(cluster, look, names, labels, tiles, failover_loads(nodes))

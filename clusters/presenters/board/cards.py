@@ -60,7 +60,8 @@ class NodeCard:
 
 def present_card(board: BoardFacts, node: Node) -> NodeCard:
     """Return the card of a node."""
-    load, roles = board.loads.get(node.id), len(board.tiles.roles.get(node.id, ()))
+    load = board.loads.get(node.id)
+    roles = len(board.tiles.roles.get(node.id, ()))
     source = board.names.get(load.source, load.source) if load else ""
     card = _without_roles(
         board.cluster.slug, board.look, node, board.labels[node.id], roles, load, source, get_language()

@@ -10,7 +10,9 @@ from functools import lru_cache
 from clusters.presenters.board.layout import TileSize
 from clusters.presenters.board.tiles import LOOK_OF, Tiles
 
-RUNNING, OFF, ACKNOWLEDGED = "calm", "off", "acknowledged"
+RUNNING = "calm"
+OFF = "off"
+ACKNOWLEDGED = "acknowledged"
 MARKED = ("crit", "unk", "warn", ACKNOWLEDGED)
 """The tones of roles that need attention, most severe first."""
 OVERHANG = 2  # how far a mark may reach beyond the column
@@ -63,7 +65,8 @@ def _drawn(letters: str, acknowledged: tuple[int, ...], size: TileSize) -> Drawi
 def _rows(count: int, size: TileSize) -> str:
     """Return the area of so many tiles: a rectangle of full rows, and the rest in the last row."""
     full, rest = divmod(count, size.in_row)
-    width, top = size.in_row * size.across, full * size.down
+    width = size.in_row * size.across
+    top = full * size.down
     path = f"M0 0h{width}v{top}h-{width}z" if full else ""
     return path + (f"M0 {top}h{rest * size.across}v{size.down}h-{rest * size.across}z" if rest else "")
 

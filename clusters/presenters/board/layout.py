@@ -49,7 +49,10 @@ class TileSize:
         return f"{self.tile[0] / 2:g}", f"{self.tile[1] / 2:g}"
 
 
-LARGE = tuple(TileSize(98, down, 5, 1, 5, 28, 32, down - 5, "3") for down in (30, 25, 20))
+LARGE = tuple(
+    TileSize(across=98, down=down, space=5, in_row=1, between=5, label=28, name=32, mark=down - 5, dot="3")
+    for down in (30, 25, 20)
+)
 SIZES = (
     TileSize(26, 26, 3, 4, 8, 28, 32, 36, "3"),
     TileSize(18, 18, 2, 5, 8, 26, 32, 34, "2.2"),
@@ -125,10 +128,12 @@ def _arranged(blocks: Sequence[tuple[str, Sequence[int]]], size: TileSize, width
         for part in _parts(place, name if has_names else "", nodes, size, width)
     ]
     lines = _lines(parts, size, width)
-    names, columns = [], []
+    names = []
+    columns = []
     top = 0
     for line in lines:
-        x, headings = 0, max(part.heading(size) for part in line)
+        x = 0
+        headings = max(part.heading(size) for part in line)
         for part in line:
             if part.name:
                 names.append((part.block, x, top + size.name))

@@ -62,7 +62,8 @@ def _severity(board: BoardFacts, role: Role) -> int:
 
 
 def _tile(board: BoardFacts, node: str, role: Role, is_arriving: bool) -> MachineTile:
-    mark, severity = states.role_mark(role), _severity(board, role)
+    mark = states.role_mark(role)
+    severity = _severity(board, role)
     if severity >= NEEDS_ATTENTION and mark.tone in ("calm", "work"):
         mark = StateMark("warn", "warn", mark.word)  # could not leave, was changed outside, or does not replicate
     reason = board.stayed.get(role.id) or sentence(role.information, board.names) or drift_text(role, board.names)

@@ -107,7 +107,8 @@ def _common_beginning(names: list[str]) -> str:
     """Return the common beginning of several names, up to a separator."""
     if len(names) < 2:
         return ""
-    first, last = min(names), max(names)
+    first = min(names)
+    last = max(names)
     length = next((place for place, pair in enumerate(zip(first, last, strict=False)) if pair[0] != pair[1]), 0)
     found = re.match(r".*[-_. ]", first[:length], re.DOTALL)
     return found[0] if found else ""

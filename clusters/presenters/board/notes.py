@@ -20,7 +20,8 @@ from clusters.presenters.words.sentences import sentence
 
 def card_notes(board: BoardFacts, node: Node) -> tuple[Note, ...]:
     """Return the notes of a node."""
-    departed, failure = board.departed.get(node.id, 0), board.failures.nodes.get(node.id)
+    departed = board.departed.get(node.id, 0)
+    failure = board.failures.nodes.get(node.id)
     moved = ngettext(
         "%(count)s role has moved to another node.", "%(count)s roles have moved to other nodes.", departed
     ) % {"count": departed}

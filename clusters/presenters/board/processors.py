@@ -34,8 +34,11 @@ class NodeUse:
 def present_processors(cluster: Cluster, now: datetime) -> tuple[NodeUse, ...]:
     """Return the processor use of the nodes that are in service. `now` is wall time."""
     state = state_of(cluster)
-    nodes, names, use = state.nodes(), names_of(state), _use(cluster.pk, now)
-    loads, by_id = failover_loads(nodes), {node.id: node for node in nodes}
+    nodes = state.nodes()
+    names = names_of(state)
+    use = _use(cluster.pk, now)
+    loads = failover_loads(nodes)
+    by_id = {node.id: node for node in nodes}
     return tuple(
         NodeUse(node.id, _gauge(node, use, loads.get(node.id), by_id, names))
         for node in nodes

@@ -53,7 +53,8 @@ def tiles_by_node(cluster_id: int | None, state: State) -> TilesByNode:
     if cached is None or changes is None:
         cached = _cache[cluster_id] = observation, _updated(TilesByNode({}, {}), (), state.all(Role))
     elif changes:
-        removed, added = (change.before for change in changes), (change.after for change in changes)
+        removed = (change.before for change in changes)
+        added = (change.after for change in changes)
         cached = _cache[cluster_id] = observation, _updated(cached[1], removed, added)
     return cached[1]
 
@@ -76,7 +77,8 @@ def letter(role: Role) -> str:
 
 def _updated(before: TilesByNode, removed: Iterable[Item | None], added: Iterable[Item | None]) -> TilesByNode:
     """Return the tiles after these changes. The earlier ones stay as they are, because other threads may use them."""
-    roles, touched = dict(before.roles), defaultdict[str, dict[str, Role]](dict)
+    roles = dict(before.roles)
+    touched = defaultdict[str, dict[str, Role]](dict)
 
     def of_node(node: str) -> dict[str, Role]:
         if node not in touched:

@@ -9,7 +9,10 @@ from itertools import groupby
 from django.utils.translation import gettext as _
 
 Values = Sequence[float | None]
-TOP, BOTTOM, WIDTH = 4, 34, 2  # the heights of the highest value and of 0, and the width of one value
+# The heights of the highest value and of 0, and the width of one value.
+TOP = 4
+BOTTOM = 34
+WIDTH = 2
 
 
 def line(values: Values, maximum: float) -> str:

@@ -55,7 +55,8 @@ def departures(drain: models.Operation, happened: Q) -> dict[str, Departure]:
         Transition(row.at, Key("role", row.key), row.what, row.before, row.after)
         for row in rows.order_by("at", "id")[:MAX_CHANGES]
     ]
-    methods, durations = methods_of(transitions), seconds_of(transitions)
+    methods = methods_of(transitions)
+    durations = seconds_of(transitions)
     by_role: dict[str, list[Transition]] = {}
     for transition in transitions:
         by_role.setdefault(transition.key.id, []).append(transition)
@@ -104,5 +105,7 @@ def departure_groups(departures: Collection[Departure], names: Mapping[str, str]
         slowest = max(group, key=lambda departure: departure.seconds or 0)
         figures = {"role": names.get(slowest.role, slowest.role), "time": duration(slowest.seconds or 0)}
         longest = _("longest: %(role)s, %(time)s") % figures if slowest.seconds else ""
-        icon, text, last = METHODS[method][0], method_count(method, len(group)), max(role.at for role in group)
+        icon = METHODS[method][0]
+        text = method_count(method, len(group))
+        last = max(role.at for role in group)
         yield DepartureGroup(icon, text, longest, last)

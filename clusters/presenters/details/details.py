@@ -203,7 +203,8 @@ class Selection:
 
 def present_selection(cluster: Cluster, kind: str, ids: list[str]) -> Selection:
     """Return the selected objects, counted by state."""
-    state, rows = state_of(cluster), listing.rows(cluster, kind, ids)
+    state = state_of(cluster)
+    rows = listing.rows(cluster, kind, ids)
     subjects = [Subject(cluster, state, {}, kind, identity, rows[identity], {}) for identity in ids if identity in rows]
     counts: dict[StateMark, int] = {}
     for subject in subjects:

@@ -249,19 +249,20 @@ def _is_arriving(role: Role, departure: Departure | None) -> bool:
 
 
 def _step(subject: Subject, role: Role, departure: Departure | None) -> DrainStep:
-    moved, arriving = role.owner != subject.id, _is_arriving(role, departure)
+    moved = role.owner != subject.id
+    arriving = _is_arriving(role, departure)
     has_arrived = moved and not arriving
     off = departure.off if departure else not role.owner
     result = StateMark("crit", "crit", _("Stopped")) if off else StateMark("good", "calm", _("Moved"))
     return DrainStep(
-        role.name,
-        reverse("role", args=[subject.slug, role.id]),
-        result if has_arrived else _present_mark(subject, role, moved),
-        subject.names.get(subject.id, subject.id),
-        subject.names.get(role.owner, role.owner) if moved else subject.names.get(role.target, role.target),
-        (departure_text(departure) if departure else "") if has_arrived else _detail(subject, role, moved),
-        role.progress if role.status in MOVE_STATUSES and not has_arrived else None,
-        moved and arriving,
+        name=role.name,
+        href=reverse("role", args=[subject.slug, role.id]),
+        mark=result if has_arrived else _present_mark(subject, role, moved),
+        source=subject.names.get(subject.id, subject.id),
+        target=subject.names.get(role.owner, role.owner) if moved else subject.names.get(role.target, role.target),
+        text=(departure_text(departure) if departure else "") if has_arrived else _detail(subject, role, moved),
+        progress=role.progress if role.status in MOVE_STATUSES and not has_arrived else None,
+        arriving=moved and arriving,
     )
 
 

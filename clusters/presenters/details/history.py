@@ -22,7 +22,10 @@ from clusters.presenters.details.why import PastMove, moves, transitions
 from clusters.presenters.until_moment import happened_to
 from clusters.presenters.words import values
 
-LEFT, RIGHT, LANE, TOP = 120, 1000, 30, 26
+LEFT = 120
+RIGHT = 1000
+LANE = 30
+TOP = 26
 PERIODS = {
     "hour": (lazy("1 hour"), timedelta(hours=1), timedelta(minutes=10)),
     "day": (lazy("24 hours"), timedelta(days=1), timedelta(hours=3)),
@@ -121,28 +124,31 @@ class History:
 def history(subject: Subject) -> History:
     """Return the reason for the last move, then the timeline and the table of all moves."""
     past = moves(subject.cluster, subject.kind, subject.id, subject.names)
-    moment, head = moment_of(subject.cluster), Ledger.objects.filter(cluster=subject.cluster)
+    moment = moment_of(subject.cluster)
+    head = Ledger.objects.filter(cluster=subject.cluster)
     now = moment.end if moment else head.values_list("at", flat=True).first()
     period = _period(past, now, subject.options.get("period", ""))
     current = current_move(subject)
     last = current or (past[0] if past else None)
     without_moves = _("No moves since the console started monitoring this role.")
     counts = _count_by_cause(subject)
-    total, failovers, cause = sum(counts.values()), counts["failover"], subject.options.get("cause", "")
+    total = sum(counts.values())
+    failovers = counts["failover"]
+    cause = subject.options.get("cause", "")
     total_text = ngettext("%(count)s move recorded", "%(count)s moves recorded", total) % {"count": total}
     failover_text = ngettext("%(count)s of them a failover", "%(count)s of them failovers", failovers)
     summary = f"{total_text}, {failover_text % {'count': failovers}}." if failovers else f"{total_text}."
     return History(
-        subject.item.name,
-        sentence_of(last, now=current is not None) if last else without_moves,
-        evidence_of(last) if last else "",
-        summary if past else "",
-        moves(subject.cluster, subject.kind, subject.id, subject.names, cause) if cause else past,
-        _timeline(subject, past, now, period) if now else None,
-        tuple(Period(name, str(label), name == period) for name, (label, *_lengths) in PERIODS.items()),
-        _causes(counts, cause),
-        _sheet(subject, cause),
-        subject.slug,
+        name=subject.item.name,
+        answer=sentence_of(last, now=current is not None) if last else without_moves,
+        evidence=evidence_of(last) if last else "",
+        summary=summary if past else "",
+        moves=moves(subject.cluster, subject.kind, subject.id, subject.names, cause) if cause else past,
+        timeline=_timeline(subject, past, now, period) if now else None,
+        periods=tuple(Period(name, str(label), name == period) for name, (label, *_lengths) in PERIODS.items()),
+        causes=_causes(counts, cause),
+        sheet=_sheet(subject, cause),
+        slug=subject.slug,
     )
 
 
@@ -181,7 +187,8 @@ def _timeline(subject: Subject, past: tuple[PastMove, ...], now: datetime, perio
     if not nodes or not getattr(subject.item, "owner", ""):
         return None
     _label, span, step = PERIODS[period]
-    start, lane = now - span, {node.id: TOP + LANE * place for place, node in enumerate(nodes)}
+    start = now - span
+    lane = {node.id: TOP + LANE * place for place, node in enumerate(nodes)}
 
     def x(at: datetime) -> float:
         return round(LEFT + (RIGHT - LEFT) * max(0.0, (at - start) / span), 1)
@@ -191,10 +198,12 @@ def _timeline(subject: Subject, past: tuple[PastMove, ...], now: datetime, perio
         key=lambda move: move.at,
     )
     since = max(start, _known_since(subject, past) or start)
-    stays, at_node = [], recent[0].source_id if recent else subject.item.owner
+    stays = []
+    at_node = recent[0].source_id if recent else subject.item.owner
     for move in recent:
         stays.append(Stay(x(since), lane[at_node] - 5, max(1.5, x(move.at) - x(since)), False))
-        since, at_node = move.at, move.target_id
+        since = move.at
+        at_node = move.target_id
     if at_node in lane:
         stays.append(Stay(x(since), lane[at_node] - 5, max(3.0, RIGHT - x(since)), bool(recent)))
     bottom = TOP + LANE * len(nodes)
@@ -230,4 +239,4 @@ def _known_since(subject: Subject, past: tuple[PastMove, ...]) -> datetime | Non
 
 def _jump(x: float, y1: int, y2: int, move: PastMove) -> Jump:
     middle = (y1 + y2) / 2
-    return Jump(x, y1, y2, middle, x - 7, middle - 7, move.icon, move.css)
+    return Jump(x=x, y1=y1, y2=y2, middle=middle, icon_x=x - 7, icon_y=middle - 7, icon=move.icon, css=move.css)

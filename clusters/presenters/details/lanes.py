@@ -16,7 +16,8 @@ from clusters.presenters.details.curves import Values
 from clusters.presenters.words import values
 from clusters.presenters.words.rates import MBIT, network_rate, requests_rate, storage_rate
 
-LOW_STORAGE, LOW_NETWORK = 10, 100
+LOW_STORAGE = 10
+LOW_NETWORK = 100
 """The lowest maximum of the scales, in MB/s and Mbit/s: a few small transfers must not look like a load."""
 
 
@@ -41,9 +42,12 @@ class Lane:
 
 def lanes(item: Role | Node, latest: Reading, means: Sequence[Reading], missing: str) -> Iterator[Lane]:
     """Yield the measures that are known in this time. `missing` is shown if the latest value is unknown."""
-    cpu, memory = [reading.cpu for reading in means], [reading.memory_mb for reading in means]
-    read, written = [reading.read_mb_s for reading in means], [reading.written_mb_s for reading in means]
-    received, sent = [_mbit(mean.received_mb_s) for mean in means], [_mbit(mean.sent_mb_s) for mean in means]
+    cpu = [reading.cpu for reading in means]
+    memory = [reading.memory_mb for reading in means]
+    read = [reading.read_mb_s for reading in means]
+    written = [reading.written_mb_s for reading in means]
+    received = [_mbit(mean.received_mb_s) for mean in means]
+    sent = [_mbit(mean.sent_mb_s) for mean in means]
 
     def now(word: Callable[[float], str], value: float | None, hint: str) -> tuple[str, str]:
         return (missing, "") if value is None else (word(value), hint)
@@ -68,16 +72,28 @@ def _limited(label: str, now: tuple[str, str], means: Values, limit: int, word: 
     """Return a measure that cannot exceed a limit."""
     value, hint = now
     maximum = limit or max(mean for mean in means if mean is not None) or 1
-    line, area = curves.line(means, maximum), curves.area(means, maximum)
+    line = curves.line(means, maximum)
+    area = curves.area(means, maximum)
     description = f"{label}: {f'{value} {hint}'.strip()}; {curves.range_text(means, word)}"
-    return Lane(label, value, hint, word(maximum), bool(limit), line, area, "", description)
+    return Lane(
+        label=label,
+        value=value,
+        hint=hint,
+        top=word(maximum),
+        is_limited=bool(limit),
+        line=line,
+        area=area,
+        second_line="",
+        description=description,
+    )
 
 
 def _rates(
     label: str, now: tuple[str, str], means: tuple[Values, Values], lowest: int, word: Callable[[float], str]
 ) -> Lane:
     """Return a measure of both directions, with a scale that fits."""
-    (value, hint), (first, second) = now, means
+    (value, hint) = now
+    (first, second) = means
     maximum = scale(max([lowest, *(mean for mean in (*first, *second) if mean is not None)]))
     lines = curves.line(first, maximum), curves.area(first, maximum), curves.line(second, maximum)
     description = f"{label}: {f'{value} {hint}'.strip()}; {curves.range_text(first, word)}"

@@ -29,7 +29,8 @@ def failover_facts(state: State, node: Node, names: Names) -> Iterator[Fact]:
     """Yield the memory in use after the failure of the other node whose roles need the most; nothing if none of them
     would come here."""
     if (load := failover_loads(state.nodes()).get(node.id)) and (memory := node.memory):
-        label, used_mb = _("If another node fails"), memory.used_mb + load.memory_mb
+        label = _("If another node fails")
+        used_mb = memory.used_mb + load.memory_mb
         source = {"amount": values.memory(load.memory_mb), "node": names.get(load.source, load.source)}
         if used_mb > memory.all_mb:
             mark = StateMark("warn", "warn", _("Not enough memory"))

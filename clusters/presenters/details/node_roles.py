@@ -62,7 +62,8 @@ def roles_on(state: State, node: str) -> list[Role]:
 def node_roles(cluster: Cluster, node: str, now: datetime) -> NodeRoles:
     """Return the roles with their present use. Old readings are left out."""
     state = state_of(cluster)
-    names, roles = names_of(state), roles_on(state, node)
+    names = names_of(state)
+    roles = roles_on(state, node)
     shown = roles[:MAX_ROLES]
     read_at = None if moment_of(cluster) else latest_at(cluster.pk)
     is_current = read_at is not None and not is_old(read_at, now)

@@ -51,7 +51,9 @@ class NodeSummary:
 
     def connections(self) -> tuple[Table, ...]:
         """Return the volumes and networks that the node uses, as far as the cluster reports them."""
-        state, slug, node = self.subject.state, self.subject.slug, self.subject.id
+        state = self.subject.state
+        slug = self.subject.slug
+        node = self.subject.id
         return tuple(table for table in (volume_table(state, slug, node), network_table(state, node)) if table.rows)
 
 
@@ -68,7 +70,8 @@ def node_facts(subject: Subject, is_explained: bool = False) -> Facts:
     right += [Fact(_("Note"), sentence(remark, subject.names)) for remark in node.remarks]
     used = values.memory_in_use(node.memory_used_mb, node.memory_mb)
     meter = Meter(_("Assigned Memory"), used, round(node.memory.percent) if node.memory else 0)
-    key, notes = Key("node", node.id), _node_notes(subject, node, is_explained)
+    key = Key("node", node.id)
+    notes = _node_notes(subject, node, is_explained)
     addresses = readings_address(subject.slug, key), usage_address(subject.slug, key)
     settings = properties_address(subject.slug, [key])
     return Facts((tuple(left), tuple(right)), notes, () if node.memory_mb == 0 else (meter,), *addresses, settings)
@@ -161,7 +164,8 @@ def node_disks(subject: Subject) -> Table:
     ]
     for access in sorted(subject.state.all(VolumeAccess), key=lambda access: subject.names.get(access.disk, "")):
         if access.node == subject.id and not any(disk.id == access.disk for disk in owned):
-            name, mark = subject.names.get(access.disk, access.disk), states.mark(states.ACCESS, access.state)
+            name = subject.names.get(access.disk, access.disk)
+            mark = states.mark(states.ACCESS, access.state)
             use = Cell(values.word(values.DISK_USES, DiskUse.SHARED_VOLUME))
             rows.append(
                 TableRow(
@@ -208,7 +212,8 @@ def _shared_access(subject: Subject) -> str:
 
 
 def _disk_notes(subject: Subject, disk: Disk) -> tuple[Note, ...]:
-    mark, text = states.mark(states.DISK, disk.state), sentence(disk.information, subject.names)
+    mark = states.mark(states.DISK, disk.state)
+    text = sentence(disk.information, subject.names)
     return (Note(mark.word, text, "crit" if mark.tone == "crit" else "warn"),) if mark.tone in ("warn", "crit") else ()
 
 

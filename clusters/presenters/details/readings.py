@@ -80,7 +80,8 @@ def readings(cluster: Cluster, key: Key, now: datetime) -> Readings | None:
     last_hour = recent(cluster.pk, key, now)
     without_value = _("not running") if is_stopped(item) else _("unknown")
     latest = Reading() if is_stopped(item) else last_hour.latest  # the last one is from before the stop
-    cpu, used = [minute.cpu for minute in last_hour.means], [minute.memory_mb for minute in last_hour.means]
+    cpu = [minute.cpu for minute in last_hour.means]
+    used = [minute.memory_mb for minute in last_hour.means]
     processor = _curve(_("CPU Usage, last hour"), latest.cpu, cpu, 100, values.percentage, without_value)
     label = _("Memory Demand, last hour") if isinstance(item, Role) else _("Memory in use, last hour")
     all_mb = item.memory_mb or max(filter(None, used), default=0)
@@ -103,8 +104,10 @@ def _facts(item: Role | Node, latest: Reading) -> tuple[Fact, ...]:
 def _curve(
     label: str, latest: int | None, minutes: Sequence[int | None], full: int, word: Callable[[int], str], missing: str
 ) -> Curve:
-    value, maximum = missing if latest is None else word(latest), max(full, 1)
-    line, area = curves.line(minutes, maximum), curves.area(minutes, maximum)
+    value = missing if latest is None else word(latest)
+    maximum = max(full, 1)
+    line = curves.line(minutes, maximum)
+    area = curves.area(minutes, maximum)
     return Curve(label, value, line, area, _description(label, value, minutes, word))
 
 

@@ -55,7 +55,8 @@ def role_summary(subject: Subject) -> RoleSummary:
 def role_facts(subject: Subject) -> Facts:
     """Return where the role is, and its settings."""
     role: Role = subject.item
-    columns, settings = (why_facts(subject), policy_facts(subject)), properties_address(subject.slug, [key_of(role)])
+    columns = (why_facts(subject), policy_facts(subject))
+    settings = properties_address(subject.slug, [key_of(role)])
     return Facts(columns, role_notes(subject), role_meters(subject), properties=settings)
 
 

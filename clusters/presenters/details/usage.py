@@ -99,8 +99,10 @@ def usage(cluster: Cluster, key: Key, now: datetime, period: str = "") -> Usage 
     if item is None:
         return None
     name = period if period in PERIODS else "hour"
-    chosen, stopped = PERIODS[name], is_stopped(item)
-    span, found = chosen.span, recent(cluster.pk, key, now, chosen.span)
+    chosen = PERIODS[name]
+    stopped = is_stopped(item)
+    span = chosen.span
+    found = recent(cluster.pk, key, now, chosen.span)
     length = span.step * (span.count - 1)
     start = found.last - length
     missing = _("not running") if stopped else _("unknown")

@@ -44,7 +44,8 @@ class UsageEvent:
 
 def events_of(cluster: Cluster, state: State, key: Key, start: datetime, now: datetime) -> tuple[UsageEvent, ...]:
     """Return the newest events since then, newest first."""
-    names, is_simulated = names_of(state), Trait.SIMULATED in state.cluster.traits
+    names = names_of(state)
+    is_simulated = Trait.SIMULATED in state.cluster.traits
     changes = Transition.objects.filter(since_beginning(cluster.pk, key), cluster=cluster, recorded_at__gte=start)
     changes = changes.order_by("-recorded_at", "-id")
 
@@ -122,7 +123,8 @@ def _group_text(moves: Sequence[Transition], arrived: bool, names: Names) -> str
         )
         return text % {"count": len(moves)}
     move = moves[0]
-    role, other = names.get(move.key, move.key), move.before if arrived else move.after
+    role = names.get(move.key, move.key)
+    other = move.before if arrived else move.after
     if not other:
         return (_("%(role)s was started here") if arrived else _("%(role)s left")) % {"role": role}
     text = _("%(role)s arrived from %(node)s") if arrived else _("%(role)s left for %(node)s")

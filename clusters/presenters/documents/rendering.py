@@ -34,7 +34,8 @@ class _Tree:
 def render(text: str, address: Address) -> SafeString:
     """Return the HTML of a document."""
     settings = {"toc": {"slugify": lambda title, _separator: section(title)}}
-    markdown, tree = Markdown(extensions=["sane_lists", "tables", "toc"], extension_configs=settings), _Tree()
+    markdown = Markdown(extensions=["sane_lists", "tables", "toc"], extension_configs=settings)
+    tree = _Tree()
     # These would store HTML beside the elements.
     markdown.preprocessors.deregister("html_block")
     for pattern in ("html", "entity", "automail"):
@@ -53,7 +54,8 @@ def section(title: str) -> str:
 def _separate_lists(lines: list[str]) -> Iterator[str]:
     """Prepare lists as GitHub reads them: without an empty line before them, and with two or three spaces before the
     items of an inner list."""
-    before, in_list = "", False
+    before = ""
+    in_list = False
     for line in lines:
         item = ITEM.match(line)
         if item and not in_list and before.strip():

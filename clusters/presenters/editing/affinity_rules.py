@@ -76,14 +76,14 @@ def present_rules(cluster: Cluster) -> AffinityRules:
 def _row(rule: AffinityRule, state: State, slug: str = "") -> RuleRow:
     mark, hint = _state(rule, state)
     return RuleRow(
-        rule.name,
-        choice_label("rule_type", rule.rule_type),
-        role_names(rule.members, state),
-        choice_label("strength", rule.strength),
-        mark,
-        hint if slug else " · ".join(filter(None, (hint, _("set as anti-affinity of the roles")))),
-        button(state, slug, "set-affinity-rule", key_of(rule)) if slug else None,
-        button(state, slug, "remove-affinity-rule", key_of(rule)) if slug else None,
+        name=rule.name,
+        type=choice_label("rule_type", rule.rule_type),
+        roles=role_names(rule.members, state),
+        strength=choice_label("strength", rule.strength),
+        mark=mark,
+        hint=hint if slug else " · ".join(filter(None, (hint, _("set as anti-affinity of the roles")))),
+        change=button(state, slug, "set-affinity-rule", key_of(rule)) if slug else None,
+        remove=button(state, slug, "remove-affinity-rule", key_of(rule)) if slug else None,
     )
 
 
@@ -91,7 +91,8 @@ def _state(rule: AffinityRule, state: State) -> tuple[StateMark, str]:
     """Return whether the rule is kept now, and where its roles are."""
     if rule.rule_type in OF_SITES and not any(node.site for node in state.all(Node)):
         return StateMark("off", "calm", _("No effect")), _("The nodes have no sites.")
-    places, names = places_of(rule, state), names_of(state)
+    places = places_of(rule, state)
+    names = names_of(state)
     if is_kept(rule, places):
         listed = sorted(names.get(place, place) for place in set(places))
         return StateMark("running", "calm", _("Met")), ", ".join(listed)

@@ -66,7 +66,9 @@ def present_new_role(
     state: State, entered: CreateRole, runs: Mapping[str, str], only_filled: bool = True, is_new: bool = False
 ) -> NewRole:
     """Return the page with the entered values. `only_filled`: fields that are still empty are not called wrong."""
-    names, capacity, role = names_of(state), Capacity(state), new_roles.role_of(entered)
+    names = names_of(state)
+    capacity = Capacity(state)
+    role = new_roles.role_of(entered)
     return NewRole(
         entered=entered,
         runs=runs,

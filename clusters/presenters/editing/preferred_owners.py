@@ -50,7 +50,8 @@ def chosen_role(state: State, text: str) -> Role | None:
 
 def present_owners(cluster: Cluster, role: Role, rights: Rights, token: str) -> PreferredOwners:
     """Return the preferred owners of a role. While a change of them is in progress, the requested order is shown."""
-    state, key = state_of(cluster), Key("role", role.id)
+    state = state_of(cluster)
+    key = Key("role", role.id)
     shown = dialog(cluster, ACTION, [key], rights, token)
     requested = _requested_owners(cluster, role.id)
     if requested is not None:

@@ -31,7 +31,9 @@ from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 
-DISK_ONLY, ALL, SELECTED = "disk-only", "all", "selected"
+DISK_ONLY = "disk-only"
+ALL = "all"
+SELECTED = "selected"
 """Answers that are no type of witness: the disk alone decides, all nodes vote, the selected nodes vote."""
 
 WITNESS_TEXTS = {
@@ -107,12 +109,14 @@ class QuorumPage:
 
 def present_quorum(state: State, entered: SetWitness) -> QuorumPage:
     """Return the page with these settings entered."""
-    now, profile = present_settings(state), windows_version(state.cluster)
+    now = present_settings(state)
+    profile = windows_version(state.cluster)
     is_static = profile is not None and not profile.dynamic_quorum
     kinds = profile.witnesses if profile else (WitnessKind.NONE,)
     wrong = change_refusal(state, entered)
     has_figures = wrong.code not in ("disk-only-needs-disk", "no-voting-node")
-    before, after = quorum.ballot_of(state), expected_votes(state, entered)
+    before = quorum.ballot_of(state)
+    after = expected_votes(state, entered)
     headline, detail = _compare(before, after) if entered != now else (_("Nothing has been changed yet."), "")
     return QuorumPage(
         entered=entered,
@@ -217,7 +221,8 @@ def _consequence(state: State, option: SetWitness) -> tuple[str, str]:
 
 def _compare(before: Ballot, after: Ballot) -> tuple[str, str]:
     """Return whether the cluster would survive more or fewer failures than now, and what else changes."""
-    now, then = quorum.survives(before), quorum.survives(after)
+    now = quorum.survives(before)
+    then = quorum.survives(after)
     if then < now:
         text = _("The cluster survives fewer node failures than now: %(after)s instead of %(now)s at the same time.")
     elif then > now:

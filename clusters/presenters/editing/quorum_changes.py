@@ -32,7 +32,8 @@ def changes_between(
     state: State, now: SetWitness, entered: SetWitness, before: Ballot, after: Ballot
 ) -> Iterator[Change]:
     """Return each setting and each consequence, now and with the entered settings."""
-    settings, ballots = (now, entered), (before, after)
+    settings = (now, entered)
+    ballots = (before, after)
     places = [_place(state, setting) for setting in settings]
     yield _change(_("Witness"), (witness_text(state, setting) for setting in settings), is_setting=True)
     yield _change(_("Voting nodes"), (_voters(state, setting) for setting in settings), is_setting=True)

@@ -71,7 +71,8 @@ def present_options(state: State) -> ShownQuorum:
 
 
 def _windows_options(state: State) -> list[Option]:
-    now, witness = present_settings(state), state.find(Witness, "witness")
+    now = present_settings(state)
+    witness = state.find(Witness, "witness")
     voters = [node.name for node in state.nodes() if node.assigned_vote and not now.disk_only]
     model = word(QUORUM_MODELS, state.cluster.quorum_model)
     options = [

@@ -78,7 +78,8 @@ def _next_loss_text(finding: Message, names: Mapping[str, str]) -> tuple[str, st
     params = dict(finding.params)
     match finding.code:
         case "forecast-next-failure":
-            count, node = int(params["count"]), names.get(params["node"], params["node"])
+            count = int(params["count"])
+            node = names.get(params["node"], params["node"])
             text = ngettext(
                 "%(count)s role would not restart (worst case: %(node)s)",
                 "%(count)s roles would not restart (worst case: %(node)s)",

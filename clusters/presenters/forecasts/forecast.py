@@ -160,15 +160,15 @@ def present_outcomes(
     shown_elsewhere = (SUMMED_UP if summary else frozenset()) | (IN_AFTERMATH if after else frozenset())
     findings = [finding for finding in forecast.findings if finding.code not in shown_elsewhere]
     return Outcomes(
-        answer,
-        summary,
-        tuple(_finding(finding, names) for finding in findings),
-        lines,
-        sum(count for _effect, count in forecast.counts) - len(lines),
-        tuple(_meter(space) for space in forecast.spaces),
-        after,
-        any(line.duration for line in lines),
-        forecast.afterwards is not None and forecast.afterwards.gone,
+        answer=answer,
+        summary=summary,
+        findings=tuple(_finding(finding, names) for finding in findings),
+        lines=lines,
+        more=sum(count for _effect, count in forecast.counts) - len(lines),
+        meters=tuple(_meter(space) for space in forecast.spaces),
+        aftermath=after,
+        has_durations=any(line.duration for line in lines),
+        is_node_gone=forecast.afterwards is not None and forecast.afterwards.gone,
     )
 
 
@@ -187,11 +187,16 @@ def _line(outcome: Outcome, names: Names, reasons_address: Callable[[str], str])
         _("afterwards: %(state)s") % {"state": status} if not moves and outcome.effect is not RoleEffect.STAYS else ""
     )
     return ForecastLine(
-        outcome.name, names.get(outcome.source, outcome.source), mark,
-        names.get(outcome.target, outcome.target) if is_elsewhere else "", icon, str(method), note,
-        duration(outcome.seconds) if outcome.seconds is not None else "",
-        reasons_address(outcome.role),
-    )  # fmt: skip
+        name=outcome.name,
+        source=names.get(outcome.source, outcome.source),
+        mark=mark,
+        target=names.get(outcome.target, outcome.target) if is_elsewhere else "",
+        icon=icon,
+        method=str(method),
+        note=note,
+        duration=duration(outcome.seconds) if outcome.seconds is not None else "",
+        reasons_href=reasons_address(outcome.role),
+    )
 
 
 def _meter(space: NodeMemory) -> Meter:

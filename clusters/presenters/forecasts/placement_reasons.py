@@ -46,7 +46,8 @@ def placement_reasons(cluster: Cluster, forecast: Forecast, role: str) -> Placem
     if outcome is None or state.find(Role, role) is None:
         return None
     capacity = _room_before(state, forecast, outcome)
-    ranking, names = placement.rank(state, role, {outcome.source}, capacity), names_of(state)
+    ranking = placement.rank(state, role, {outcome.source}, capacity)
+    names = names_of(state)
     possible = [_possible(candidate, outcome, names) for candidate in ranking.candidates]
     refused = [
         NodeReason(StateMark("warn", "warn", names.get(refusal.node, refusal.node)), sentence(refusal.reason, names))
@@ -70,7 +71,8 @@ def _room_before(state: State, forecast: Forecast, outcome: Outcome) -> Capacity
 
 
 def _possible(candidate: Candidate, outcome: Outcome, names: Names) -> NodeReason:
-    name, notes = names.get(candidate.node, candidate.node), [sentence(note, names) for note in candidate.notes]
+    name = names.get(candidate.node, candidate.node)
+    notes = [sentence(note, names) for note in candidate.notes]
     is_known = candidate.free_after_mb is not None
     figures = {"free": values.free_memory(candidate.free_after_mb)}
     free = _("%(free)s free afterwards") % figures if outcome.memory_mb and is_known else ""

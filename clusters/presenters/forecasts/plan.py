@@ -23,7 +23,8 @@ from clusters.presenters.lists.summary import shown_roles
 def estimate(cluster: Cluster, node: str) -> Forecast:
     """Return where each role of the node would move, the most important first."""
     state = state_of(cluster)
-    capacity, method = Capacity(state), _method_of(state)
+    capacity = Capacity(state)
+    method = _method_of(state)
     roles = [role for role in shown_roles(state) if role.owner == node]
     moved = []
     for role in sorted(roles, key=lambda role: (-role.priority, role.name)):
@@ -41,7 +42,8 @@ def _method_of(state: State) -> Callable[[Role], Method]:
 
     FCM has a threshold for the priority. Other clusters migrate live if possible, and restart the other roles.
     """
-    threshold, refusals = _threshold(state.find(ClusterInfo, "self")), Refusals(state)
+    threshold = _threshold(state.find(ClusterInfo, "self"))
+    refusals = Refusals(state)
     live_migration = ACTIONS["live-migrate"].command
 
     def method(role: Role) -> Method:

@@ -127,7 +127,8 @@ def _headline(lines: Sequence[IncidentLine]) -> str:
 
 def present_incident_line(cluster: Cluster, row: Row) -> IncidentLine:
     """Return a stored incident as a line of the list."""
-    incident, summary = incident_of(row), summarize(cluster)
+    incident = incident_of(row)
+    summary = summarize(cluster)
     return IncidentLine(
         number=row.pk,
         href=reverse("incident", args=[cluster.slug, row.pk]),

@@ -91,7 +91,8 @@ def outcome_mark(outcome: Outcome) -> StateMark:
 
 def role_outcome(affected: AffectedRole, state: State) -> StateMark:
     """Return the displayed outcome of a role. One that is off has the same word as in the list of roles."""
-    mark, role = outcome_mark(affected.state), state.find(Role, affected.id)
+    mark = outcome_mark(affected.state)
+    role = state.find(Role, affected.id)
     if affected.state is Outcome.WAITING and role is not None and role.state is RoleState.OFFLINE:
         return replace(mark, word=role_mark(role).word)
     return mark

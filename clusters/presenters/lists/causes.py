@@ -47,7 +47,8 @@ _open_now = Prepared(lambda cluster: _incidents(cluster).filter(ended_at=None))
 
 
 def _cause(incidents: list[Incident]) -> Cause:
-    first, subjects = incidents[0], tuple(Key(row.kind, row.key) for row in incidents)
+    first = incidents[0]
+    subjects = tuple(Key(row.kind, row.key) for row in incidents)
     # Thousands of roles may be affected, so they are not decoded.
     stopped = {role["id"] for row in incidents for role in row.roles if role["state"] not in SETTLED}
     return Cause(

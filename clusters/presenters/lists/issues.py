@@ -61,7 +61,8 @@ def severity(table: dict[str, states.Entry], value: str) -> int:
 
 def find_issues(cluster: Cluster, state: State, quorum: QuorumWords, failure: str, roles: RoleCounts) -> Issues:
     """Return what needs attention. `failure` says why the cluster does not respond."""
-    names, causes = names_of(state), open_causes(cluster)
+    names = names_of(state)
+    causes = open_causes(cluster)
     affected = {role for cause in causes for role in cause.roles}
     own = [role for role in roles.with_issues.values() if role.id not in affected]
     worst_roles = tuple(_role_issues(cluster.slug, own, names))
@@ -144,7 +145,8 @@ def _quorum_issues(cluster: Cluster, quorum: QuorumWords, failure: str) -> Itera
 def _node_issues(slug: str, state: State, names: Names) -> Iterator[Issue]:
     for node in state.nodes():
         if (level := states.node_severity(node)) >= NEEDS_ATTENTION:
-            mark, link = states.node_mark(node), page_address("node", slug, node.id)
+            mark = states.node_mark(node)
+            link = page_address("node", slug, node.id)
             yield Issue(level, "node", node.id, node.name, mark, sentence(node.information, names), link)
 
 
@@ -166,7 +168,8 @@ def _what_is_wrong(role: Role, names: Names) -> tuple[StateMark, str]:
 def _pool_issues(slug: str, state: State, names: Names) -> Iterator[Issue]:
     for pool in state.all(StoragePool):
         if (level := severity(states.RESOURCE, pool.state)) >= NEEDS_ATTENTION:
-            mark, link = states.mark(states.RESOURCE, pool.state), f"{reverse('cluster', args=[slug])}#pools"
+            mark = states.mark(states.RESOURCE, pool.state)
+            link = f"{reverse('cluster', args=[slug])}#pools"
             yield Issue(level, pool.kind, pool.id, pool.name, mark, sentence(pool.information, names), link)
 
 
@@ -175,5 +178,6 @@ def _issues_of(
 ) -> Iterator[Issue]:
     for item in items:
         if (level := severity(table, item.state)) >= NEEDS_ATTENTION:
-            mark, link = states.mark(table, item.state), f"{page}?{urlencode({'sel': item.id})}"
+            mark = states.mark(table, item.state)
+            link = f"{page}?{urlencode({'sel': item.id})}"
             yield Issue(level, item.kind, item.id, item.name, mark, sentence(item.information, names), link)

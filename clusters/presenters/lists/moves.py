@@ -40,7 +40,8 @@ class ChangeHistory:
                 self._steps.clear()
             else:
                 self._steps.append(changes)
-            self._items, self._number = items, self._number + 1
+            self._items = items
+            self._number = self._number + 1
         return self._number
 
     def since(self, number: int) -> tuple[Change, ...] | None:

@@ -97,15 +97,18 @@ CREATION: dict[str, tuple[Promise, str]] = {}
 
 def list_page(cluster: Cluster, spec: ListSpec) -> ListPage:
     """Return one window of the list with its heads, quick filters and paging."""
-    kind, path = KINDS[spec.kind], reverse(KINDS[spec.kind].page, args=[cluster.slug])
+    kind = KINDS[spec.kind]
+    path = reverse(KINDS[spec.kind].page, args=[cluster.slug])
     found = listing.find(cluster, spec)
     if spec.offset >= found.matching:
         spec = replace(spec, offset=0)
-    names, rows = names_of(state_of(cluster)), listing.rows(cluster, spec.kind, found.keys)
+    names = names_of(state_of(cluster))
+    rows = listing.rows(cluster, spec.kind, found.keys)
     shown = tuple(present_row(spec.kind, rows[key], names, cluster.slug) for key in found.keys if key in rows)
     heads = tuple(_head(spec, path, column) for column in kind.columns)
     if has_until(cluster, spec.kind):
-        shown, heads = with_until(cluster, spec, shown, rows), (*heads, Head(_("Until"), UNTIL, "", ""))
+        shown = with_until(cluster, spec, shown, rows)
+        heads = (*heads, Head(_("Until"), UNTIL, "", ""))
     around = edge(cluster, spec, found.matching, len(shown))
     sheet = reverse("list-sheet", args=[cluster.slug, spec.kind]) + spec.url(offset=0, limit=specification.LIMIT)
     return ListPage(
@@ -150,7 +153,8 @@ def _contact_if_never_responded(cluster: Cluster) -> Contact | None:
 
 def edge(cluster: Cluster, spec: ListSpec, matching: int, shown: int) -> Edge:
     """Return the parts around a window that shows `shown` of `matching` rows."""
-    path, offset = reverse(KINDS[spec.kind].page, args=[cluster.slug]), spec.offset if spec.offset < matching else 0
+    path = reverse(KINDS[spec.kind].page, args=[cluster.slug])
+    offset = spec.offset if spec.offset < matching else 0
     last = offset + shown
     return Edge(
         chips(cluster, spec),
@@ -182,7 +186,8 @@ def chips(cluster: Cluster, spec: ListSpec) -> tuple[ChipLink, ...]:
 def _head(spec: ListSpec, path: str, column: Column) -> Head:
     if not column.order:
         return Head(str(column.label), column.css, "", "")
-    is_sorted, is_reversed = spec.sort.removeprefix("-") == column.name, spec.sort.startswith("-")
+    is_sorted = spec.sort.removeprefix("-") == column.name
+    is_reversed = spec.sort.startswith("-")
     is_descending = column.order[0].startswith("-") != is_reversed
     next_sort = column.name if not is_sorted or is_reversed else f"-{column.name}"
     direction = ("descending" if is_descending else "ascending") if is_sorted else ""

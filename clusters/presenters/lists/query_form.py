@@ -83,8 +83,10 @@ class QueryForm:
 
 def present_form(cluster: Cluster, spec: ListSpec) -> QueryForm:
     """Return the form with the conditions of this list."""
-    conditions, state = spec.conditions, state_of(cluster)
-    period, path = conditions.period, reverse(KINDS[spec.kind].page, args=[cluster.slug])
+    conditions = spec.conditions
+    state = state_of(cluster)
+    period = conditions.period
+    path = reverse(KINDS[spec.kind].page, args=[cluster.slug])
     chosen = BETWEEN if period.since or period.until else period.last
     is_event = spec.kind == "event"
     # Removed nodes stay in the list while they are selected.

@@ -33,7 +33,8 @@ def quorum_words(
         text = _("Quorum lost: %(present)s of %(votes)s votes") % {"present": info.votes_present, "votes": info.votes}
         return replace(quorum_words(info, witness, old), sentence=text, severity=4)
     if old:
-        info, witness = None, replace(witness, state=WitnessState.UNKNOWN) if witness else None
+        info = None
+        witness = replace(witness, state=WitnessState.UNKNOWN) if witness else None
     sentence, severity = _sentence(info)
     witness_text, witness_severity = ("", 0) if never_responded else _witness(witness)
     votes = ""

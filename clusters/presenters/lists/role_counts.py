@@ -107,9 +107,12 @@ def apply_changes(counts: RoleCounts, changes: Sequence[Change]) -> RoleCounts:
 
 
 def _updated(counts: RoleCounts, removed: Iterable[Any], added: Iterable[Any]) -> RoleCounts:
-    statuses, owners = counts.statuses.copy(), counts.owners.copy()
-    severity, chips = counts.severity.copy(), counts.chips.copy()
-    with_issues, core = dict(counts.with_issues), counts.core
+    statuses = counts.statuses.copy()
+    owners = counts.owners.copy()
+    severity = counts.severity.copy()
+    chips = counts.chips.copy()
+    with_issues = dict(counts.with_issues)
+    core = counts.core
     for sign, roles in ((-1, removed), (1, added)):
         for role in roles:
             if role.type in INTERNAL_ROLES:

@@ -33,7 +33,8 @@ def present_row(kind: str, item: Any, names: Names, slug: str) -> Row:
     list_kind = KINDS[kind]
     key = str(getattr(item, list_kind.key))
     cells = tuple([column.cell(item, names) for column in list_kind.columns])
-    name, is_calm = list_kind.name(item, names), list_kind.is_calm(item)
+    name = list_kind.name(item, names)
+    is_calm = list_kind.is_calm(item)
     return Row(dom_id(Key(kind, key)), kind, key, name, href(kind, slug, key), is_calm, cells, slug)
 
 

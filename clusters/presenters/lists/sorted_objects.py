@@ -43,7 +43,8 @@ class SortedObjects:
 
     def keys(self, spec: ListSpec) -> tuple[str, ...]:
         """Return the ids in the window of the list."""
-        first, last = spec.offset, spec.offset + spec.limit
+        first = spec.offset
+        last = spec.offset + spec.limit
         if spec.is_reversed:
             count = len(self.ranks)
             return tuple(rank[-1] for rank in reversed(self.ranks[max(0, count - last) : max(0, count - first)]))
@@ -52,7 +53,8 @@ class SortedObjects:
 
 def sort_objects(spec: ListSpec, state: State, observation: int = NEVER) -> SortedObjects:
     """Filter and sort all objects. Direction and window of the specification do not matter."""
-    nodes, items = _nodes(state), state.kinds.get(spec.kind, {})
+    nodes = _nodes(state)
+    items = state.kinds.get(spec.kind, {})
     found = list(filter(_filter(spec, nodes), items.values()))
     # The same as `_ranking`, but field by field, which is faster.
     ranks = zip(*(map(_part(spec.kind, field, nodes), found) for field in spec.order), strict=True)
@@ -61,8 +63,10 @@ def sort_objects(spec: ListSpec, state: State, observation: int = NEVER) -> Sort
 
 def apply_changes(sorted_objects: SortedObjects, changes: Iterable[Change], observation: int = NEVER) -> SortedObjects:
     """Return the sorted objects after these changes."""
-    spec, nodes = sorted_objects.spec, sorted_objects.nodes
-    matches, rank = _filter(spec, nodes), _ranking(spec, nodes)
+    spec = sorted_objects.spec
+    nodes = sorted_objects.nodes
+    matches = _filter(spec, nodes)
+    rank = _ranking(spec, nodes)
     ranks = sorted_objects.ranks.copy()
     for change in changes:
         if change.before is not None and matches(change.before):
@@ -102,7 +106,9 @@ def _nodes(state: State) -> Nodes:
 
 def _filter(spec: ListSpec, nodes: Nodes) -> Callable[[Any], bool]:
     """Return the function that checks whether an object matches the quick filter and every word of the query."""
-    fields, chips, wanted = KINDS[spec.kind].search, spec.quick_filters, words_of(spec.query)
+    fields = KINDS[spec.kind].search
+    chips = spec.quick_filters
+    wanted = words_of(spec.query)
     has_addresses = spec.kind == "role" and any(map(is_address_text, wanted))
 
     def matches(item: Any) -> bool:

@@ -61,7 +61,8 @@ def _cluster_now(cluster: Cluster) -> datetime:
     """Return the present time of the cluster, whose clock may differ from that of the console."""
     if moment := moment_of(cluster):
         return moment.end
-    snapshot, now = snapshot_of(cluster), timezone.now()
+    snapshot = snapshot_of(cluster)
+    now = timezone.now()
     return present_time(cluster.pk, snapshot, now) if snapshot.at else now
 
 

@@ -107,9 +107,11 @@ def shown_roles(state: State) -> tuple[Role, ...]:
 @cached_until_change
 def summarize(cluster: Cluster) -> Summary:
     state = state_of(cluster)
-    info, witness = state.find(ClusterInfo, "self"), state.find(Witness, "witness")
+    info = state.find(ClusterInfo, "self")
+    witness = state.find(Witness, "witness")
     contact = contact_of(cluster)
-    roles, quorum = role_counts(cluster), quorum_words(info, witness, contact.old, contact.without_quorum)
+    roles = role_counts(cluster)
+    quorum = quorum_words(info, witness, contact.old, contact.without_quorum)
     worst_severity = {
         "role": roles.worst,
         "disk": max((severity(states.DISK, disk.state) for disk in state.all(Disk)), default=0),
@@ -149,8 +151,28 @@ def contact_of(cluster: Cluster) -> Contact:
     failing.sort(key=lambda source: (source.name != MAIN, source.failing_since))
     main = next((source for source in sources if source.name == MAIN), Source())
     if not failing:
-        return Contact(has_responded, None, "", False, at, wall, main.every_s, main.pushed)
+        return Contact(
+            has_responded=has_responded,
+            failing_since=None,
+            failure="",
+            old=False,
+            cluster_at=at,
+            wall_at=wall,
+            every_s=main.every_s,
+            pushed=main.pushed,
+        )
     old = any(source.name == MAIN for source in failing)
     without_quorum = old and main.error.get("code") in WITHOUT_QUORUM
-    since, failure = failing[0].failing_since, sentence(failing[0].error)
-    return Contact(has_responded, since, failure, old, at, wall, main.every_s, main.pushed, without_quorum)
+    since = failing[0].failing_since
+    failure = sentence(failing[0].error)
+    return Contact(
+        has_responded=has_responded,
+        failing_since=since,
+        failure=failure,
+        old=old,
+        cluster_at=at,
+        wall_at=wall,
+        every_s=main.every_s,
+        pushed=main.pushed,
+        without_quorum=without_quorum,
+    )

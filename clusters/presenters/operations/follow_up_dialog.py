@@ -39,9 +39,11 @@ def follow_up_dialog(
     cluster: Cluster, state: State, operation: Operation, commands: Sequence[Command], button: str, href: str
 ) -> Dialog:
     """Return the dialog with the effects and the confirmation that the dialogs of these commands have."""
-    keys, names = list(dict.fromkeys(command.subject for command in commands)), names_of(state)
+    keys = list(dict.fromkeys(command.subject for command in commands))
+    names = names_of(state)
     risk = max(Risk.INTERRUPTS, *(immediate_risk(command, state) for command in commands))
-    effects, objects = effects_of(commands, state), [name_of(state, key) for key in keys]
+    effects = effects_of(commands, state)
+    objects = [name_of(state, key) for key in keys]
     title = f"{button}: {operation_label(operation.action, operation.command)}"
     return Dialog(
         title=title if len(keys) > 1 else f"{title}, {objects[0]}",

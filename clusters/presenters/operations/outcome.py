@@ -46,7 +46,8 @@ def present_outcome(
 
     `requested` is the number of objects of which nothing was refused.
     """
-    slug, first = refused[0].cluster.slug, refused[0]
+    slug = refused[0].cluster.slug
+    first = refused[0]
     objects = len({(operation.subject_kind, operation.subject) for operation in refused})
     can_repeat = len(repeating.find_repeatable(refused)) == len(refused)
     return Outcome(

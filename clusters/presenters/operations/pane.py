@@ -108,7 +108,8 @@ def tray(cluster: Cluster) -> Tray:
     state = state_of(cluster)
     roles = {key: state.find(Role, key) for key in subjects}
     names = names_of(state)
-    undoable, repeatable = undoing.find_undoable(listed), repeating.find_repeatable(listed)
+    undoable = undoing.find_undoable(listed)
+    repeatable = repeating.find_repeatable(listed)
     ops = tuple(
         present_op(row, names, cluster.slug, roles.get(row.subject), row.key in undoable, row.key in repeatable)
         for row in listed
@@ -117,11 +118,17 @@ def tray(cluster: Cluster) -> Tray:
     for status, count in count_by_status(cluster).items():
         counts_by_group[_GROUPS.get(status, "unknown")] += count
     return Tray(
-        cluster.slug, ops, counts_by_group["running"], counts_by_group["queued"], counts_by_group["done"],
-        counts_by_group["failed"], counts_by_group["unknown"], counts_by_group["refused"],
-        _unseen_failures(cluster),
-        next((_undo(op, operation) for op, operation in zip(ops, listed, strict=True) if op.undo), None),
-    )  # fmt: skip
+        slug=cluster.slug,
+        ops=ops,
+        running=counts_by_group["running"],
+        queued=counts_by_group["queued"],
+        done=counts_by_group["done"],
+        failed=counts_by_group["failed"],
+        unknown=counts_by_group["unknown"],
+        refused=counts_by_group["refused"],
+        unseen=_unseen_failures(cluster),
+        undo=next((_undo(op, operation) for op, operation in zip(ops, listed, strict=True) if op.undo), None),
+    )
 
 
 @cached_until_change

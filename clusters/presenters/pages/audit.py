@@ -52,7 +52,8 @@ class Audit:
 
 def present_audit(cluster: Cluster, spec: ListSpec) -> Audit:
     """Return the operations that match the filter, newest first."""
-    wrong, names = problem(spec.conditions), names_of(state_of(cluster))
+    wrong = problem(spec.conditions)
+    names = names_of(state_of(cluster))
     since, until = (None, None) if wrong else spec.conditions.period.bounds(timezone.now())
     operations = listing.stored(cluster, spec)
     chips = (chip.name for chip in spec.quick_filters)
@@ -70,13 +71,13 @@ def present_audit(cluster: Cluster, spec: ListSpec) -> Audit:
 def _line(operation: Operation, names: Names) -> AuditLine:
     settings, source, target = changes.cells(operation, names)
     return AuditLine(
-        operation.requested_at,
-        requester(operation),
-        operation_label(operation.action, operation.command),
-        subject_name(operation, names),
-        operation.reason,
-        settings,
-        f"{source or '–'} → {target}" if target else "",
-        states.mark(states.OPERATION, operation.status),
-        sentence(operation.message, names),
+        at=operation.requested_at,
+        who=requester(operation),
+        action=operation_label(operation.action, operation.command),
+        subject=subject_name(operation, names),
+        reason=operation.reason,
+        settings=settings,
+        move=f"{source or '–'} → {target}" if target else "",
+        mark=states.mark(states.OPERATION, operation.status),
+        message=sentence(operation.message, names),
     )

@@ -26,7 +26,10 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
 SPEEDS = ("0", "1", "10", "100")
-WIDTH, BOX, GAP, PER_ROW = 104, 104, 15, 6
+WIDTH = 104
+BOX = 104
+GAP = 15
+PER_ROW = 6
 MAX_LOG_ENTRIES = 40
 MAX_TARGETS = 300
 
@@ -168,7 +171,8 @@ class TargetGroup:
 
 def targets(state: State, node: str) -> tuple[TargetGroup, ...]:
     """Return the objects other than nodes that can fail. Guests of the selected node come first."""
-    guests, others = guests_on(state, node), [role for role in shown_roles(state) if role.owner != node]
+    guests = guests_on(state, node)
+    others = [role for role in shown_roles(state) if role.owner != node]
     services = [role.id for role in shown_roles(state) if role.type != RoleType.VIRTUAL_MACHINE]
     resources = [resource for resource in state.all(Resource) if resource.role in services]
     return (
@@ -204,15 +208,15 @@ def present_panel(cluster: Cluster) -> BreakPanel:
     state = state_of(cluster)
     faults = sorted(state.all(ActiveFault), key=lambda fault: fault.id)
     return BreakPanel(
-        cluster.slug,
-        _speeds(cluster.slug, state.cluster.speed),
-        state.cluster.alive,
-        _address(cluster.slug, "set-life"),
-        _address(cluster.slug, "heal-all"),
-        tuple(_current_fault(cluster, state, fault) for fault in faults),
-        draw_diagram(state),
-        _log(cluster, state),
-        Ledger.objects.filter(cluster=cluster).values_list("at", flat=True).first(),
+        slug=cluster.slug,
+        speeds=_speeds(cluster.slug, state.cluster.speed),
+        random_events=state.cluster.alive,
+        switch_random_events=_address(cluster.slug, "set-life"),
+        repair_all=_address(cluster.slug, "heal-all"),
+        faults=tuple(_current_fault(cluster, state, fault) for fault in faults),
+        diagram=draw_diagram(state),
+        log=_log(cluster, state),
+        at=Ledger.objects.filter(cluster=cluster).values_list("at", flat=True).first(),
     )
 
 
@@ -262,19 +266,19 @@ def draw_diagram(state: State) -> Diagram:
         "missed": properties.get("SameSubnetThreshold", "20"),
     }
     return Diagram(
-        width,
-        storage_y + 104,
-        width - 40,
-        storage_y,
-        storage_y + 62,
-        figures,
-        _("%(volumes)s, direct access from %(nodes)s")
+        width=width,
+        height=storage_y + 104,
+        lane_width=width - 40,
+        storage_y=storage_y,
+        witness_y=storage_y + 62,
+        nodes=figures,
+        volumes=_("%(volumes)s, direct access from %(nodes)s")
         % {"volumes": counts.count_text("volumes", len(volumes)), "nodes": counts.count_text("nodes", direct)}
         if volumes
         else counts.count_text("storage", len(state.all(Disk))),
-        heartbeat,
-        _witness(witness),
-        _label(figures),
+        network=heartbeat,
+        witness=_witness(witness),
+        label=_label(figures),
     )
 
 
@@ -307,19 +311,19 @@ def _figure(facts: _NodeFacts, node: Node, x: int, y: int) -> NodeFigure:
         _("no power") if node.id in facts.without_power else _("redirected") if node.id in facts.redirected else ""
     )
     return NodeFigure(
-        node.id,
-        x,
-        y,
-        node.name,
-        f"?{urlencode({'sel': node.id})}",
-        BOX_CLASSES.get(mark.tone, ""),
-        mark,
-        TEXT_CLASSES.get(mark.tone, "color-calm"),
-        counts.count_text("roles", facts.roles[node.id]),
-        _("vote %(vote)s") % {"vote": node.current_vote},
-        trouble,
-        node.id in facts.disconnected or node.state in (NodeState.DOWN, NodeState.ISOLATED),
-        node.id in facts.redirected or node.state == NodeState.DOWN,
+        id=node.id,
+        x=x,
+        y=y,
+        name=node.name,
+        href=f"?{urlencode({'sel': node.id})}",
+        box_css=BOX_CLASSES.get(mark.tone, ""),
+        mark=mark,
+        text_css=TEXT_CLASSES.get(mark.tone, "color-calm"),
+        roles=counts.count_text("roles", facts.roles[node.id]),
+        vote=_("vote %(vote)s") % {"vote": node.current_vote},
+        trouble=trouble,
+        network_cut=node.id in facts.disconnected or node.state in (NodeState.DOWN, NodeState.ISOLATED),
+        storage_cut=node.id in facts.redirected or node.state == NodeState.DOWN,
     )
 
 

@@ -10,8 +10,10 @@ from dataclasses import dataclass
 
 from clusters.domain.items import Resource
 
-WIDTH, HEIGHT = 208, 76
-GAP_X, GAP_Y = 88, 16
+WIDTH = 208
+HEIGHT = 76
+GAP_X = 88
+GAP_Y = 16
 JUNCTION = 34
 """Distance of a junction from the resource on its right."""
 MAX_COLUMNS = 4
@@ -59,7 +61,8 @@ def draw(resources: Sequence[Resource]) -> Drawing:
     by_id = {resource.id: resource for resource in resources}
     columns = _in_order(_columns(by_id), by_id)
     spots = {place: (x, y) for x, column in enumerate(columns) for y, place in enumerate(column)}
-    lines, junctions = list[Connection](), list[Junction]()
+    lines = list[Connection]()
+    junctions = list[Junction]()
     for resource in resources:
         lists = (resource.depends_on, resource.depends_on_any)
         all_of, any_of = ([key for key in ids if key in by_id and key != resource.id] for ids in lists)
@@ -67,7 +70,8 @@ def draw(resources: Sequence[Resource]) -> Drawing:
         for providers, is_any, shift in ((all_of, False, -offset), (any_of, True, offset)):
             _connect(resource.id, providers, is_any, shift, spots, lines, junctions)
     rows = max(map(len, columns), default=0)
-    width, height = len(columns) * (WIDTH + GAP_X) - GAP_X, rows * (HEIGHT + GAP_Y) - GAP_Y
+    width = len(columns) * (WIDTH + GAP_X) - GAP_X
+    height = rows * (HEIGHT + GAP_Y) - GAP_Y
     return Drawing(columns, tuple(lines), tuple(junctions), max(width, 0), max(height, 0))
 
 
@@ -82,7 +86,8 @@ def _connect(
 ) -> None:
     """Add the lines from the providers to the dependent resource, and the junction of several lines."""
     column, row = spots[Place(dependent)]
-    x, y = column * (WIDTH + GAP_X), row * (HEIGHT + GAP_Y) + HEIGHT // 2 + shift
+    x = column * (WIDTH + GAP_X)
+    y = row * (HEIGHT + GAP_Y) + HEIGHT // 2 + shift
     end = x - JUNCTION if len(providers) > 1 or is_any else x
     lines += [Connection(_path(provider, dependent, (end, y), spots), is_any) for provider in providers]
     if providers and end != x:
@@ -94,12 +99,15 @@ def _path(provider: str, dependent: str, end: tuple[int, int], spots: Mapping[Pl
     """Return a line that passes through the empty places between the two resources."""
     passed = sorted(spot for place, spot in spots.items() if (place.resource, place.dependent) == (provider, dependent))
     column, row = spots[Place(provider)]
-    x, y = column * (WIDTH + GAP_X) + WIDTH, row * (HEIGHT + GAP_Y) + HEIGHT // 2
+    x = column * (WIDTH + GAP_X) + WIDTH
+    y = row * (HEIGHT + GAP_Y) + HEIGHT // 2
     path = f"M{x} {y}"
     for column, row in passed:
-        left, middle = column * (WIDTH + GAP_X), row * (HEIGHT + GAP_Y) + HEIGHT // 2
+        left = column * (WIDTH + GAP_X)
+        middle = row * (HEIGHT + GAP_Y) + HEIGHT // 2
         path += _curve((x, y), (left, middle)) + f"H{left + WIDTH}"
-        x, y = left + WIDTH, middle
+        x = left + WIDTH
+        y = middle
     return path + _curve((x, y), end)
 
 

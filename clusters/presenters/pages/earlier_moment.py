@@ -81,7 +81,8 @@ def absence(cluster: Cluster, moment: Moment, key: Key) -> Absence | None:
     """Return when an object that is missing at this moment was removed or created; None if the history has neither."""
     changes = Change.objects.filter(cluster=cluster, kind=key.kind, key=key.id).order_by("seq")
     before = changes.filter(seq__lte=moment.snapshot.seq)
-    removal, last = before.last(), before.filter(after__isnull=False).last()
+    removal = before.last()
+    last = before.filter(after__isnull=False).last()
     if removal and last and last.after:
         words = {"name": last.after["name"], "moment": moment_text(removal.at, cluster.time_zone)}
         at = max(last.at, removal.at - timedelta(seconds=1))

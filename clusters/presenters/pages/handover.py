@@ -102,14 +102,23 @@ def _section(name: str, title: str, empty: str, lines: Sequence[HandoverLine], w
 def _incident(cluster: Cluster, row: Incident) -> HandoverLine:
     line = present_incident_line(cluster, row)
     return HandoverLine(
-        line.title, line.href, cluster.name, line.level, line.text, line.acknowledged_by, line.note, row.recorded_at
+        name=line.title,
+        href=line.href,
+        cluster=cluster.name,
+        mark=line.level,
+        text=line.text,
+        who=line.acknowledged_by,
+        reason=line.note,
+        at=row.recorded_at,
     )
 
 
 def _failures(cluster: Cluster) -> Iterator[HandoverLine]:
     """Yield the cluster itself if it has no quorum, and its failed roles."""
-    state, summary = state_of(cluster), summarize(cluster)
-    names, info = names_of(state), summary.info
+    state = state_of(cluster)
+    summary = summarize(cluster)
+    names = names_of(state)
+    info = summary.info
     if info is not None and info.has_quorum is not True:
         href = reverse("cluster", args=[cluster.slug])
         yield HandoverLine(cluster.name, href, cluster.name, summary.mark, f"{summary.quorum.sentence}.")
@@ -122,7 +131,8 @@ def _failures(cluster: Cluster) -> Iterator[HandoverLine]:
 
 def _nodes(cluster: Cluster) -> Iterator[HandoverLine]:
     """Yield the nodes that are not up, or are paused or being drained."""
-    state, summary = state_of(cluster), summarize(cluster)
+    state = state_of(cluster)
+    summary = summarize(cluster)
     names = names_of(state)
     for node in state.nodes():
         if node.state is not NodeState.UP or node.paused or node.drain is not DrainState.NONE:
@@ -135,14 +145,29 @@ def _operation(cluster: Cluster, operation: Operation) -> HandoverLine:
     op = present_op(operation, names_of(state_of(cluster)), cluster.slug)
     details = " · ".join(filter(None, (op.path, op.text)))
     return HandoverLine(
-        f"{op.action}: {op.subject}", op.href, cluster.name, op.mark, details, op.who, op.reason, operation.requested_at
+        name=f"{op.action}: {op.subject}",
+        href=op.href,
+        cluster=cluster.name,
+        mark=op.mark,
+        text=details,
+        who=op.who,
+        reason=op.reason,
+        at=operation.requested_at,
     )
 
 
 def _run(cluster: Cluster, row: PatchingRun) -> HandoverLine:
-    run, href = present_run(cluster, row), reverse("patching-run", args=[cluster.slug, row.pk])
+    run = present_run(cluster, row)
+    href = reverse("patching-run", args=[cluster.slug, row.pk])
     return HandoverLine(
-        run.title, href, cluster.name, run.mark, run.summary, run.started_by, run.reason, run.started_at
+        name=run.title,
+        href=href,
+        cluster=cluster.name,
+        mark=run.mark,
+        text=run.summary,
+        who=run.started_by,
+        reason=run.reason,
+        at=run.started_at,
     )
 
 
@@ -151,13 +176,22 @@ def _silence(cluster: Cluster, silence: Silence) -> HandoverLine:
     name = (node.name if node else silence.node) or _("All alerts of the cluster")
     href = reverse("node", args=[cluster.slug, node.id]) if node else reverse("cluster", args=[cluster.slug])
     return HandoverLine(
-        name, href, cluster.name, None, "", silence.created_by_name, silence.reason, silence.begins_at, silence.ends_at
+        name=name,
+        href=href,
+        cluster=cluster.name,
+        mark=None,
+        text="",
+        who=silence.created_by_name,
+        reason=silence.reason,
+        at=silence.begins_at,
+        until=silence.ends_at,
     )
 
 
 def _roles(cluster: Cluster) -> Iterable[HandoverLine]:
     """Yield the roles that run on another node than the one that the administrators prefer."""
-    state, summary = state_of(cluster), summarize(cluster)
+    state = state_of(cluster)
+    summary = summarize(cluster)
     for role in sorted(shown_roles(state), key=lambda role: (role.name, role.id)):
         preferred = state.find(Node, preferred_node(role))
         if not role.owner or preferred is None or preferred.id == role.owner:

@@ -111,7 +111,8 @@ class IncidentDetails:
 
 def present_incident(cluster: Cluster, row: Row) -> IncidentDetails:
     """Return the page of a stored incident."""
-    incident, state = incident_of(row), state_of(cluster)
+    incident = incident_of(row)
+    state = state_of(cluster)
     names = names_of(state)
     roles = sorted(incident.roles, key=lambda role: (BY_SEVERITY.index(role.state), role.name))
     settled = [role for role in roles if role.state in SETTLED]

@@ -66,18 +66,19 @@ def notices(cluster: Cluster) -> Notices:
 
 def _notice(cluster: Cluster, rows: list[Incident]) -> Notice:
     first, *others = (present_incident_line(cluster, row) for row in rows)
-    title, text = first.title, " ".join((first.text, *(line.text for line in others)))
+    title = first.title
+    text = " ".join((first.text, *(line.text for line in others)))
     if others and (nodes := lost_paths(rows[0].rule, summary_of(rows[0]))):
         title, text = _lost_paths(cluster, nodes, rows)
     return Notice(
-        "operation" if rows[0].rule == RuleCode.OPERATION_FAILED else "incident",
-        int(rows[0].recorded_at.timestamp() * 1000),
-        first.level,
-        title,
-        text,
-        first.at,
-        first.href,
-        reverse("acknowledge", args=[cluster.slug, first.number]),
+        kind="operation" if rows[0].rule == RuleCode.OPERATION_FAILED else "incident",
+        number=int(rows[0].recorded_at.timestamp() * 1000),
+        mark=first.level,
+        title=title,
+        text=text,
+        at=first.at,
+        href=first.href,
+        acknowledge_href=reverse("acknowledge", args=[cluster.slug, first.number]),
     )
 
 

@@ -73,10 +73,22 @@ def present_overview(cluster: Cluster) -> Overview:
     panels = tuple(address(cluster.slug) for address in PANELS)
     line = present_line(cluster, max_issues=MAX_ISSUES)
     facts = Facts(()) if info is None else Facts((_quorum(subject, info), _host_and_networks(subject, line)))
-    properties, pools = _properties(info, subject.names), pool_table(state, subject.names)
+    properties = _properties(info, subject.names)
+    pools = pool_table(state, subject.names)
     core_roles = sorted(role_counts(cluster).core)
-    core, protection = _core_resources(subject, core_roles), protection_line(cluster, state, CLUSTER)
-    return Overview(line, facts, core, _core_owner(subject, core_roles), properties, notes, panels, pools, protection)
+    core = _core_resources(subject, core_roles)
+    protection = protection_line(cluster, state, CLUSTER)
+    return Overview(
+        line=line,
+        facts=facts,
+        core=core,
+        core_owner=_core_owner(subject, core_roles),
+        properties=properties,
+        notes=notes,
+        panels=panels,
+        pools=pools,
+        protection=protection,
+    )
 
 
 def _notes(subject: Subject, info: ClusterInfo) -> tuple[Note, ...]:
@@ -111,7 +123,8 @@ def _witness_name(witness: Witness) -> str:
 def _host_and_networks(subject: Subject, line: ClusterLine) -> tuple[Fact, ...]:
     host = subject.item.current_host
     address = href("node", subject.cluster.slug, host) if host in subject.names else ""
-    slug, networks = subject.cluster.slug, sorted(network.name for network in subject.state.all(Network))
+    slug = subject.cluster.slug
+    networks = sorted(network.name for network in subject.state.all(Network))
     return (
         Fact(_("Current Host Server"), subject.names.get(host, "–"), address),
         Fact(_("Networks"), ", ".join(networks) or "–", page_address("networks", slug)),
@@ -131,7 +144,8 @@ def _validation(cluster: Cluster) -> Fact:
     """Return the result of the newest validation report."""
     moment = moment_of(cluster)
     runs = _validations(cluster.pk).filter(requested_at__lt=moment.wall)[:1] if moment else _last_validation(cluster.pk)
-    label, newest = _("Validation"), next(iter(runs), None)
+    label = _("Validation")
+    newest = next(iter(runs), None)
     if moment and newest and newest.ended_at and newest.ended_at >= moment.wall:
         newest.ended_at = None
     if newest is None:

@@ -36,7 +36,9 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.searching import events_with, words_of
 from clusters.presenters.words.states import StateMark
 
-MAX_PER_KIND, MAX_ON_PAGE = 8, 50  # of each kind in each cluster: below the box, and on the page
+# Of each kind in each cluster: below the box, and on the page.
+MAX_PER_KIND = 8
+MAX_ON_PAGE = 50
 MAX_EVENT = 999_999
 MIN_LETTERS = 1
 ERROR = 3  # the level of events
@@ -83,7 +85,8 @@ def find_all(clusters: Sequence[Cluster], query: str, limit: int = MAX_PER_KIND)
     """Return the results of all clusters. Names that begin with the query come first."""
     if len(query) < MIN_LETTERS:
         return Found()
-    prefix, wanted = query.casefold(), words_of(query)
+    prefix = query.casefold()
+    wanted = words_of(query)
     # Find one more of each kind than is shown, to know whether there are more.
     events = _events(clusters, query, limit + 1)
     groups = [

@@ -113,7 +113,8 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
 
 
 def _node_boxes(summary: Summary) -> tuple[NodeBox, ...]:
-    seen, language = summary.seen_nodes, get_language()
+    seen = summary.seen_nodes
+    language = get_language()
     return tuple(_node_box(summary.slug, node, node.id in seen, language) for node in summary.nodes)
 
 
@@ -205,18 +206,21 @@ def present_start(clusters: list[Cluster]) -> Start:
         ((cluster, summary, issue) for cluster, summary in pairs for issue in summary.issues),
         key=lambda pair: (bool(pair[2].seen_by), -pair[2].severity),
     )[:MAX_ISSUES]
-    nodes, roles = sum(len(summary.nodes) for summary in summaries), sum(summary.roles for summary in summaries)
+    nodes = sum(len(summary.nodes) for summary in summaries)
+    roles = sum(summary.roles for summary in summaries)
     return Start(
-        tuple(present_line(cluster) for cluster, _summary in pairs),
-        _health(summaries),
-        f"{counts.count_text('nodes', nodes)}, {counts.count_text('roles', roles)}",
-        sum(summary.contact.old for summary in summaries),
-        sum(bool(summary.contact.failing_since) and not summary.contact.old for summary in summaries),
-        _cluster_issues(issues),
-        sum(summary.issue_count for summary in summaries),
-        operations,
-        operation_count,
-        tuple(move for cluster, _summary in pairs for move in _recent_moves(cluster))[:MAX_MOVES],
+        lines=tuple(present_line(cluster) for cluster, _summary in pairs),
+        health=_health(summaries),
+        totals=f"{counts.count_text('nodes', nodes)}, {counts.count_text('roles', roles)}",
+        unreachable=sum(summary.contact.old for summary in summaries),
+        partly_unreachable=sum(
+            bool(summary.contact.failing_since) and not summary.contact.old for summary in summaries
+        ),
+        issues=_cluster_issues(issues),
+        issue_count=sum(summary.issue_count for summary in summaries),
+        operations=operations,
+        operation_count=operation_count,
+        moves=tuple(move for cluster, _summary in pairs for move in _recent_moves(cluster))[:MAX_MOVES],
     )
 
 
@@ -249,18 +253,18 @@ def _find_moves(cluster: Cluster, summary: Summary) -> Iterator[RecentMove]:
             continue
         icon, css, cause = values.CAUSES.get(move.cause, values.CAUSES["unknown"])
         yield RecentMove(
-            role.name,
-            names.get(move.before, move.before),
-            names.get(move.after, move.after),
-            icon,
-            css,
-            str(cause),
-            move.at,
-            f"{reverse('role', args=[cluster.slug, move.key])}?tab=history",
-            marked_name(cluster),
-            cluster.slug,
-            summary.contact,
-            summary.info.speed if summary.info else 1.0,
+            name=role.name,
+            source=names.get(move.before, move.before),
+            target=names.get(move.after, move.after),
+            icon=icon,
+            css=css,
+            cause=str(cause),
+            at=move.at,
+            href=f"{reverse('role', args=[cluster.slug, move.key])}?tab=history",
+            cluster=marked_name(cluster),
+            slug=cluster.slug,
+            contact=summary.contact,
+            speed=summary.info.speed if summary.info else 1.0,
         )
 
 

@@ -21,7 +21,7 @@ from clusters.presenters.pages.spare_capacity import memory_after_loss, unplaced
 from clusters.presenters.words import states, values
 from clusters.presenters.words.states import StateMark
 
-LONG_INTERVAL_S = 2
+LONG_INTERVAL_SECONDS = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +85,7 @@ def present_strip(cluster: Cluster) -> Strip:
         wall_at=summary.contact.wall_at,
         speed=summary.info.speed if summary.info else 1.0,
         simulated=summary.simulated,
-        interval_s=summary.contact.every_s if (summary.contact.every_s or 0) >= LONG_INTERVAL_S else None,
+        interval_s=summary.contact.every_s if (summary.contact.every_s or 0) >= LONG_INTERVAL_SECONDS else None,
     )
 
 
@@ -117,7 +117,8 @@ def _capacity(cluster: Cluster, nodes: tuple[Node, ...]) -> tuple[str, str]:
 
 def _capacity_warning(loss: Loss) -> str:
     """Return the most important role without a node, and the number of the others."""
-    first, more = loss.stranded[0], len(loss.stranded) - 1
+    first = loss.stranded[0]
+    more = len(loss.stranded) - 1
     role = f"{first.name} ({values.memory(first.memory_mb)})" if first.memory_mb else first.name
     figures = {"role": role, "node": loss.node.name, "count": more}
     if not more:

@@ -71,7 +71,8 @@ def cluster_line(cluster: Cluster) -> TreeItem:
 def cluster_item(cluster: Cluster) -> TreeItem:
     """Return the cluster with all lines below it."""
     summary = summarize(cluster)
-    slug, bad = cluster.slug, summary.worst_severity
+    slug = cluster.slug
+    bad = summary.worst_severity
     children = [
         _item(slug, "roles", _("Roles"), "list-details", summary.roles, bad["role"] if bad["role"] > 1 else 0),
         _item(slug, "nodes", _("Nodes"), "server-2", len(summary.nodes), bad["node"], _nodes(slug, summary)),
@@ -124,8 +125,19 @@ def _item(
 ) -> TreeItem:
     """Return the item of a page. `page` is the URL name, and `count` the number of objects on the page."""
     number, count_label = ("", "") if count is None else (str(count), counts.count_text(page, count))
-    href, badge = page_address(page, slug), _badge(bad)
-    return TreeItem(f"tree-{slug}-{page}", 2, icon, label, href, number, count_label, badge, children=children)
+    href = page_address(page, slug)
+    badge = _badge(bad)
+    return TreeItem(
+        dom_id=f"tree-{slug}-{page}",
+        level=2,
+        icon=icon,
+        label=label,
+        href=href,
+        count=number,
+        count_label=count_label,
+        badge=badge,
+        children=children,
+    )
 
 
 def _item_with_badge(slug: str, page: str, label: str, icon: str, count: int, tone: str) -> TreeItem:
@@ -151,9 +163,15 @@ def _nodes(slug: str, summary: Summary) -> tuple[TreeItem, ...]:
 def _node_item(slug: str, node: Node, roles: int, _language: str | None) -> TreeItem:
     # Cached, because each update of the tree has every node, and few of them have changed.
     return TreeItem(
-        dom_id(Key("node", node.id), f"tree-{slug}"), 3, "server", node.name, page_address("node", slug, node.id),
-        str(roles), counts.count_text("roles", roles), _node_badge(node),
-    )  # fmt: skip
+        dom_id=dom_id(Key("node", node.id), f"tree-{slug}"),
+        level=3,
+        icon="server",
+        label=node.name,
+        href=page_address("node", slug, node.id),
+        count=str(roles),
+        count_label=counts.count_text("roles", roles),
+        badge=_node_badge(node),
+    )
 
 
 def _node_badge(node: Node) -> StateMark | None:

@@ -69,7 +69,8 @@ def _offered(searcher: Searcher, offer: Offer, rank: int, note: str) -> Iterator
 
 def selected_hits(searcher: Searcher, offer: Offer) -> Iterator[Hit]:
     """Yield the action for the object that is selected on the page, if it has this action."""
-    cluster, key = searcher.cluster, searcher.selected
+    cluster = searcher.cluster
+    key = searcher.selected
     item = state_of(cluster).get(key) if cluster and key else None
     if cluster and key and item and key.kind in offer.kinds and offer.applies(state_of(cluster), key):
         yield from (hit for _candidate, hit in object_hits(searcher, offer, [Candidate(Match.EXACT, cluster, item)]))

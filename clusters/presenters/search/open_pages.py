@@ -29,7 +29,8 @@ def read_page(address: str, clusters: Sequence[Cluster]) -> OpenPage:
         found = resolve(parts.path)
     except (ValueError, Resolver404):
         return OpenPage()
-    slug, kind = found.kwargs.get("slug"), str(found.kwargs.get("kind", ""))
+    slug = found.kwargs.get("slug")
+    kind = str(found.kwargs.get("kind", ""))
     cluster = next((cluster for cluster in clusters if cluster.slug == slug), None)
     if cluster is None:
         return OpenPage(found.view_name, parts.path) if slug is None else OpenPage()

@@ -104,7 +104,14 @@ CONSOLE_PAGES = (
     ConsolePage("alerts", lazy("Alerts"), "bell", "alerts", Account.SUPERUSER),
     ConsolePage("alert-rules", lazy("Rules for alerts"), "bell", "alerts", Account.SUPERUSER, "rules", True),
     ConsolePage(
-        "alert-quiet-hours", lazy("Quiet hours"), "moon", "alerts", Account.SUPERUSER, "quiet", True, _quiet_hours
+        name="alert-quiet-hours",
+        label=lazy("Quiet hours"),
+        icon="moon",
+        url_name="alerts",
+        account=Account.SUPERUSER,
+        part="quiet",
+        is_setting=True,
+        present_value=_quiet_hours,
     ),
     ConsolePage(
         "alert-silences", lazy("Silence for maintenance"), "bell", "alerts", Account.SUPERUSER, "silences", True

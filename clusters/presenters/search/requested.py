@@ -51,7 +51,8 @@ def _on_named_objects(searcher: Searcher, request: Request) -> Iterator[Ranked]:
 
 def objects_to_select(searcher: Searcher, action: str) -> list[Ranked]:
     """Return the objects of an action whose complete name was entered. Those that accept the action come first."""
-    found, written = [], without_punctuation(action)
+    found = []
+    written = without_punctuation(action)
     for offer in offers():
         if called(offer.phrases, written) is Match.EXACT:
             candidates = islice(candidates_for(searcher, offer), MAX_CHECKED)
@@ -88,8 +89,10 @@ def object_hits(searcher: Searcher, offer: Offer, candidates: Iterable[Candidate
 
 
 def _hit(offer: Offer, candidate: Candidate, key: Key, reason: Message, names: dict[str, str]) -> Hit:
-    cluster, shown = candidate.cluster, candidate_hit(candidate)
-    address, opens_dialog = offer.address(cluster.slug, key), offer.opens_dialog(cluster.slug, key)
+    cluster = candidate.cluster
+    shown = candidate_hit(candidate)
+    address = offer.address(cluster.slug, key)
+    opens_dialog = offer.opens_dialog(cluster.slug, key)
     is_cluster = key.kind == "cluster"
     return replace(
         shown,
@@ -115,7 +118,8 @@ def nodes_to_select(searcher: Searcher, text: str) -> tuple[str, list[Hit]] | No
         if request.node is None:
             return None
         for action, candidate in _moves(searcher, request):
-            cluster, key = candidate.cluster, key_of(candidate.item)
+            cluster = candidate.cluster
+            key = key_of(candidate.item)
             menu = node_menu(cluster, action, key, searcher.rights[cluster.pk])
             if menu and (hits := _node_hits(menu, candidate, request.node)):
                 return _("%(move)s to") % {"move": menu.title}, hits

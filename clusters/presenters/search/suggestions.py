@@ -79,7 +79,8 @@ def _possible(hits: Iterable[Hit]) -> Iterator[Hit]:
 def _pages(searcher: Searcher) -> Iterator[Hit]:
     if searcher.cluster is None:
         return _possible(console_hit(searcher, page) for page in CONSOLE_PAGES)
-    cluster, state = searcher.cluster, state_of(searcher.cluster)
+    cluster = searcher.cluster
+    state = state_of(searcher.cluster)
     pages = (offer for offer in offers() if offer.heading == "pages" and offer.kinds == {"cluster"})
     return _possible(cluster_hit(searcher, offer, cluster) for offer in pages if offer.applies(state, CLUSTER))
 

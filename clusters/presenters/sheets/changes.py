@@ -44,7 +44,8 @@ def with_moves(operations: QuerySet[Operation]) -> QuerySet[Operation]:
 def cells(operation: Any, names: Names) -> tuple[str, str, str]:
     """Return the cells of an operation from `with_moves`."""
     command = operation.command if isinstance(operation.command, dict) else {}
-    source, target = operation.moved_from or "", operation.moved_to or str(command.get("target") or "")
+    source = operation.moved_from or ""
+    target = operation.moved_to or str(command.get("target") or "")
     return _settings(operation, command, names), names.get(source, source), names.get(target, target)
 
 
@@ -64,7 +65,8 @@ def _settings(operation: Operation, command: Mapping[str, Any], names: Names) ->
 
 def _before_and_after(operation: Operation, command: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return the settings before and after the operation. Without former ones, the object is new."""
-    tag, undo = command.get("$"), operation.undo if isinstance(operation.undo, dict) else {}
+    tag = command.get("$")
+    undo = operation.undo if isinstance(operation.undo, dict) else {}
     if tag == SET_CLOCK:
         return _former_values(operation, ("speed",), "cluster"), {"speed": setting_text(command.get("speed"))}
     if tag in NEW_OBJECTS:
@@ -73,7 +75,8 @@ def _before_and_after(operation: Operation, command: Mapping[str, Any]) -> tuple
         removed = _former_values(operation, REMOVALS[tag]) if tag in REMOVALS else _settings_of_new_object(undo)
         return removed, dict.fromkeys(removed, "")
     undo = undo if undo.get("$") == tag else {}
-    before, after = _values(undo), _values(command)
+    before = _values(undo)
+    after = _values(command)
     if undo:
         # These commands have the same fields, so those that differ are settings, such as the type of a witness.
         before |= {field: value for field, value in undo.items() if field not in NO_SETTINGS}

@@ -60,7 +60,8 @@ Line = Sequence[str]
 
 def csv_text(lines: Iterable[Line], separator: str = ",") -> Iterator[str]:
     """Yield the text of the CSV file in chunks, because a long history is never completely in memory."""
-    rest, start = iter(lines), BYTE_ORDER_MARK
+    rest = iter(lines)
+    start = BYTE_ORDER_MARK
     while chunk := list(islice(rest, LINES_PER_CHUNK)):
         buffer = StringIO()
         # Most cells of a column have the same few texts.
@@ -80,14 +81,16 @@ def without_formulas(cell: str) -> str:
 
 def list_sheet(cluster: Cluster, spec: ListSpec) -> Iterator[Line]:
     """Yield all rows that match the filter of the list, in its order."""
-    extra, last = EXTRA_FIELDS.get(spec.kind, {}), LAST_FIELDS.get(spec.kind, {})
+    extra = EXTRA_FIELDS.get(spec.kind, {})
+    last = LAST_FIELDS.get(spec.kind, {})
     plain = PLAIN_FIELDS.get(spec.kind, {})
     # New columns come last, because programs may find the others by their position.
     changes = changesheet.HEADS if spec.kind == "operation" else ()
     headings = HEADINGS.get(spec.kind, {})
     columns = [column for column in KINDS[spec.kind].columns if not column.is_measured]
     yield [*(str(headings.get(column.name, column.label)) for column in columns), *map(str, (*extra, *changes, *last))]
-    names, rest = names_of(state_of(cluster)), iter(_all(cluster, spec))
+    names = names_of(state_of(cluster))
+    rest = iter(_all(cluster, spec))
     while rows := list(islice(rest, ROWS_PER_BATCH)):
         cells: list[Iterable[str]] = [
             _field_texts(plain[column.name], rows) if column.name in plain else _column_texts(column, rows, names)

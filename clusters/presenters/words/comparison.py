@@ -77,7 +77,8 @@ class Wording:
 
     def what(self, difference: Difference) -> str:
         """Return the name of the field, with that of the part if the object has several."""
-        item, field = difference.item, difference.field
+        item = difference.item
+        field = difference.field
         is_part = item.kind in KINDS and difference.subject.kind != item.kind and field != "possible_owners"
         if field == EXISTENCE:
             kind = str(KINDS.get(item.kind, KINDS["role"])[1])

@@ -8,7 +8,9 @@ from datetime import timedelta
 from django.utils.formats import number_format
 from django.utils.translation import gettext as _
 
-MINUTE, HOUR, DAY = 60, 3600, 86400
+MINUTE = 60
+HOUR = 3600
+DAY = 86400
 STEPS = ((10 * MINUTE, 1), (HOUR, 5), (DAY, MINUTE))
 """Upper limits, and the seconds to which shorter durations are rounded. Longer ones are rounded to hours."""
 

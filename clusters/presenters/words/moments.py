@@ -22,7 +22,8 @@ def moment_text(at: datetime, time_zone: str) -> str:
 
 def short_time(at: datetime, moment: datetime, time_zone: str) -> str:
     """Return a time, with its day if that is not the day of the moment."""
-    local, day = at.astimezone(ZoneInfo(time_zone)), moment.astimezone(ZoneInfo(time_zone)).date()
+    local = at.astimezone(ZoneInfo(time_zone))
+    day = moment.astimezone(ZoneInfo(time_zone)).date()
     text = format_date(local, "H:i:s" if local.date() == day else "j M, H:i")
     is_repeated = local.replace(fold=0).utcoffset() != local.replace(fold=1).utcoffset()
     return f"{text} {local.tzname()}" if is_repeated else text

@@ -51,7 +51,16 @@ def _actions_of(request: UserRequest, visit: Visit, kind: str, ids: Sequence[str
     if kind == "operation":
         operation = operation_then(requested(visit.cluster).filter(key=ids[0]).first()) if len(ids) == 1 else None
         return operation_menu(operation, visit.cluster.slug, rights, title, word) if operation else Menu(title, word)
-    return action_menu(visit.cluster, objects, rights, title, word, pane, filter_query(request, kind), submenu)
+    return action_menu(
+        cluster=visit.cluster,
+        keys=objects,
+        rights=rights,
+        title=title,
+        state_word=word,
+        pane=pane,
+        list_filter=filter_query(request, kind),
+        submenu=submenu,
+    )
 
 
 def filter_query(request: UserRequest, kind: str) -> str:

@@ -204,14 +204,16 @@ def _request_operations(
         key: batches.Request(f"{token}-{number}", registry.command(action, key, answers), reasons.get(key, NOTHING))
         for number, key in enumerate(keys)
     }
-    why, batch = request.POST.get("reason", ""), token if len(keys) > 1 else ""
+    why = request.POST.get("reason", "")
+    batch = token if len(keys) > 1 else ""
     refused = batches.request_each(visit.cluster, list(requests.values()), visit.user, why, batch)
     return {key: refused[wanted.token] for key, wanted in requests.items() if wanted.token in refused}
 
 
 def _dialog_again(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key], error: str) -> HttpResponse:
     """Show the dialog again with the error and everything that the user entered."""
-    posted, token = resolve_conflicts(action, request.POST), request.POST.get("token", "") or uuid4().hex
+    posted = resolve_conflicts(action, request.POST)
+    token = request.POST.get("token", "") or uuid4().hex
     shown = dialog(visit.cluster, action, keys, visit.rights, token, error, answers_of(action, posted))
     entered = reordered(dict(posted.lists())) if {"up", "down"} & posted.keys() else dict(posted.lists())
     shown = with_values(refill(shown, entered), action, visit.state, keys, posted)

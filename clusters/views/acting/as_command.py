@@ -68,7 +68,8 @@ def of_properties(request: UserRequest, visit: Visit) -> HttpResponse:
 def _show(request: UserRequest, visit: Visit, calls: Sequence[Call], note: str = "") -> HttpResponse:
     """Show the calls for each client, and a note. Users who may not request them get the reason."""
     if not visit.has_actions:
-        calls, note = [], sentence(visit.refusal)
+        calls = []
+        note = sentence(visit.refusal)
     # A page and a dialog above it can both show commands.
     place = "page" if request.headers.get("HX-Target") == "page-command" else "dialog"
     context = {**commands_context(request, visit, calls, note), "place": place}

@@ -43,7 +43,8 @@ def board_instead_of_list(request: UserRequest, visit: Visit) -> HttpResponse | 
 
 
 def _board(request: UserRequest, visit: Visit) -> HttpResponse:
-    selected, title = request.GET.getlist("sel"), str(KINDS[Node.kind].title)
+    selected = request.GET.getlist("sel")
+    title = str(KINDS[Node.kind].title)
     look = chosen_look(request.GET.get(LOOK, ""))
     roles = role_counts(visit.cluster).total
     context = {

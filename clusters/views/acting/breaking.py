@@ -22,7 +22,8 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
     # Real clusters have no such page.
     if visit.cluster.backend != "simulator":
         raise Http404
-    state, rights = visit.state, visit.rights
+    state = visit.state
+    rights = visit.rights
     nodes = state.nodes()
     chosen = request.GET.get("sel") or (nodes[0].id if nodes else "")
     guests = guests_on(state, chosen)

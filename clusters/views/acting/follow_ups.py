@@ -44,7 +44,8 @@ def again(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     """Request a failed or refused operation again. `together` repeats all that were refused with it."""
     operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
     operations = (repeating.refused_batch(operation) if "together" in request.GET else []) or [operation]
-    names, repeatable = visit.names, repeating.find_repeatable(operations)
+    names = visit.names
+    repeatable = repeating.find_repeatable(operations)
     commands = _permitted(visit, dialogs.readable_commands(one.command for one in operations if one.key in repeatable))
     needs_dialog = dialogs.repetition_needs_dialog(commands, visit.state)
     if needs_dialog and (question := _unconfirmed(request, visit, operation, commands, _("Try again"))):
@@ -64,7 +65,8 @@ def again(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
 def undo(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
     """Request an operation that reverses another one. `together` reverses all that were requested with it."""
     operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
-    names, reasons = visit.names, dict[str, list[str]]()
+    names = visit.names
+    reasons = dict[str, list[str]]()
     operations = (undoing.undoable_batch(operation) if "together" in request.GET else []) or [operation]
     possible = (one.undo for one in operations if not undoing.refusal(one, timezone.now()))
     commands = _permitted(visit, dialogs.readable_commands(possible))
@@ -90,7 +92,8 @@ def _unconfirmed(
     """Return the dialog, unless the user has read the present effects and has confirmed those that destroy."""
     shown = dialogs.follow_up_dialog(visit.cluster, visit.state, operation, commands, button, request.get_full_path())
     needs_password = bool(shown.name_to_type) and signin.is_password_entry_old(request)
-    typed, error = request.POST.get("typed", "").strip(), ""
+    typed = request.POST.get("typed", "").strip()
+    error = ""
     if request.POST.get(READ) != shown.effects_read:
         error = _("Nothing has been changed yet. Read the effects below, then confirm.") if READ in request.POST else ""
     elif shown.name_to_type and typed != shown.name_to_type:

@@ -146,7 +146,8 @@ def _is_incomplete(action: Action, commands: Sequence[Command], answers: Mapping
 
 
 def _request_forecast(request: UserRequest, visit: Visit, commands: Sequence[Command]) -> HttpResponse:
-    now, subject = timezone.now(), forecast_subject(commands)
+    now = timezone.now()
+    subject = forecast_subject(commands)
     try:
         requested = inquiries.request_forecast(visit.cluster, commands, visit.user, now)
         return _render_forecast(request, present_forecast(visit.cluster, requested, now))

@@ -46,7 +46,8 @@ def partly_refused(
     """Show on the page, below the list, what was refused. `dialog_href` is the action's dialog for these objects."""
     shown = present_outcome(action, requested, refused, names_of(state_of(cluster)), dialog_href)
     response = render(request, "clusters/operations/_outcome.html", {"outcome": shown})
-    response["HX-Retarget"], response["HX-Reswap"] = "#outcome", "outerHTML"
+    response["HX-Retarget"] = "#outcome"
+    response["HX-Reswap"] = "outerHTML"
     return response
 
 

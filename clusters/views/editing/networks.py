@@ -44,7 +44,8 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     if request.method != "POST":
         return _show(request, visit, network, stored, stored)
     visit.require_operator()
-    seen, entered = _posted(request.POST, stored, SEEN), _posted(request.POST, stored)
+    seen = _posted(request.POST, stored, SEEN)
+    entered = _posted(request.POST, stored)
     if errors := conflicts(state, network, seen, entered):
         return _show(request, visit, network, stored, entered, errors)
     if error := _request_changes(request, visit.cluster, state, network, seen, entered):
@@ -103,7 +104,8 @@ def _request_changes(
     """Request all changes. Return why the cluster refuses them, or ""."""
     if error := summarize(state, network, seen, entered).refusal:
         return error
-    wanted, token = commands(network, seen, entered), form_token(request.POST.get("token", ""))[:36] or uuid4().hex
+    wanted = commands(network, seen, entered)
+    token = form_token(request.POST.get("token", ""))[:36] or uuid4().hex
     requests = [batches.Request(f"{token}-{number}", command) for number, command in enumerate(wanted)]
     batch = token if len(wanted) > 1 else ""
     refused = list(batches.request_each(cluster, requests, request.user, batch=batch).values())

@@ -45,7 +45,8 @@ def _request(request: UserRequest, cluster: Cluster, selected: list[str]) -> tup
     refused = batches.request_each(cluster, list(requests.values()), request.user, batch=batch)
     if not refused:
         return "", frozenset()
-    found, label = list(refused.values()), action_label("add-disk")
+    found = list(refused.values())
+    label = action_label("add-disk")
     text = (
         outcomes.summary(cluster, label, len(selected) - len(refused), found)
         if len(refused) < len(selected)

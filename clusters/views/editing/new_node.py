@@ -45,14 +45,14 @@ def _entered(posted: QueryDict, state: State) -> AddNode:
     """Return the command for the posted values. Anything else than a number becomes 0, which the checks refuse."""
     connected = set(posted.getlist("network"))
     return AddNode(
-        posted.get("server", "").strip(),
-        _number(posted.get("cpus", "")),
-        _number(posted.get("memory", ""), "GB", "mb"),
-        posted.get("hardware", "").strip()[:200],
-        posted.get("site", "").strip()[:200],
-        posted.get("version", ""),
-        tuple(network.id for network in state.all(Network) if network.id not in connected),
-        "storage" in posted,
+        server=posted.get("server", "").strip(),
+        cpus=_number(posted.get("cpus", "")),
+        memory_mb=_number(posted.get("memory", ""), "GB", "mb"),
+        hardware=posted.get("hardware", "").strip()[:200],
+        site=posted.get("site", "").strip()[:200],
+        version=posted.get("version", ""),
+        without_networks=tuple(network.id for network in state.all(Network) if network.id not in connected),
+        has_storage="storage" in posted,
     )
 
 

@@ -56,7 +56,14 @@ def _entered(posted: QueryDict) -> tuple[CreateRole, Mapping[str, str]]:
     text = {name: posted.get(name, "").strip()[:MAX_TEXT] for name in names}
     runs = text[RUNS_FIELDS[kind]] if kind in RUNS_FIELDS else ""
     command = CreateRole(
-        text["new_role"], kind, runs, text["access_name"], text["address"], text["disk"], text["node"], priority
+        new_role=text["new_role"],
+        role_type=kind,
+        runs=runs,
+        access_name=text["access_name"],
+        address=text["address"],
+        disk=text["disk"],
+        node=text["node"],
+        priority=priority,
     )
     return command, {name: text[name] for name in RUNS_FIELDS.values()}
 

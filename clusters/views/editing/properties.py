@@ -100,7 +100,8 @@ def _apply(request: UserRequest, visit: Visit, keys: Sequence[Key]) -> HttpRespo
 
 def _requests(visit: Visit, found: Sequence[Part], posted: QueryDict, token: str) -> list[Request]:
     """Return a request for each command that the changes need. Raises Invalid."""
-    commands, reasons = list[Command](), dict[tuple[str, Key], Message]()
+    commands = list[Command]()
+    reasons = dict[tuple[str, Key], Message]()
     for part in found:
         if not (answers := changed_answers(part, posted)):
             continue

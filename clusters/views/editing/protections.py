@@ -58,7 +58,8 @@ def unprotect(request: UserRequest, visit: Visit) -> HttpResponse:
     line = protection_line(visit.cluster, visit.state, key)
     if line is None:
         return refusal(request, say("not-protected"))
-    needs_password, reason = signin.is_password_entry_old(request), request.POST.get("reason", "")
+    needs_password = signin.is_password_entry_old(request)
+    reason = request.POST.get("reason", "")
     error = password_error(request) if needs_password and request.method == "POST" else ""
     if request.method == "POST" and not error:
         protecting.request_switch_off(visit.cluster, key, visit.user, reason)

@@ -30,7 +30,8 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         settings = recommended_settings(state) if "recommended" in request.GET else present_settings(state)
         return _show(request, visit, settings)
     visit.require_operator()
-    settings, now = _entered(state, request.POST), present_settings(state)
+    settings = _entered(state, request.POST)
+    now = present_settings(state)
     if request.POST.get("seen") != fingerprint(now):
         error = _("Another user has changed the quorum settings meanwhile. Compare yours with them, then apply again.")
         return _show(request, visit, settings, error, status=409)
@@ -61,8 +62,10 @@ def _show_options(request: UserRequest, visit: Visit) -> HttpResponse:
 
 def _entered(state: State, posted: QueryDict) -> SetWitness:
     """Return the posted settings. Unknown choices count as the present ones."""
-    now, nodes = present_settings(state), tuple(node.id for node in state.nodes())
-    witness, voting = posted.get("witness", ""), posted.get("voting", ALL)
+    now = present_settings(state)
+    nodes = tuple(node.id for node in state.nodes())
+    witness = posted.get("witness", "")
+    voting = posted.get("voting", ALL)
     disk_only = DISK_ONLY in (witness, voting)
     kind = "disk" if witness == DISK_ONLY else witness if witness in ("none", "disk", "share", "cloud") else now.type
     selected = tuple(node for node in nodes if node in posted.getlist("voter"))

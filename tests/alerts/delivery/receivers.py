@@ -8,7 +8,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from aiosmtpd.smtp import SMTP
 
-MAX_WAIT_S = 120
+MAX_WAIT_SECONDS = 120
 
 
 class MailServer:
@@ -59,7 +59,7 @@ class _Handler(BaseHTTPRequestHandler):
         self.server.message_ids.append(self.headers["Idempotency-Key"])
         if self.server.status == 200:
             self.server.received.append(json.loads(body))
-        self.server.may_answer.wait(MAX_WAIT_S)
+        self.server.may_answer.wait(MAX_WAIT_SECONDS)
         with suppress(OSError):  # the console does not wait any longer
             self.send_response(self.server.status)
             if self.server.location:
@@ -83,7 +83,7 @@ class MailController:
         self._ready = threading.Event()
         self._thread = threading.Thread(target=self._run, daemon=True)
         self._thread.start()
-        assert self._ready.wait(MAX_WAIT_S)
+        assert self._ready.wait(MAX_WAIT_SECONDS)
 
     def _run(self):
         import asyncio
@@ -101,4 +101,4 @@ class MailController:
 
     def stop(self):
         self.loop.call_soon_threadsafe(self.loop.stop)
-        self._thread.join(MAX_WAIT_S)
+        self._thread.join(MAX_WAIT_SECONDS)

@@ -17,7 +17,7 @@ from clusters.ledger import processes
 from clusters.presenters.words.sentences import sentence
 from tests.alerts.delivery.conftest import add_address
 from tests.alerts.delivery.delivering import deliver
-from tests.alerts.delivery.receivers import MAX_WAIT_S, Webhook
+from tests.alerts.delivery.receivers import MAX_WAIT_SECONDS, Webhook
 from tests.clusters.operations.test_sharing import add_process
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -142,7 +142,7 @@ async def test_slow_servers_do_not_take_the_place_of_others(webhook, monkeypatch
     for number, server in enumerate((slow,) * 5 + (webhook,) * 5):
         await sync_to_async(lambda: store(add_address(f"Address {number}", "webhook", server.url)))()  # noqa: B023
     sending = delivery.Delivery()
-    async with asyncio.timeout(MAX_WAIT_S):
+    async with asyncio.timeout(MAX_WAIT_SECONDS):
         while len(webhook.received) < 5:
             await sending.start_due()
             await sending.has_place.wait()

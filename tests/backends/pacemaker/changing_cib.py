@@ -13,7 +13,7 @@ from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, read_stamp
 from clusters.contract.ssh.transport import Finished, Local
 from tests.backends.pacemaker.recordings import RecordedNode
 
-DEADLINE_S = 120.0
+DEADLINE_SECONDS = 120.0
 NO_FENCINGS = Finished(0, '<pacemaker-result><status code="0"/></pacemaker-result>', "")
 AGENT = {"class": "ocf", "provider": "heartbeat", "type": "VirtualDomain"}
 CLONE = '<clone id="volumes"><primitive id="volume" class="ocf" provider="heartbeat" type="VirtualDomain"/></clone>'
@@ -30,7 +30,7 @@ class FileNode(RecordedNode):
     async def run(self, argv: Sequence[str], deadline_s: float, stdin: str = "") -> Finished:
         finished = {FENCINGS: NO_FENCINGS, **self.answers}.get(tuple(argv))
         if finished is None and argv[0] in ("cibadmin", "crm_mon", "env", "date"):
-            finished = await Local(self.node).run(("env", f"CIB_file={self.file}", *argv), DEADLINE_S, stdin)
+            finished = await Local(self.node).run(("env", f"CIB_file={self.file}", *argv), DEADLINE_SECONDS, stdin)
         self.stdin = stdin or self.stdin
         self.sent.append((tuple(argv), finished.out if finished else ""))
         return finished or Finished(1, "", "")
@@ -38,8 +38,8 @@ class FileNode(RecordedNode):
 
 async def assert_same_view(large: LargeCluster, node: FileNode) -> None:
     """Read the node by its changes and completely. `sent` then has the programs of the first way."""
-    whole = await query_monitor(node, DEADLINE_S), await query_cib(node, DEADLINE_S)
-    stamp = read_stamp((await node.run(STAMP, DEADLINE_S)).out)
+    whole = await query_monitor(node, DEADLINE_SECONDS), await query_cib(node, DEADLINE_SECONDS)
+    stamp = read_stamp((await node.run(STAMP, DEADLINE_SECONDS)).out)
     node.sent.clear()
     view = await large.read(node, stamp)
     assert view

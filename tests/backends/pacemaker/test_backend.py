@@ -128,8 +128,8 @@ async def test_an_unreachable_node_is_an_outdated_source_and_not_down() -> None:
 
 @pytest.mark.usefixtures("idle_clock")
 async def test_a_node_that_hangs_does_not_delay_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(fan_out, "ANSWER_TIMEOUT_S", 0.05)
-    monkeypatch.setattr(fan_out, "SHORT_TIMEOUT_S", 0.01)
+    monkeypatch.setattr(fan_out, "ANSWER_TIMEOUT_SECONDS", 0.05)
+    monkeypatch.setattr(fan_out, "SHORT_TIMEOUT_SECONDS", 0.01)
     backend, nodes = cluster("healthy")
     never_set = asyncio.Event()
 
@@ -298,8 +298,8 @@ async def test_the_reach_question_lists_unreachable_nodes() -> None:
 
 
 async def test_the_cluster_is_observed_more_often_during_migrations() -> None:
-    assert (await cluster("migrating")[0].observe("")).interval_s == observer.BUSY_INTERVAL_S
-    assert (await cluster("healthy")[0].observe("")).interval_s == observer.INTERVALS_S[0]
+    assert (await cluster("migrating")[0].observe("")).interval_s == observer.BUSY_INTERVAL_SECONDS
+    assert (await cluster("healthy")[0].observe("")).interval_s == observer.INTERVALS_SECONDS[0]
 
 
 async def test_closing_the_backend_closes_all_connections() -> None:

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from clustermgr.backends.simulator.backend import CHECKPOINT_S, Simulator, recover
+from clustermgr.backends.simulator.backend import CHECKPOINT_SECONDS, Simulator, recover
 from clustermgr.backends.simulator.engine import checkpoint
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
@@ -22,7 +22,7 @@ from tests.backends.simulator.random_commands import ORIGIN, cluster, plan
 from vms.domain.commands import LiveMigrate
 
 
-def backend(store: MemoryStore, wall: WallClock, checkpoint_s: float = CHECKPOINT_S) -> Simulator:
+def backend(store: MemoryStore, wall: WallClock, checkpoint_s: float = CHECKPOINT_SECONDS) -> Simulator:
     return Simulator(cluster, VIRTUAL_MACHINES, store, wall, checkpoint_s=checkpoint_s)
 
 

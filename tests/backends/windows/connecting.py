@@ -9,7 +9,7 @@ from clustermgr.backends.windows.remoting.account import Account
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
 
-PATIENCE_S = 120  # only failing tests wait that long
+PATIENCE_SECONDS = 120  # only failing tests wait that long
 PATIENT = Timing(patience_s=60, heartbeat_s=1, collect_s=0.01, poll_s=600, unreachable_s=600, start_s=60, retry_s=0.2)
 """Reacts quickly, and has no time limit that a busy computer would exceed."""
 
@@ -37,7 +37,7 @@ class StoredPassword:
 
 async def until(condition):
     """Return the first true result of a condition that other threads fulfil."""
-    async with asyncio.timeout(PATIENCE_S):
+    async with asyncio.timeout(PATIENCE_SECONDS):
         while not (result := condition()):
             with suppress(TimeoutError):
                 await asyncio.wait_for(asyncio.Event().wait(), 0.01)

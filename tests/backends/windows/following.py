@@ -20,7 +20,7 @@ from tests.winlab.server.output import Error
 from tests.winlab.tables.columns import texts_of
 
 QUIET_MS = 20_000  # so long after the last change, reads wait for the next one: scenarios last for days
-SETTLED_S = 10
+SETTLED_SECONDS = 10
 
 
 class Follower:
@@ -43,7 +43,7 @@ class Follower:
             if node.state in IN_SERVICE:
                 self._plan(map(Planned, (Read(Part.HOST, node.name), *self._history.reads(node.name))))
         for _ in range(3):
-            self._read_due(self.lab.engine.now + SETTLED_S * 1000, once=True)
+            self._read_due(self.lab.engine.now + SETTLED_SECONDS * 1000, once=True)
 
     def open_details(self, role):
         self._plan(map(Planned, self._mirror.details(role)))

@@ -21,7 +21,7 @@ from tests.backends.simulator.memory_store import MemoryStore, WallClock
 from tests.backends.simulator.random_commands import cluster as build
 from tests.fixtures.ledger import N1, NOON, LedgerWriter, after
 
-STOPPED_S = 47 * 60
+STOPPED_SECONDS = 47 * 60
 
 
 class Server:
@@ -58,7 +58,7 @@ def test_after_a_long_stop_pages_show_the_current_cluster_time(books: LedgerWrit
     server = Server(books)
     server.observe()
     server.observe(20)
-    server.clock.seconds += STOPPED_S
+    server.clock.seconds += STOPPED_SECONDS
     server.start()
     resumed = server.observe()
     assert shown(books, server.now) == resumed
@@ -66,7 +66,7 @@ def test_after_a_long_stop_pages_show_the_current_cluster_time(books: LedgerWrit
 
 def test_an_open_page_gets_the_corrected_time(books: LedgerWriter) -> None:
     books.see(N1)
-    assert books.commit(Observation(after(1), State.of([N1])), now=after(STOPPED_S)) == 2
+    assert books.commit(Observation(after(1), State.of([N1])), now=after(STOPPED_SECONDS)) == 2
     assert changes_since.changes_since(books.cluster.pk, 1) == {changes_since.SOURCE: {"engine": False}}
 
 

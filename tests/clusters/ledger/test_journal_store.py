@@ -63,5 +63,5 @@ async def test_a_journal_is_saved_when_the_database_responds_again(monkeypatch):
         return result
 
     monkeypatch.setattr(journal_store, "in_database_thread", in_thread)
-    monkeypatch.setattr(journal_store, "RETRY_S", 0)
+    monkeypatch.setattr(journal_store, "RETRY_SECONDS", 0)
     assert await JournalStore(1).save("key", b"journal")

@@ -171,7 +171,7 @@ def test_a_node_whose_programs_hang_does_not_delay_the_other_results(
     node: Node, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for module in (checks, access_check):
-        monkeypatch.setattr(module, "DEADLINE_S", 5.0)
+        monkeypatch.setattr(module, "DEADLINE_SECONDS", 5.0)
     monkeypatch.setattr(registration, "MAX_SECONDS", 19)  # one after the other, the queries would take 20 seconds
     with host(tmp_path / "hung", "node3") as hanging:
         hangs = (

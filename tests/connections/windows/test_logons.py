@@ -35,7 +35,7 @@ def test_a_double_click_waits_for_the_first_result(monkeypatch, error, result):
 
 
 def test_the_attempt_of_a_killed_process_blocks_only_for_a_while(monkeypatch):
-    monkeypatch.setattr(logons, "MAX_WAIT_S", 0)
+    monkeypatch.setattr(logons, "MAX_WAIT_SECONDS", 0)
     with ExitStack() as unfinished:
         unfinished.enter_context(logons.attempt(ACCOUNT, SECRET))
         assert second_attempt() == "logon-in-progress"

@@ -8,7 +8,7 @@ from tests.lab.lab_cluster import Lab
 
 pytestmark = pytest.mark.lab
 
-MAX_INTERRUPTION_S = 3.0
+MAX_INTERRUPTION_SECONDS = 3.0
 
 
 def test_a_machine_is_live_migrated_without_a_stop(
@@ -25,7 +25,7 @@ def test_a_machine_is_live_migrated_without_a_stop(
     print(f"live migration: the guest was silent for {heartbeats.interruption_s:.2f} s at most")
     assert any("Live migrating" in text for text in shown)
     assert guest.output().is_uninterrupted
-    assert heartbeats.interruption_s < MAX_INTERRUPTION_S
+    assert heartbeats.interruption_s < MAX_INTERRUPTION_SECONDS
     assert "vm1" in lab.run("exec", "node2", "virsh", "list", "--name")
 
 

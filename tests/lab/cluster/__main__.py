@@ -23,7 +23,7 @@ PROGRAMS = (
     "unshare nsenter ip corosync pacemakerd cibadmin crm_mon libvirtd virsh qemu-system-x86_64 qemu-img sshd "
     "ssh-keygen busybox cpio syslinux mcopy mkfs.vfat"
 ).split()
-MAX_FORMATION_S = 90
+MAX_FORMATION_SECONDS = 90
 REQUESTS: dict[str, tuple[str, dict[str, Any]]] = {
     "power-off": ("Cut a host's power.", {"verb": "off"}),
     "power-on": ("Restore the power of a node.", {"verb": "on"}),
@@ -132,7 +132,7 @@ def _start_warden() -> None:
 
 
 def _wait_until_formed() -> None:
-    end = time.monotonic() + MAX_FORMATION_S
+    end = time.monotonic() + MAX_FORMATION_SECONDS
     while time.monotonic() < end:
         with suppress(RuntimeError):
             state = run(*inside(HOSTS[0], "crm_mon", "-1", "--output-as=xml"))

@@ -20,7 +20,7 @@ from tests.lab.cluster.plan import CARD, DISKS, HOSTS, NETS, STATE, address, ip,
 
 Answer = dict[str, Any]
 PR_SET_PDEATHSIG = 1
-SWITCH_DELAY_S = 3  # like a real switch; until then, a lost host is unclean
+SWITCH_DELAY_SECONDS = 3  # like a real switch; until then, a lost host is unclean
 LIBC = ctypes.CDLL(None)
 UNSHARE = ("unshare", "--mount", "--uts", "--ipc", "--net", "--pid", "--fork", "--kill-child", "--mount-proc")
 
@@ -92,7 +92,7 @@ class Warden:
         if host not in HOSTS or host in self._broken:
             return {"error": f"the power switch of {host} does not answer"}
         if verb in ("off", "reboot"):
-            await asyncio.sleep(SWITCH_DELAY_S)
+            await asyncio.sleep(SWITCH_DELAY_SECONDS)
             await self._off(host)
         if verb in ("on", "reboot"):
             await self._on(host)

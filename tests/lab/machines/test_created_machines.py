@@ -18,7 +18,7 @@ from vms.domain.hardware import GuestSystem, NetworkAdapter, NewDisk
 pytestmark = [pytest.mark.lab, pytest.mark.timeout(900)]
 
 SWITCH = "guests"
-MAX_BOOT_S = 400  # without KVM, on a busy computer
+MAX_BOOT_SECONDS = 400  # without KVM, on a busy computer
 PATIENCE = 1000  # observations: the console is not stopped
 Console = Callable[[], Libvirt]
 
@@ -104,7 +104,7 @@ async def test_a_machine_for_windows_starts_its_installation_medium(lab: Lab, co
     create = CreateMachine("web", memory_mb=256, cpus=1, size_mb=40, volume=volume, switch=SWITCH,
                            dvd=f"{FOLDER}/first/medium.iso", system=GuestSystem.WINDOWS)  # fmt: skip
     await do(connect, create, PATIENCE)
-    end = time.monotonic() + MAX_BOOT_S
+    end = time.monotonic() + MAX_BOOT_SECONDS
     while medium.TEXT not in serial_output(lab):
         assert time.monotonic() < end, "the medium has not started"
     (node,) = lab.runs("web", *NODES)

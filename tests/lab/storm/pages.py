@@ -10,7 +10,7 @@ from urllib.parse import parse_qs, urlencode
 
 from tests.support.console_process import REQUEST_SECONDS, Console, Visitor
 
-MAX_OPERATION_S = 240
+MAX_OPERATION_SECONDS = 240
 NEXT_STEP = re.compile(r'hx-get="/clusters/lab/do/([\w-]+)\?([^"]*)"')
 
 
@@ -62,7 +62,7 @@ class Pages:
         return [self._ended(identity) for identity in ids]
 
     def _ended(self, identity: str) -> dict:
-        for _ in range(MAX_OPERATION_S // 60):
+        for _ in range(MAX_OPERATION_SECONDS // 60):
             if (operation := self.call(f"operations/{identity}?wait=60"))["ended"]:
                 return operation
         raise AssertionError(f"the operation has not ended: {operation}")

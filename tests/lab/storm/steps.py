@@ -30,7 +30,7 @@ WEIGHTS = {
     "pause-machine": 0,
 }  # fmt: skip
 """Every other action that a menu offers has the weight 1."""
-MONITOR_S = 12
+MONITOR_SECONDS = 12
 MIN_NODES = 2  # for quorum
 
 
@@ -137,7 +137,7 @@ class Steps:
 
     def crash(self, machine: str, truth: Truth) -> Step:
         """End a machine behind the back of Pacemaker, and wait for its next check, if it still makes one."""
-        self._lab.run("exec", truth.nodes[machine][0], "sh", "-c", f"virsh destroy {machine}; sleep {MONITOR_S}")
+        self._lab.run("exec", truth.nodes[machine][0], "sh", "-c", f"virsh destroy {machine}; sleep {MONITOR_SECONDS}")
         return Step(f"typed: virsh destroy {machine}", may_stop={machine})
 
     def type(self, verb: str, machine: str, truth: Truth) -> Step:

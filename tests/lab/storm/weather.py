@@ -8,12 +8,12 @@ from tests.lab.cluster.plan import HOSTS, VOLUME
 from tests.lab.lab_cluster import Lab
 
 FAILING_MIGRATIONS, SLOW_PROBES = "failing-migrations", "slow-probes"
-PROBE_S = 6
+PROBE_SECONDS = 6
 # libvirt takes the lab's volumes for local folders, so it refuses a live migration without --unsafe.
 SCRIPT = f"""#!/bin/sh
 export OCF_RESKEY_migrate_options=--unsafe
 [ -e {VOLUME}/{FAILING_MIGRATIONS} ] && OCF_RESKEY_migrate_options=
-[ "$1 $OCF_RESKEY_CRM_meta_interval" = "monitor 0" ] && [ -e {VOLUME}/{SLOW_PROBES} ] && sleep {PROBE_S}
+[ "$1 $OCF_RESKEY_CRM_meta_interval" = "monitor 0" ] && [ -e {VOLUME}/{SLOW_PROBES} ] && sleep {PROBE_SECONDS}
 exec /usr/local/lib/VirtualMachine "$@"
 """
 INSTALL = 'cp "$1" /usr/local/lib/ && printf %s "$2" >"$1.new" && chmod +x "$1.new" && mv "$1.new" "$1"'

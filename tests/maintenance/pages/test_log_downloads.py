@@ -52,7 +52,7 @@ class Nodes:
 def nodes(monkeypatch):
     source = Nodes()
     monkeypatch.setattr(sending, "source_of", lambda cluster, language: source)
-    monkeypatch.setattr(sending, "REPORT_S", 0.01)
+    monkeypatch.setattr(sending, "REPORT_SECONDS", 0.01)
     return source
 
 
@@ -150,7 +150,7 @@ async def test_a_download_ends_although_the_browser_does_not_read(alice, cluster
     elif code == "logs-permission-ended":
         await Grant.objects.aupdate(tier=Grant.Tier.READER)
     else:
-        monkeypatch.setattr(sending, "STALLED_S", 0)
+        monkeypatch.setattr(sending, "STALLED_SECONDS", 0)
     while not nodes.is_closed:
         await latest(cluster)
     with pytest.raises(sending.Interrupted, match=code):
@@ -161,7 +161,7 @@ async def test_a_download_ends_although_the_browser_does_not_read(alice, cluster
 
 @in_threads
 async def test_a_proxy_gets_bytes_while_all_nodes_prepare_their_logs(alice, cluster, nodes, monkeypatch):
-    monkeypatch.setattr(sending, "SILENCE_S", 0.001)
+    monkeypatch.setattr(sending, "SILENCE_SECONDS", 0.001)
     download, is_ready = await begin(cluster), asyncio.Event()
     nodes.scripts = {logs.node: [is_ready, LogPart("a.log", b"123")] for logs in download.nodes}
 

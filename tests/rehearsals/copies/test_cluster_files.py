@@ -86,7 +86,7 @@ def test_the_page_shows_the_line_and_names_a_scenario_after_its_file(db, in_proc
 
 @pytest.mark.storm
 def test_a_file_that_takes_too_long_is_refused(db, monkeypatch):
-    monkeypatch.setattr(setup_files, "MAX_PROCESSOR_S", 3)
+    monkeypatch.setattr(setup_files, "MAX_PROCESSOR_SECONDS", 3)
     lines = "".join(f"vm m{number} on=N1\n" for number in range(1_000_000))
     with pytest.raises(Refused) as refused:
         setup_files.add_from_file(f"cluster\n{lines}".encode(), "endless.txt", None)

@@ -33,6 +33,6 @@ def add(webhook):
     requests = {"amsterdam": (limit,)}
     with (
         patch.multiple(first_hour, REQUESTS=requests, IDLE_STEP=STEP, REQUESTER="operator"),
-        patch.object(backend, "MAX_STEP_S", STEP.total_seconds()),
+        patch.object(backend, "MAX_STEP_SECONDS", STEP.total_seconds()),
     ):
         first_hour.simulate(cluster, first_hour.acquire_lease(cluster), began)

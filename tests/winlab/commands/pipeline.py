@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from tests.winlab.lab import Lab
     from tests.winlab.node import LabNode
 
-POLL_S = 0.02
+POLL_SECONDS = 0.02
 SINCE = {
     "AffinityRule": W2022,
     "GroupSet|Group(To|From)Set|FaultDomain|VMKeyProtector|VMTPM": W2016,
@@ -138,7 +138,7 @@ def _end_of(call: Call) -> Iterator[Pause]:
             is_open, task = call.engine.is_open(call.task), call.engine.tasks.get(call.task)
         if not is_open:
             break
-        yield Pause(POLL_S)
+        yield Pause(POLL_SECONDS)
     if task and task.phase is not Phase.SUCCEEDED:
         name, german = call.cmdlet, call.lab.is_german
         if ORIGINS[name] == "hyperv":

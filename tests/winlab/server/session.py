@@ -16,8 +16,8 @@ from tests.winlab.server.job import Job
 if TYPE_CHECKING:
     from tests.winlab.server.server import Server
 
-STOP_S = 20  # a stop waits so long for the last words of a command
-IDLE_LIMIT_S = 7200.0  # unless the client names another one
+STOP_SECONDS = 20  # a stop waits so long for the last words of a command
+IDLE_LIMIT_SECONDS = 7200.0  # unless the client names another one
 FRAGMENT = 32768
 ORDINARY = "Microsoft.PowerShell"  # the endpoint that every Windows has
 NO_SHELL = (0x8033805B, "The request failed because the shell was not found on the server.")
@@ -33,7 +33,7 @@ class Session:
     def __init__(self, server: "Server", endpoint: str, user: str) -> None:
         self.server, self.endpoint, self.user = server, endpoint, user
         self.is_ordinary, self.is_closed = endpoint == ORDINARY, False
-        self.answered_prompts, self.idle_limit_s, self.used_at = 0, IDLE_LIMIT_S, time.monotonic()
+        self.answered_prompts, self.idle_limit_s, self.used_at = 0, IDLE_LIMIT_SECONDS, time.monotonic()
         self.has_module = not self.is_ordinary
         self.pool = psrpcore.ServerRunspacePool({"PSVersionTable": {"PSVersion": types.PSVersion(server.powershell)}})
         self.changed = threading.Condition()
@@ -84,7 +84,7 @@ class Session:
             if job := self.jobs.get(key):
                 job.is_stopping = True
                 self.changed.notify_all()
-                self.changed.wait_for(lambda: job not in self.begun, STOP_S)
+                self.changed.wait_for(lambda: job not in self.begun, STOP_SECONDS)
                 if is_last:
                     del self.jobs[key], self._messages[key], self.pool.pipeline_table[key]
 

@@ -59,13 +59,15 @@ class Host:
 
 
 def as_host(described: Described) -> Host:
-    fields, kind = described.fields, described.item.kind
+    fields = described.fields
+    kind = described.item.kind
     variables = {"console_kind": kind} | {
         f"console_{name}": _plain(fields[name]) for name in ("id", "name", "state", "memory_mb", "cpus")
     }
     groups: tuple[str, ...] = ("cluster_nodes",)
     if kind == "vm":
-        variables, groups = variables | _machine_variables(fields), _machine_groups(fields)
+        variables = variables | _machine_variables(fields)
+        groups = _machine_groups(fields)
     name = _host_name(fields["name"])
     return Host(fields["id"], name, bool(RESERVED.fullmatch(name)), groups, variables, json_text(variables)[1:-1])
 
@@ -78,7 +80,8 @@ def unique_names(hosts: Sequence[tuple[str, Host]], groups: Collection[str]) -> 
     """Return a name for each host with its cluster: its own, else with the cluster, else also with its id."""
     counts = Counter(host.name for _, host in hosts)
     in_cluster = Counter((cluster, host.name) for cluster, host in hosts if counts[host.name] > 1)
-    taken, names = {*counts, *groups}, []
+    taken = {*counts, *groups}
+    names = []
     for cluster, host in hosts:
         name = host.name
         if counts[name] > 1 or host.is_reserved or name in groups:

@@ -84,7 +84,8 @@ def inventory_of(moments: Sequence[Moment], with_nodes: bool) -> Inventory:
     hosts: list[tuple[str, Host]] = []
     places: defaultdict[str, list[int]] = defaultdict(list, machines=[])
     for moment in moments:
-        slug, texts = moment.cluster.slug, texts_of(moment.cluster.pk, moment.state)
+        slug = moment.cluster.slug
+        texts = texts_of(moment.cluster.pk, moment.state)
         for kind in ("vm", "node") if with_nodes else ("vm",):
             own = places[_own_group(kind, slug)]
             for identity in texts.ids(kind):

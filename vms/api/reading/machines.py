@@ -76,5 +76,17 @@ def _unknown_role(machine: VirtualMachine) -> Role:
     return Role(machine.id, machine.name, RoleType.VIRTUAL_MACHINE, RoleState.UNKNOWN, "unknown", owner=machine.owner)
 
 
-FILTERS, STATES = ("state", "node", "tag"), {*ROLE_STATES, *Power}
-add_kind(Kind(VirtualMachine, "machines", "machine", MachineData, describe_machine, FILTERS, STATES, "role"))
+FILTERS = ("state", "node", "tag")
+STATES = {*ROLE_STATES, *Power}
+add_kind(
+    Kind(
+        item=VirtualMachine,
+        address="machines",
+        singular="machine",
+        shape=MachineData,
+        describe=describe_machine,
+        filters=FILTERS,
+        states=STATES,
+        page_kind="role",
+    )
+)

@@ -92,10 +92,12 @@ def get_capacity(request: ApiRequest, cluster: str, query: Query[CapacityQuestio
     With `count`, `memory_mb` or `lost`, `plan` says whether everything still runs with more machines and fewer nodes.
     """
     moment = moment_of(request.caller.cluster(cluster))
-    state, names = moment.state, names_of(moment.state)
+    state = moment.state
+    names = names_of(moment.state)
     count = int(bool(query.memory_mb)) if query.count is None else query.count
     lost = {find(state, "node", name, field="lost").id for name in query.lost}
-    unknown, survived = capacity.unknown(state, count), None if capacity.unknown(state, 0) else survival(state)
+    unknown = capacity.unknown(state, count)
+    survived = None if capacity.unknown(state, 0) else survival(state)
     has_plan = not unknown and bool(count or lost or query.count is not None)
     used = memory_in_use(state)
     return json_response(
@@ -134,7 +136,8 @@ def _survives(state: State, survived: Survival | None, stale: bool) -> dict[str,
 
 def _plan(state: State, count: int, memory_mb: int, lost: set[str]) -> dict[str, Any]:
     failing = [node.id for node in state.nodes() if node.id in lost and node.state in IN_SERVICE]
-    plan, names = capacity.plan(state, count, memory_mb, failing), names_of(state)
+    plan = capacity.plan(state, count, memory_mb, failing)
+    names = names_of(state)
     return {
         "keeps_running": plan.votes.quorum and not plan.stopped and plan.added == count,
         "added": plan.added,

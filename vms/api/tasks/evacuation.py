@@ -37,7 +37,8 @@ class EvacuationPlan(Output):
 def get_evacuation_plan(request: ApiRequest, cluster: str, disk: str, query: Query[EvacuationTarget]) -> HttpResponse:
     """Show what the action evacuate-volume would move."""
     state = state_of(request.caller.cluster(cluster))
-    source, names = find(state, Disk.kind, disk), names_of(state)
+    source = find(state, Disk.kind, disk)
+    names = names_of(state)
     assert isinstance(source, Disk)
     target = find(state, Disk.kind, query.volume, field="volume").id if query.volume else ""
     moves = [

@@ -28,7 +28,8 @@ from vms.domain.settings import unknown_settings
 from vms.domain.windows_settings import is_real_windows
 from vms.forms.settings_changes import command, present_changes
 
-PATH, TAG = "clusters/{cluster}/machines/{key:machine}/settings", "Virtual machines"
+PATH = "clusters/{cluster}/machines/{key:machine}/settings"
+TAG = "Virtual machines"
 RETRY_SECONDS = 5
 
 

@@ -10,7 +10,7 @@ from vms.domain.hardware import BootDevice, SecureBoot
 from vms.domain.items import StartAction, StopAction
 from vms.domain.vlans import MAX_VLAN
 from vms.forms.fields import GB
-from vms.forms.hyperv_options import MAX_DELAY_S
+from vms.forms.hyperv_options import MAX_DELAY_SECONDS
 from vms.forms.new_machine import MAX_CPUS, MAX_DISK_GB, MAX_MEMORY_GB
 
 Text = Annotated[str, Field(max_length=1000)]
@@ -76,7 +76,7 @@ class ChangedSettings(Input):
     start_action: StartAction | None = None
     stop_action: StopAction | None = None
     secure_boot: SecureBoot | None = None
-    start_delay_s: int | None = Field(None, ge=0, le=MAX_DELAY_S, description="Only on Hyper-V.")
+    start_delay_s: int | None = Field(None, ge=0, le=MAX_DELAY_SECONDS, description="Only on Hyper-V.")
     has_tpm: bool | None = Field(None, description="Only on Hyper-V. Turning it on needs `tpm_confirmed`.")
     tpm_confirmed: bool = Field(False, description="Each node needs the certificates of the TPM to start the machine.")
     processor_compatibility: bool | None = Field(None, description="Only on Hyper-V.")

@@ -98,7 +98,8 @@ def _memory(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
         yield "memory", f"{body.memory_mb} MB"
     if body.memory_min_mb is None and body.memory_max_mb is None:
         return
-    least, most = body.memory_min_mb or int(shown.stored["minimum"]), body.memory_max_mb or int(shown.stored["maximum"])
+    least = body.memory_min_mb or int(shown.stored["minimum"])
+    most = body.memory_max_mb or int(shown.stored["maximum"])
     yield "dynamic", body.memory_max_mb != 0 and bool(body.memory_min_mb or most)
     yield from (("minimum", amount_text(least)), ("maximum", amount_text(most)))
 
@@ -128,7 +129,8 @@ def _is_same_disk(name: str, file: str, present_name: str, present_path: str) ->
 
 
 def _adapters(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
-    adapters, switches = {one.id: one for one in shown.vm.adapters}, dict(choices_of(shown.state)["switch"])
+    adapters = {one.id: one for one in shown.vm.adapters}
+    switches = dict(choices_of(shown.state)["switch"])
     for wanted in body.adapters:
         adapter = adapters.get(spelled_as(wanted.id, adapters))
         if adapter is None:

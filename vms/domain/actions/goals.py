@@ -21,7 +21,8 @@ def _is_stopped(power: Power) -> Goal:
     """Return the goal that the machine stays in this state. A failed one is off, but the cluster starts it again."""
 
     def goal(state: State, command: Command) -> bool:
-        role, machine = state.find(Role, command.subject.id), state.find(VirtualMachine, command.subject.id)
+        role = state.find(Role, command.subject.id)
+        machine = state.find(VirtualMachine, command.subject.id)
         return bool(role and machine and role.state is RoleState.OFFLINE and machine.power is power)
 
     return goal

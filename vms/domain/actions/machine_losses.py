@@ -52,7 +52,8 @@ def turned_off_with_host(command: SetMachine, state: State) -> Iterator[Effect]:
 
 
 def memory_taken(command: SetMachine, state: State) -> Iterator[Effect]:
-    machine, wanted = _in_use(state, command.role), _wanted(command, "memory_mb")
+    machine = _in_use(state, command.role)
+    wanted = _wanted(command, "memory_mb")
     if machine is None or not isinstance(wanted, int) or waits_for_start(state, machine, "memory_mb", str(wanted)):
         return
     if machine.memory_mb is None or wanted < machine.memory_mb:
@@ -101,7 +102,8 @@ def dependents_moved(command: LiveMigrate, state: State) -> Iterator[Effect]:
 
 def _in_use(state: State, identity: str) -> VirtualMachine | None:
     """Return the machine, unless it is certainly off, and the cluster is not about to start it."""
-    machine, role = state.find(VirtualMachine, identity), state.find(Role, identity)
+    machine = state.find(VirtualMachine, identity)
+    role = state.find(Role, identity)
     return machine if machine and (machine.power is not Power.OFF or (role and may_run(role))) else None
 
 

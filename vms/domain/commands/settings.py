@@ -46,7 +46,8 @@ class SetMachine(OfRole):
 
     def undo(self, before: State) -> Command | None:
         """Return the present values. A new disk is not undone, because it may contain data by then."""
-        machine, role = before.find(VirtualMachine, self.role), before.find(Role, self.role)
+        machine = before.find(VirtualMachine, self.role)
+        role = before.find(Role, self.role)
         if machine is None or role is None or self != SetMachine(self.role, self.values):
             return None
         items = {name: role if name == "priority" else machine for name, _ in self.values}

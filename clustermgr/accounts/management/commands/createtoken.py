@@ -65,7 +65,8 @@ def _answers(options: dict[str, Any], clusters: list[Cluster]) -> dict[str, Any]
 
 
 def _cluster(text: str) -> Cluster:
-    name, clusters = text.strip().casefold(), list(Cluster.objects.order_by("slug"))
+    name = text.strip().casefold()
+    clusters = list(Cluster.objects.order_by("slug"))
     found = [cluster for cluster in clusters if cluster.slug.casefold() == name]
     found = found or [cluster for cluster in clusters if cluster.name.casefold() == name]
     if len(found) != 1:

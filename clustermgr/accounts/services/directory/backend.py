@@ -74,7 +74,8 @@ def _signed_in_account(request: HttpRequest | None, directory: Directory, name: 
 
 @sensitive_variables()
 def _check(directory: Directory, name: str, password: str, confirming: CompanyAccount | None) -> User | None:
-    now, search_password = timezone.now(), configuration.search_password()
+    now = timezone.now()
+    search_password = configuration.search_password()
     if database.vendor != "sqlite" and not database.in_atomic_block:
         database.close()  # people who wait for a directory that hangs must not use up the pool
     with connect(directory, search_password) as connection:

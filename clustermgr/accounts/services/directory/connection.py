@@ -117,7 +117,8 @@ class Connection:
         return [(name, {key.lower(): entry[key] for key in entry}) for name, entry in results if name is not None]
 
     def _set_options(self, ca_certificate: str) -> None:
-        ldap, raw = self._ldap, self.raw
+        ldap = self._ldap
+        raw = self.raw
         raw.set_option(ldap.OPT_REFERRALS, 0)
         raw.set_option(ldap.OPT_NETWORK_TIMEOUT, LIMIT_SECONDS)
         raw.set_option(ldap.OPT_TIMEOUT, LIMIT_SECONDS)

@@ -38,7 +38,8 @@ class DirectoryError(Exception):
     """The directory gave no usable answer. This says nothing about a person or a password."""
 
     def __init__(self, problem: Problem, detail: str = "") -> None:
-        self.problem, self.detail = problem, " ".join(detail.replace("\0", "").split())[:MAX_DETAIL_LENGTH]
+        self.problem = problem
+        self.detail = " ".join(detail.replace("\0", "").split())[:MAX_DETAIL_LENGTH]
         super().__init__(f"{problem}: {self.detail}")
 
 

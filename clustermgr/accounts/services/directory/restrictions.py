@@ -10,7 +10,9 @@ from clustermgr.accounts.services.directory.connection import Connection
 from clustermgr.accounts.services.directory.searches import Person
 
 COMPUTED = "msDS-User-Account-Control-Computed"
-LOCKED, PASSWORD_EXPIRED = 0x10, 0x800000  # bits of that attribute
+# Bits of that attribute.
+LOCKED = 0x10
+PASSWORD_EXPIRED = 0x800000
 NEEDS_SMART_CARD = 0x40000  # a bit of userAccountControl
 PROTECTED_USERS = (525).to_bytes(4, "little")  # the end of its SID; the name depends on the language of the domain
 NESTED_MEMBER = "member:1.2.840.113556.1.4.1941:"
@@ -51,5 +53,6 @@ def of(connection: Connection, directory: Directory, person: Person) -> Restrict
 def _is_protected(connection: Connection, person: Person, sid: bytes) -> bool:
     """Search the whole domain, because the group is usually outside the search base for groups."""
     domain = connection.read("", ("defaultNamingContext",)).get("defaultnamingcontext", [b""])[0].decode()
-    group, member = escaped(sid[:-4] + PROTECTED_USERS), escaped(person.distinguished_name)
+    group = escaped(sid[:-4] + PROTECTED_USERS)
+    member = escaped(person.distinguished_name)
     return connection.has_entry(domain, f"(&(objectSid={group})({NESTED_MEMBER}={member}))")

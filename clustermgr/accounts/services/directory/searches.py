@@ -39,7 +39,8 @@ def by_identifier(connection: Connection, directory: Directory, identifier: str,
 
 def groups_of(connection: Connection, directory: Directory, person: Person) -> dict[str, str]:
     """Return the identifiers of the person's groups by their distinguished names, also of groups in groups."""
-    config, schema = library("django_auth_ldap.config"), _schema(directory)
+    config = library("django_auth_ldap.config")
+    schema = _schema(directory)
     base = directory.group_base or directory.base
     search = _GroupSearch(config.LDAPSearch(base, library().SCOPE_SUBTREE, schema.groups, [schema.identifier]))
     kinds = [config.NestedActiveDirectoryGroupType()]
@@ -89,7 +90,8 @@ def _people(connection: Connection, directory: Directory, query: str, now: datet
 
 
 def _person(directory: Directory, entry: Entry, now: datetime) -> Person:
-    schema, (distinguished_name, attributes) = _schema(directory), entry
+    schema = _schema(directory)
+    (distinguished_name, attributes) = entry
     status = ("userAccountControl",) if directory.kind == DirectoryKind.ACTIVE_DIRECTORY else ()
     for required in (schema.identifier, schema.name, *status):
         if not attributes.get(required.lower()):
@@ -101,7 +103,8 @@ def _person(directory: Directory, entry: Entry, now: datetime) -> Person:
         is_disabled = directories.is_disabled(texts, now)
     except ValueError as error:
         raise DirectoryError(Problem.ATTRIBUTE_HIDDEN, ", ".join(schema.status)) from error
-    name, email = texts[schema.name.lower()][0], next(iter(texts.get("mail", ())), "")
+    name = texts[schema.name.lower()][0]
+    email = next(iter(texts.get("mail", ())), "")
     return Person(identifier, distinguished_name, name, email, is_disabled)
 
 

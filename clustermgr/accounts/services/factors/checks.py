@@ -9,7 +9,10 @@ from clustermgr.accounts.services.factors import codes, recovery
 from clusters.access import failed_logins, signin, throttle
 from clusters.access.throttle import Attempt
 
-CODE, RECOVERY_CODE, PASSKEY = "code", "recovery code", "passkey"  # stored in sessions
+# Stored in sessions.
+CODE = "code"
+RECOVERY_CODE = "recovery code"
+PASSKEY = "passkey"
 
 
 class WrongCode(Exception):
@@ -23,7 +26,8 @@ def check_code(request: HttpRequest, user: User, code: str) -> str:
     Wrong codes are counted for the account, so that neither another address nor a new sign-in gives more attempts.
     Confirmations have a counter of their own, so that somebody who knows the password cannot block them.
     """
-    now, purpose = timezone.now(), "confirmation" if request.user.is_authenticated else "sign-in"
+    now = timezone.now()
+    purpose = "confirmation" if request.user.is_authenticated else "sign-in"
     attempt = Attempt(user.username, signin.address_of(request), f"code for {purpose} of {user.pk}")
     is_recovery = recovery.has_length(code)
     if not is_recovery:

@@ -71,6 +71,7 @@ def use(user: User, code: str, now: datetime) -> bool:
 
 @sensitive_variables()
 def _period_of(secret: str, code: str, now: datetime) -> int | None:
-    present, digits = int(now.timestamp()) // PERIOD_SECONDS, "".join(code.split())
+    present = int(now.timestamp()) // PERIOD_SECONDS
+    digits = "".join(code.split())
     periods = range(present - TOLERATED_PERIODS, present + TOLERATED_PERIODS + 1)
     return next((period for period in periods if constant_time_compare(code_at(secret, period), digits)), None)

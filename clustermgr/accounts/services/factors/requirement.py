@@ -68,7 +68,8 @@ def is_overdue(user: User, session: SessionBase, now: datetime) -> bool:
 
 def people_without_factor(now: datetime) -> list[tuple[User, Deadline | None]]:
     """Return the people whom the rule covers and who have no factor here, with the deadline if it has begun."""
-    required_for, began = rule(), dict(FactorNotice.objects.values_list("user_id", "since"))
+    required_for = rule()
+    began = dict(FactorNotice.objects.values_list("user_id", "since"))
     people = User.objects.filter(is_active=True, program=None).select_related("company_account").order_by("username")
     return [
         (user, factor_rule.deadline(began[user.pk], now) if user.pk in began else None)

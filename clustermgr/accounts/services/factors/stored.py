@@ -12,7 +12,10 @@ from clusters.audit.recording import record
 from clusters.credentials import stored_secrets
 from clusters.domain.audit.events import AuditEvent
 
-APP, PASSKEY, RECOVERY = "totp", "webauthn", "recovery_codes"  # allauth's types
+# allauth's types.
+APP = "totp"
+PASSKEY = "webauthn"
+RECOVERY = "recovery_codes"
 
 
 def factors_of(user: User) -> "QuerySet[Authenticator]":

@@ -49,7 +49,9 @@ def redirect_url(request: HttpRequest, provider: OpenIdProvider) -> str:
 
 def begin(request: HttpRequest, provider: OpenIdProvider, purpose: Purpose, next_url: str = "") -> str:
     """Return the address at the provider. Raises NotConfirmed."""
-    state, nonce, back = secrets.token_urlsafe(32), secrets.token_urlsafe(32), redirect_url(request, provider)
+    state = secrets.token_urlsafe(32)
+    nonce = secrets.token_urlsafe(32)
+    back = redirect_url(request, provider)
     # With max_age, the provider has to say when the person signed in.
     parameters = {"max_age": str(settings.PROOF_DAYS * 24 * 3600), **dict(parse_qsl(provider.parameters))}
     scopes = provider.scopes.split()

@@ -31,7 +31,8 @@ def authorization_url(
     from allauth.socialaccount.providers.oauth2.utils import generate_code_challenge
 
     # Read again, so that people see a message instead of the browser's error page when the provider is down.
-    about, challenge = discovery.metadata(provider.issuer, again=True), generate_code_challenge()
+    about = discovery.metadata(provider.issuer, again=True)
+    challenge = generate_code_challenge()
     verifier = challenge.pop("code_verifier")
     address, _mark, query = about.authorization_url.partition("?")
     client = OAuth2Client(None, provider.client_id, "", "POST", about.token_url, redirect_url)

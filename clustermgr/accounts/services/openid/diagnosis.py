@@ -107,7 +107,8 @@ def _client_step(title: str, provider: OpenIdProvider, redirect_url: str) -> Ste
 
 
 def _rights_step(provider: OpenIdProvider, groups: tuple[str, ...]) -> Step:
-    title, rights = _("Resulting rights"), company_accounts.resulting_rights(provider.source, groups)
+    title = _("Resulting rights")
+    rights = company_accounts.resulting_rights(provider.source, groups)
     if not rights.groups:
         return Step(title, "crit", _("None of these groups is mapped, so this person would be refused."))
     text = _("This person would be a member of these groups.")

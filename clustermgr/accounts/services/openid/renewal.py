@@ -100,7 +100,8 @@ def _ask(renewal: OpenIdRenewal, now: datetime) -> Problem | None:
 
 
 def _confirm(renewal: OpenIdRenewal, now: datetime) -> None:
-    provider, subject = renewal.provider, renewal.account.identifier
+    provider = renewal.provider
+    subject = renewal.account.identifier
     name = provider_secrets.refresh_name(renewal.account)
     if not (token := provider_secrets.read(name)):
         raise NotConfirmed(Problem.NO_RENEWAL)

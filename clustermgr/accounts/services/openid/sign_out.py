@@ -26,7 +26,8 @@ def remember(request: HttpRequest, provider: OpenIdProvider, claims: Claims) -> 
 def receive(provider: OpenIdProvider, token: str) -> None:
     """End the sessions that the message names, and renew the person's sign-in soon. Raises NotConfirmed."""
     claims = signatures.verified(token, discovery.metadata(provider.issuer), provider.client_id, ("jti",))
-    now, issued = timezone.now(), seconds_of(claims, "iat") or 0
+    now = timezone.now()
+    issued = seconds_of(claims, "iat") or 0
     if not is_sign_out(claims) or now.timestamp() - issued > MAX_AGE_SECONDS:
         raise NotConfirmed(Problem.INVALID_TOKEN, "logout_token")
     subjects = {text_of(claims, "sub")}

@@ -60,7 +60,8 @@ def page(request: UserRequest) -> HttpResponse:
 @sensitive_post_parameters()
 def remove(request: UserRequest) -> HttpResponse:
     """Say who loses access, and on a POST remove the directory."""
-    directory, error = get_object_or_404(Directory), ""
+    directory = get_object_or_404(Directory)
+    error = ""
     if request.method == "POST" and not (error := identity_error(request)):
         configuration.remove(directory, request.user, timezone.now())
         return redirect("access-sign-in")

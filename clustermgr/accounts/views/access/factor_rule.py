@@ -21,7 +21,8 @@ from clusters.views.frame import UserRequest
 @require_http_methods(["GET", "HEAD", "POST"])
 def page(request: UserRequest) -> HttpResponse:
     """Show the rule, and change it."""
-    chosen, error = requirement.rule().value, ""
+    chosen = requirement.rule().value
+    error = ""
     if request.method == "POST":
         chosen = request.POST.get("required_for", "")
         if chosen not in tuple(RequiredFor):

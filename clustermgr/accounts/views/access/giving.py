@@ -64,7 +64,8 @@ def effect(request: UserRequest, table: str = "", number: int = 0) -> HttpRespon
 @require_http_methods(["GET", "HEAD", "POST"])
 def remove(request: UserRequest, table: str, number: int) -> HttpResponse:
     """Ask whether to remove a right, and remove it."""
-    right, error = _stored(table, number), ""
+    right = _stored(table, number)
+    error = ""
     refusal = _why_it_stays(right)
     if request.method == "POST" and not refusal and not (error := identity_error(request)):
         try:

@@ -60,7 +60,8 @@ class MappingForm(forms.Form):
 
     def clean(self) -> None:
         """Refuse a second group with the same name, and a mapping that exists. Raises ValidationError."""
-        values, source = self.cleaned_data, self.mapping.source
+        values = self.cleaned_data
+        source = self.mapping.source
         if self.errors:
             return
         if values["group"] is None:
@@ -79,7 +80,8 @@ class MappingForm(forms.Form):
     @transaction.atomic
     def save(self) -> None:
         """Store the mapping."""
-        values, mapping = self.cleaned_data, self.mapping
+        values = self.cleaned_data
+        mapping = self.mapping
         mapping.group = values["group"] or Group.objects.create(name=values["new_group"])
         mapping.identifier, mapping.makes_superuser = values["identifier"], values["makes_superuser"]
         mapping.save()
@@ -127,7 +129,8 @@ def page(request: UserRequest, source: str, number: int | None = None) -> HttpRe
 @require_http_methods(["GET", "HEAD", "POST"])
 def remove(request: UserRequest, source: str, number: int) -> HttpResponse:
     """Say who is affected, and remove the mapping. The group of the console stays."""
-    mapping, error = _stored(source, number), ""
+    mapping = _stored(source, number)
+    error = ""
     if request.method == "POST" and not (error := identity_error(request)):
         mapping.delete()
         return redirect("mapped-groups", source)
@@ -143,7 +146,8 @@ def remove(request: UserRequest, source: str, number: int) -> HttpResponse:
         "errors": [error] if error else [],
         "needs_password": signin.is_password_entry_old(request),
     }
-    title, status = _("Remove mapping"), 422 if error else 200
+    title = _("Remove mapping")
+    status = 422 if error else 200
     return render_access_page(request, "accounts/access/removemapping.html", "sign-in", title, content, status)
 
 

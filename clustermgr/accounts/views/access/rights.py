@@ -33,7 +33,8 @@ def page(request: UserRequest) -> HttpResponse:
     """Show all rights to superusers, and to all others their own."""
     if not permissions.may_configure(request.user):
         return _person_page(request, request.user, _("Access"))
-    overview, sources = Overview(timezone.now()), source_names()
+    overview = Overview(timezone.now())
+    sources = source_names()
     clusters = list(selectors.clusters(permissions.audience(request.user)).order_by("name", "pk"))
     reached = next((cluster for cluster in clusters if cluster.slug == request.GET.get("cluster")), None)
     found = matching(overview.everything(), request.GET.get("q", ""), reached.pk if reached else None, overview.now)
@@ -68,7 +69,9 @@ def person(request: UserRequest, number: int) -> HttpResponse:
 @require_safe
 def group(request: UserRequest, number: int) -> HttpResponse:
     """Show the rights and the members of a group."""
-    shown, overview, sources = get_object_or_404(Group, pk=number), Overview(timezone.now()), source_names()
+    shown = get_object_or_404(Group, pk=number)
+    overview = Overview(timezone.now())
+    sources = source_names()
     members = Paginator(overview.members(shown), PAGE_SIZE).get_page(request.GET.get("page"))
     content = {
         "group": shown,
@@ -83,7 +86,9 @@ def group(request: UserRequest, number: int) -> HttpResponse:
 
 
 def _person_page(request: UserRequest, user: User, title: str) -> HttpResponse:
-    overview, sources, manages = Overview(timezone.now()), source_names(), permissions.may_configure(request.user)
+    overview = Overview(timezone.now())
+    sources = source_names()
+    manages = permissions.may_configure(request.user)
     lines = [right_line(overview, held, sources) for held in overview.held_by(user)]
     if not manages:
         # An ended right would name a cluster that the person may no longer see.
@@ -105,7 +110,8 @@ def _person_page(request: UserRequest, user: User, title: str) -> HttpResponse:
 
 def _abilities(request: UserRequest, user: User) -> dict[str, Any]:
     """Return what the person can do with the object that the address names, by the rules that decide requests."""
-    audience, name = permissions.audience(user), request.GET.get("object", "").strip()
+    audience = permissions.audience(user)
+    name = request.GET.get("object", "").strip()
     clusters = list(selectors.clusters(audience).order_by("name", "pk")) if name else []
     objects = [
         (cluster, item, abilities_on(audience.rights(cluster.pk), state, item))

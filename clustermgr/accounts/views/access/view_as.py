@@ -18,7 +18,8 @@ from clusters.views.login_required import DIALOG, signed_in
 @require_http_methods(["GET", "HEAD", "POST"])
 def start(request: UserRequest) -> HttpResponse:
     """Ask for the person, and begin the view."""
-    name, error = request.POST.get("person", ""), ""
+    name = request.POST.get("person", "")
+    error = ""
     if request.method == "POST":
         person = find_user(name)
         if person and view_as.is_possible(person):

@@ -28,7 +28,8 @@ def page(request: HttpRequest) -> HttpResponse:
     waiting = stage.pending(request)
     if waiting is None:
         return redirect("start" if request.user.is_authenticated else f"{reverse('login')}?expired=1")
-    user, error = waiting.login.user, ""
+    user = waiting.login.user
+    error = ""
     if request.method == "POST":
         factor, error = check_code(request, user, request.POST.get("code", ""))
         if factor:

@@ -85,7 +85,8 @@ def show_test_sign_in(request: UserRequest, provider: OpenIdProvider, attempt: A
 @manages_access
 def delete(request: UserRequest, number: int) -> HttpResponse:
     """Ask whether to delete the provider, and delete it."""
-    provider, error = get_object_or_404(OpenIdProvider, pk=number), ""
+    provider = get_object_or_404(OpenIdProvider, pk=number)
+    error = ""
     if request.method == "POST" and not (error := _confirmation_error(request)):
         provider_form.delete(provider, request.user, timezone.now())
         return redirect("access-sign-in")
@@ -98,7 +99,8 @@ def delete(request: UserRequest, number: int) -> HttpResponse:
 @manages_access
 def link(request: UserRequest, number: int, wanted: int) -> HttpResponse:
     """Ask whether a new person is the owner of an account with the same e-mail address."""
-    provider, error = get_object_or_404(OpenIdProvider, pk=number), ""
+    provider = get_object_or_404(OpenIdProvider, pk=number)
+    error = ""
     person = get_object_or_404(linking.waiting(provider, timezone.now()), pk=wanted)
     accounts = {str(user.pk): user for user in linking.accounts_with(person.email)}
     if request.method == "POST":

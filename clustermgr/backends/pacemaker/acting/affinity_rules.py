@@ -36,7 +36,8 @@ def against_values(command: AddAffinityRule | SetAffinityRule | RemoveAffinityRu
 def write_rule(command: AddAffinityRule | SetAffinityRule, view: View) -> Iterator[Argv]:
     """Return the programs that write the rule: a constraint for each pair of roles."""
     rule = affinity_changes.rule_of(command, _known_state(view))
-    constraints, site = Element("constraints"), {"node-attribute": SITE} if rule.rule_type in OF_SITES else {}
+    constraints = Element("constraints")
+    site = {"node-attribute": SITE} if rule.rule_type in OF_SITES else {}
     for number, (leader, follower) in enumerate(combinations(rule.members, 2), 1):
         attributes = {"id": constraint_id(rule, number), "rsc": follower, "with-rsc": leader, "score": _score(rule)}
         SubElement(constraints, "rsc_colocation", attributes | site)

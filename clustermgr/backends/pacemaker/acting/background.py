@@ -6,7 +6,7 @@ from collections.abc import Callable, Coroutine
 from clusters.contract.backend import Refused, Unreachable
 from clusters.domain.messages import Message
 
-PATIENCE_S = 2.0  # most changes are done by then, and the same observation can report the result
+PATIENCE_SECONDS = 2.0  # most changes are done by then, and the same observation can report the result
 
 
 class SingleTask:
@@ -23,7 +23,7 @@ class SingleTask:
         elif self._task:
             return
         task = self._task = asyncio.create_task(work())
-        await asyncio.wait([task], timeout=PATIENCE_S)
+        await asyncio.wait([task], timeout=PATIENCE_SECONDS)
         if task.done():
             task.result()
 

@@ -18,7 +18,7 @@ from clustermgr.backends.pacemaker.acting import (
 )
 from clustermgr.backends.pacemaker.acting.move_results import find_unit, is_settled
 from clustermgr.backends.pacemaker.acting.stalls import Stalled
-from clustermgr.backends.pacemaker.observing.queries import DEADLINE_S
+from clustermgr.backends.pacemaker.observing.queries import DEADLINE_SECONDS
 from clustermgr.backends.pacemaker.parsing.cib import Cib
 from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode, Unit
@@ -63,7 +63,7 @@ class CommandHandler(NamedTuple):
     task: Callable[[Any, View], Task]
     against: Callable[[str, View], Message]
     node: Callable[[Any, View], str] = lambda command, view: ""  # id of the node that runs the programs; "": any
-    deadline_s: float = DEADLINE_S
+    deadline_s: float = DEADLINE_SECONDS
 
 
 def _against_setting(identity: str, view: View) -> Message:
@@ -166,7 +166,7 @@ HANDLERS: dict[type, CommandHandler] = {
         maintenance.node_down_task,
         maintenance.against_fencing,
         maintenance.other_node,
-        maintenance.FENCING_DEADLINE_S,
+        maintenance.FENCING_DEADLINE_SECONDS,
     ),
     commands.ConfirmNodeOff: CommandHandler(
         maintenance.confirm_off, maintenance.node_down_task, maintenance.against_confirming, maintenance.other_node

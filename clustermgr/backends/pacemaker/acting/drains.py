@@ -36,7 +36,8 @@ def plan_failbacks(key: str, command: ResumeNode, view: View, now: datetime) -> 
     """Return the moves of the roles that can fail back in this step."""
     if command.failback is not Failback.IMMEDIATE or needs_second_step(command, view):
         return []
-    numbers, moves = _numbers(view), []
+    numbers = _numbers(view)
+    moves = []
     for unit in roles_to_return(command.node, view):
         kind = MoveKind.MOVE if commands.against_moving(unit.id, view, live=True) else MoveKind.LIVE
         moves.append(targets.plan_move(failback_key(numbers[unit.id], key), unit, command.node, kind, view, now))
@@ -116,7 +117,8 @@ def with_staying_roles(
     goal: Goal, node: str, refused: Mapping[str, Message], skipped: Mapping[str, Message], view: View
 ) -> Task:
     """Return the result of a resume, with the roles that did not return and why. It fails if some were `refused`."""
-    task, name = goal(view), node_name(node, view)
+    task = goal(view)
+    name = node_name(node, view)
     away = {unit.id for unit in view.monitor.units if node not in unit.nodes}
     staying = {role: reason for role, reason in {**refused, **skipped}.items() if role in away}
     if task.phase is not Phase.SUCCEEDED or not staying:
@@ -136,6 +138,7 @@ def resume_task(key: str, command: ResumeNode, ended: Mapping[str, Task], view: 
 
 def cancelled_drain_task(key: str, command: ResumeNode, ended: Mapping[str, Task], view: View) -> Task:
     """Return the result of a cancelled drain, whose node is resumed."""
-    task, node = resume_task(key, command, ended, view), find_node(command.node, view)
+    task = resume_task(key, command, ended, view)
+    node = find_node(command.node, view)
     message = say("drain-cancelled", node=node.name if node else command.node)
     return Task(Phase.CANCELLED, message=message) if task.phase is Phase.SUCCEEDED else task

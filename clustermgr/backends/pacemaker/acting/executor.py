@@ -8,13 +8,14 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from html import unescape
 
-from clustermgr.backends.pacemaker.observing.queries import DEADLINE_S, OK, change_error
+from clustermgr.backends.pacemaker.observing.queries import DEADLINE_SECONDS, OK, change_error
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import say
 
-TEXT, PIPE = "--xml-text", "--xml-pipe"
+TEXT = "--xml-text"
+PIPE = "--xml-pipe"
 PACEMAKER = ("cib", "crm_", "stonith_")  # prefixes of the names of its programs
 NO_SUCH_OBJECT = 105
 DELETE_PARAMETER = "--delete-parameter="
@@ -35,7 +36,7 @@ class Executor:
         argv: Sequence[str],
         accepted_codes: tuple[int, ...] = (),
         on_node: str = "",
-        deadline_s: float = DEADLINE_S,
+        deadline_s: float = DEADLINE_SECONDS,
     ) -> None:
         """Run a program. Raises Refused with the program's own message, or TransportError."""
         node = on_node or self.trusted_node
@@ -62,7 +63,7 @@ class Executor:
         argv: Sequence[str],
         accepted_codes: tuple[int, ...] = (),
         on_node: str = "",
-        deadline_s: float = DEADLINE_S,
+        deadline_s: float = DEADLINE_SECONDS,
     ) -> None:
         """Run a program for a user's request. Raises Refused or Unreachable."""
         try:

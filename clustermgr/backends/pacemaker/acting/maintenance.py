@@ -20,9 +20,9 @@ from clusters.domain.states import DrainState
 
 SERVICES = ("pacemaker", "corosync")
 QUORUM_DEVICE = "corosync-qdevice"
-DEFAULT_FENCING_S = 60  # Pacemaker's default
-MAX_FENCING_S = 590
-FENCING_DEADLINE_S = 600.0
+DEFAULT_FENCING_SECONDS = 60  # Pacemaker's default
+MAX_FENCING_SECONDS = 590
+FENCING_DEADLINE_SECONDS = 600.0
 STOP_SERVICE = ("systemctl", "--no-block", "stop", *SERVICES)  # does not wait until Pacemaker has stopped
 ONLY_OFF = frozenset({"off", "poweroff"})
 
@@ -156,9 +156,13 @@ def cleanup_task(command: commands.CleanUp, view: View) -> Task:
 
 def fence(command: commands.FenceNode, view: View) -> Iterable[Argv]:
     """Return the program that fences a node like the cluster would (off or restart), with its timeout."""
-    timeout = max(DEFAULT_FENCING_S, parse_seconds(fencing.option(view.cib.options, "timeout")) or 0)
+    timeout = max(DEFAULT_FENCING_SECONDS, parse_seconds(fencing.option(view.cib.options, "timeout")) or 0)
     option = "--fence" if fencing.option(view.cib.options, "action").lower() in ONLY_OFF else "--reboot"
-    yield ("stonith_admin", f"{option}={node_name(command.node, view)}", f"--timeout={min(timeout, MAX_FENCING_S)}")
+    yield (
+        "stonith_admin",
+        f"{option}={node_name(command.node, view)}",
+        f"--timeout={min(timeout, MAX_FENCING_SECONDS)}",
+    )
 
 
 def confirm_off(command: commands.ConfirmNodeOff, view: View) -> Iterable[Argv]:
@@ -192,7 +196,8 @@ def node_down_task(command: commands.FenceNode | commands.ConfirmNodeOff | comma
 def node_stop_task(command: commands.StopNode, view: View) -> Task:
     """Return the task of stopping a node, which fails if a role cannot leave. If a clone cannot be stopped, the node is
     fenced."""
-    node, task = find_node(command.node, view), node_down_task(command, view)
+    node = find_node(command.node, view)
+    task = node_down_task(command, view)
     reason = why_down(node, view) if node and task is SUCCEEDED else NOTHING
     if reason.code == "node-fenced":
         return Task(Phase.FAILED, message=reason)
@@ -207,7 +212,8 @@ def node_stop_task(command: commands.StopNode, view: View) -> Task:
 
 def against_stopping(identity: str, view: View) -> Message:
     """Return which roles cannot leave the node and would be harmed by the stop of its Cluster service, or NOTHING."""
-    node, roles = find_node(identity, view), endangered_roles(identity, view)
+    node = find_node(identity, view)
+    roles = endangered_roles(identity, view)
     if node is None or node.online is not True:
         return say("node-not-online", node=node.name if node else identity)
     if present := really_on(node.id, roles, view):

@@ -151,7 +151,8 @@ def _failure(move: Move, unit: Unit, view: View) -> Message:
     # Each node counts its calls separately. They only decide between failures in the same second.
     first = min(failed, key=lambda done: (done.at.timestamp() if done.at else 0.0, done.call or 0))
     recorded = [failure for failure in view.monitor.failures if failure.resource == first.resource]
-    reason, cause = failure_causes.join_output(recorded), failure_causes.common_cause(recorded)
+    reason = failure_causes.join_output(recorded)
+    cause = failure_causes.common_cause(recorded)
     params = {"node": first.node, "task": first.task, "reason": reason, "cause": cause, "role": move.role}
     if not move.live:
         return say("move-failed", **params)

@@ -27,8 +27,8 @@ from clusters.domain.operations import RUNNING, SUCCEEDED, Phase, Task
 from clusters.domain.states import DrainState
 from clusters.domain.values.legible import legible
 
-TIME_LIMIT_S = 3600.0
-LEAVES_WITHIN_S = 180.0  # after the connection has ended; the shutdown of a server can take minutes
+TIME_LIMIT_SECONDS = 3600.0
+LEAVES_WITHIN_SECONDS = 180.0  # after the connection has ended; the shutdown of a server can take minutes
 MAX_LINES = 5
 MAX_OUTPUT_LENGTH = 500
 
@@ -78,11 +78,11 @@ class StartedCommand:
         """Run the command and record its result. Raises Refused if it has certainly failed."""
         node = self._transport.node
         try:
-            finished = await self._transport.run(argv, TIME_LIMIT_S)
+            finished = await self._transport.run(argv, TIME_LIMIT_SECONDS)
         except (NotReached, ProgramCutOff):
             self._lost_at = asyncio.get_running_loop().time()
         except TimedOut as error:
-            raise Refused(say("patch-command-too-long", node=node, minutes=int(TIME_LIMIT_S / 60))) from error
+            raise Refused(say("patch-command-too-long", node=node, minutes=int(TIME_LIMIT_SECONDS / 60))) from error
         except (ProgramMissing, ProgramForbidden) as error:
             raise Refused(say("patch-command-not-found", node=node, program=argv[0])) from error
         except TransportError as error:
@@ -103,7 +103,7 @@ class StartedCommand:
         node = find_node(self._node_id, view)
         if node is None or node.online is not True:
             return Task(Phase.SUCCEEDED, progress=1.0, message=say("patch-command-restarted", node=self._node_id))
-        if asyncio.get_running_loop().time() - self._lost_at >= LEAVES_WITHIN_S:
+        if asyncio.get_running_loop().time() - self._lost_at >= LEAVES_WITHIN_SECONDS:
             return Task(Phase.FAILED, message=say("patch-command-unknown", node=self._node_id))
         return Task(Phase.RUNNING, message=say("patch-command-cut-off", node=self._node_id))
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from clustermgr.backends.pacemaker.acting.waiting import START_GRACE
 from clusters.domain.operations import RUNNING, Phase, Task
 
-MIN_STALL_S = 15.0  # Pacemaker starts its work within a second, or a few seconds in very large clusters
+MIN_STALL_SECONDS = 15.0  # Pacemaker starts its work within a second, or a few seconds in very large clusters
 MIN_OBSERVATIONS = 4  # for very large clusters, in which an observation takes long
 
 
@@ -37,7 +37,7 @@ class Stalls:
         self._since[key] = since, observations + 1
         if now - since < START_GRACE.total_seconds():
             return RUNNING
-        if observations + 1 < MIN_OBSERVATIONS or now - since < MIN_STALL_S:
+        if observations + 1 < MIN_OBSERVATIONS or now - since < MIN_STALL_SECONDS:
             return task
         del self._since[key]
         return Task(Phase.FAILED, message=task.message)

@@ -143,7 +143,8 @@ def _failure(concerned: Iterable[Instance], view: View) -> Message:
     failures = [failure for failure in view.monitor.failures if failure.resource in ids]
     if not failures:
         return NOTHING
-    reason, cause = failure_causes.join_output(failures), failure_causes.common_cause(failures)
+    reason = failure_causes.join_output(failures)
+    cause = failure_causes.common_cause(failures)
     return say("resource-failed-because", reason=reason, cause=cause)
 
 

@@ -11,7 +11,8 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import NodeState
 from clusters.domain.values.scores import INFINITY
 
-FORBIDDEN, REQUIRED = -INFINITY, INFINITY
+FORBIDDEN = -INFINITY
+REQUIRED = INFINITY
 
 
 def plan_move(key: str, unit: Unit, target: str, kind: MoveKind, view: View, now: datetime) -> Move:

@@ -187,7 +187,8 @@ def _pause(command: PauseNode, draft: Draft) -> None:
 
 def _resume(command: ResumeNode, draft: Draft) -> None:
     _set_node_attribute(draft, command.node, "standby", None)
-    constraints, ended = _constraints(draft), {ban.id for ban in emptying.bans_of(command.node, draft.view)}
+    constraints = _constraints(draft)
+    ended = {ban.id for ban in emptying.bans_of(command.node, draft.view)}
     for constraint in [constraint for constraint in constraints if constraint.get("id") in ended]:
         constraints.remove(constraint)
 
@@ -248,7 +249,8 @@ def _move(command: MoveRole | MoveLive, draft: Draft, kind: MoveKind) -> None:
 
 
 def _add_move(move: Move, ended: Container[str], draft: Draft) -> None:
-    unit, constraints = move_results.find_unit(draft.view, move.role), _constraints(draft)
+    unit = move_results.find_unit(draft.view, move.role)
+    constraints = _constraints(draft)
     if unit is None:
         raise NotPredictable(say("role-not-running", role=move.role))
     moves = read_moves(draft.view.cib)
@@ -324,7 +326,8 @@ def _apply_program(argv: Argv, draft: Draft) -> None:
         return
     if "resources" in argv:
         return  # only display names of this console
-    constraints, text = _constraints(draft), argv[-1]
+    constraints = _constraints(draft)
+    text = argv[-1]
     elements = parse_xml(text, "constraints") if "--modify" in argv else parse_xml(f"<gone>{text}</gone>", "gone")
     existing = {constraint.get("id"): constraint for constraint in constraints}
     for element in elements:

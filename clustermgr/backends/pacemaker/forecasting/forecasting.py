@@ -6,7 +6,7 @@ from datetime import datetime
 from functools import partial
 
 from clustermgr.backends.pacemaker.forecasting import drafts, scheduler
-from clustermgr.backends.pacemaker.observing.queries import CIB, DEADLINE_S, OK, program_error
+from clustermgr.backends.pacemaker.observing.queries import CIB, DEADLINE_SECONDS, OK, program_error
 from clustermgr.backends.pacemaker.parsing.document import Unreadable
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clusters.contract.backend import Answer, Refused, Unreachable
@@ -18,10 +18,10 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.requests.next_loss import remaining_nodes, worst_next_loss
 from clusters.domain.state import State
 
-MOVE_CHECK_S = 8.0  # short, because commands that need a forecast must still be sent in time
+MOVE_CHECK_SECONDS = 8.0  # short, because commands that need a forecast must still be sent in time
 NO_PLAN = (TimeoutError, TransportError, Refused, drafts.NotPredictable, Unreadable)
 MAX_NODES_TRIED = 8
-NEXT_LOSS_S = 8.0
+NEXT_LOSS_SECONDS = 8.0
 """Limits for the forecast of a further node failure: number of nodes, and seconds of work on a node of the cluster."""
 
 
@@ -36,7 +36,7 @@ async def forecast(
     """Return the effect of the commands together. Raises Unreachable or Refused."""
     view = chosen.view
     try:
-        cib = await transport.run(CIB, DEADLINE_S)
+        cib = await transport.run(CIB, DEADLINE_SECONDS)
         draft, plan = await plan_commands(cib.out, commands, transport, view, at)
     except TransportError as error:
         raise Unreachable(error.message) from error
@@ -60,7 +60,7 @@ async def plan_commands(
 ) -> tuple[drafts.Draft, scheduler.Plan]:
     """Return the changed configuration and the scheduler's plan."""
     draft = await asyncio.to_thread(drafts.draft_commands, cib, commands, view, at)
-    return draft, await run_scheduler(draft, transport, view, scheduler.DEADLINE_S)
+    return draft, await run_scheduler(draft, transport, view, scheduler.DEADLINE_SECONDS)
 
 
 async def run_scheduler(draft: drafts.Draft, transport: Transport, view: View, within_s: float) -> scheduler.Plan:
@@ -74,7 +74,7 @@ async def run_scheduler(draft: drafts.Draft, transport: Transport, view: View, w
 async def _next_loss(after: State, nodes: Sequence[str], state_without: Callable[[str], Awaitable[State]]) -> Message:
     """Return the effect of the worst loss of one of these nodes; NOTHING if not all could be predicted."""
     try:
-        async with asyncio.timeout(NEXT_LOSS_S):
+        async with asyncio.timeout(NEXT_LOSS_SECONDS):
             return worst_next_loss(after, {node: await state_without(node) for node in nodes})
     except NO_PLAN:
         return NOTHING

@@ -12,7 +12,12 @@ from dataclasses import replace
 from datetime import datetime
 
 from clustermgr.backends.pacemaker.forecasting import drafts, move_checks, side_effects
-from clustermgr.backends.pacemaker.forecasting.forecasting import MOVE_CHECK_S, NO_PLAN, plan_commands, run_scheduler
+from clustermgr.backends.pacemaker.forecasting.forecasting import (
+    MOVE_CHECK_SECONDS,
+    NO_PLAN,
+    plan_commands,
+    run_scheduler,
+)
 from clustermgr.backends.pacemaker.forecasting.scheduler import Plan
 from clustermgr.backends.pacemaker.forecasting.side_effects import DRAINS, STOPS, SideEffects
 from clustermgr.backends.pacemaker.hypervisor import Hypervisor, NoHypervisor
@@ -35,7 +40,8 @@ class HarmChecks:
 
     def __init__(self, transports: Mapping[str, Transport], now: Callable[[], datetime]) -> None:
         self.hypervisor: Hypervisor = NoHypervisor()
-        self._transports, self._now = transports, now
+        self._transports = transports
+        self._now = now
 
     async def against_command(self, command: Command, view: View, at: datetime, may_restart: bool = True) -> Message:
         """Check a command. The dialog of a drain lists the machines that restart, unless `may_restart` is False. That
@@ -46,8 +52,8 @@ class HarmChecks:
             return NOTHING
         transport = self._transports[view.node]
         try:
-            async with asyncio.timeout(MOVE_CHECK_S):
-                cib = (await transport.run(CIB, MOVE_CHECK_S)).out
+            async with asyncio.timeout(MOVE_CHECK_SECONDS):
+                cib = (await transport.run(CIB, MOVE_CHECK_SECONDS)).out
                 _, plan = await plan_commands(cib, [draining or command], transport, view, at)
                 if reason := move_checks.against_draining(leaving, plan, view):
                     return reason
@@ -72,11 +78,11 @@ class HarmChecks:
         refused: dict[str, Message] = {}
         transport = self._transports[view.node]
         try:
-            async with asyncio.timeout(MOVE_CHECK_S):
-                cib = (await transport.run(CIB, MOVE_CHECK_S)).out if planned else ""
+            async with asyncio.timeout(MOVE_CHECK_SECONDS):
+                cib = (await transport.run(CIB, MOVE_CHECK_SECONDS)).out if planned else ""
                 while remaining := [move for move in planned if move.key not in refused]:
                     draft = await asyncio.to_thread(drafts.draft_moves, cib, remaining, ended, view, at)
-                    plan = await run_scheduler(draft, transport, view, MOVE_CHECK_S)
+                    plan = await run_scheduler(draft, transport, view, MOVE_CHECK_SECONDS)
                     if refusals := move_checks.refusals(remaining, plan, view):
                         refused |= refusals
                         continue
@@ -98,15 +104,16 @@ class HarmChecks:
         """
         accepted: list[Move] = []
         refused: dict[str, Message] = {}
-        groups, has_plan = [planned] if planned else [], False
+        groups = [planned] if planned else []
+        has_plan = False
         with suppress(*NO_PLAN):
-            async with asyncio.timeout(MOVE_CHECK_S):
-                cib = (await self._transports[view.node].run(CIB, MOVE_CHECK_S)).out if planned else ""
+            async with asyncio.timeout(MOVE_CHECK_SECONDS):
+                cib = (await self._transports[view.node].run(CIB, MOVE_CHECK_SECONDS)).out if planned else ""
                 while groups:
                     group = groups.pop()
                     moves = [*group, *accepted]
                     draft = await asyncio.to_thread(drafts.draft_moves, cib, moves, ended, view, at, [command])
-                    plan = await run_scheduler(draft, self._transports[view.node], view, MOVE_CHECK_S)
+                    plan = await run_scheduler(draft, self._transports[view.node], view, MOVE_CHECK_SECONDS)
                     has_plan = True
                     if not (reason := await self._against_returning(moves, plan, cib, view, at)):
                         accepted += group
@@ -132,7 +139,8 @@ class HarmChecks:
 
     async def against_emptied_node(self, node: str, view: View) -> Message:
         """Check the last step of a drain: standby, or the stop of the Cluster service of a node (by id)."""
-        name, staying = node_name(node, view), staying_roles(node, view)
+        name = node_name(node, view)
+        staying = staying_roles(node, view)
         folders = folders_of(resources_to_stop(node, view), view.cib)
 
         async def harmed(transport: Transport) -> frozenset[str] | None:
@@ -195,5 +203,6 @@ class HarmChecks:
         return lambda transport: self.hypervisor.using(transport, folders, ignored)
 
     async def _proof(self, node: str, question: Question) -> Proof:
-        asked_at, transport = self._now(), self._transports.get(node)
+        asked_at = self._now()
+        transport = self._transports.get(node)
         return Proof(node, await question(transport) if transport else None, asked_at)

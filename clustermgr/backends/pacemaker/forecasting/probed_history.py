@@ -5,7 +5,9 @@ from xml.etree.ElementTree import SubElement
 
 from clustermgr.backends.pacemaker.parsing.document import Element
 
-RUNNING, NOT_RUNNING = 0, 7  # exit codes of resource agents
+# Exit codes of resource agents.
+RUNNING = 0
+NOT_RUNNING = 7
 INTERVAL_MS = 10_000
 FAILURE_ATTRIBUTES = ("fail-count-", "last-failure-")
 
@@ -27,7 +29,8 @@ def replace_history(cib: Element, resource: str, owners: Container[str]) -> None
 def _probe(resource: str, code: int) -> dict[str, str]:
     """Return the record of a check. A running resource gets that of a recurring one: for any other record without a
     digest of the parameters, the scheduler would plan a restart."""
-    expectation, interval = f"1:1:{code}:console-forecast", INTERVAL_MS if code == RUNNING else 0
+    expectation = f"1:1:{code}:console-forecast"
+    interval = INTERVAL_MS if code == RUNNING else 0
     return {
         "id": f"{resource}_last_0",
         "operation": "monitor",

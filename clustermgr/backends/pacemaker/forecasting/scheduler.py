@@ -20,7 +20,7 @@ from clusters.domain.log import Transition
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 
-DEADLINE_S = 20.0
+DEADLINE_SECONDS = 20.0
 OPERATIONS = frozenset({"migrate_to", "migrate_from", "start", "stop", "promote", "demote"})
 FENCE_TASK = "fence"
 
@@ -40,7 +40,8 @@ class Plan:
 def read_plan(text: str) -> Plan:
     """Read the output of `crm_simulate`. Raises Unreadable if it is incomplete."""
     result = parse_xml(text, "pacemaker-result")
-    status, nodes = result.find("status"), result.find("revised_cluster_status/nodes")
+    status = result.find("status")
+    nodes = result.find("revised_cluster_status/nodes")
     if status is None or status.get("code") != "0" or nodes is None:
         raise Unreadable(str(status.get("message") if status is not None else "cut off"))
     units = read_units(result.find("revised_cluster_status/resources"))

@@ -81,7 +81,9 @@ def of_plan(plan: Plan, view: View) -> SideEffects:
     running_after = {member.id for unit in plan.units for member in unit.members if member.nodes}
     lost = {node.name for node in view.monitor.nodes if node.unclean is True}
     resources = {configured_id(member): (unit, member) for unit in view.monitor.units for member in unit.members}
-    off, restarted, leaving = dict[str, str](), dict[str, str](), set[str]()
+    off = dict[str, str]()
+    restarted = dict[str, str]()
+    leaving = set[str]()
     stopping: defaultdict[str, list[Instance]] = defaultdict(list)
     for identity, node in plan.stops:
         if identity not in resources or node in lost:

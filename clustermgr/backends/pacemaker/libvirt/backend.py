@@ -55,7 +55,7 @@ from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachin
 from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO, Storage
 from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
 from clustermgr.backends.pacemaker.observing.fan_out import FanOut
-from clustermgr.backends.pacemaker.observing.notifications import MAX_RUN_S, Notifications
+from clustermgr.backends.pacemaker.observing.notifications import MAX_RUN_SECONDS, Notifications
 from clustermgr.backends.pacemaker.observing.queries import query_monitor
 from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View
@@ -74,9 +74,9 @@ from clusters.domain.states import RoleState, RoleType
 from vms.domain.commands import COMMANDS, AddMachine, RefreshConfiguration, SetOfflineAction, TurnOffMachine
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
-EVENTS = ("timeout", str(MAX_RUN_S), *VIRSH_READ, "event", "--loop", "--all")
+EVENTS = ("timeout", str(MAX_RUN_SECONDS), *VIRSH_READ, "event", "--loop", "--all")
 SHOWN_EVENTS = ("'lifecycle'", "'migration-iteration'", "'job-completed'", "'reboot'", "'io-error'", "'control-error'")
-DEADLINE_S = 8.0
+DEADLINE_SECONDS = 8.0
 
 
 class Libvirt:
@@ -123,7 +123,8 @@ class Libvirt:
         subjects, state = with_findings(subjects, by_id, observation.state)
         names = {identity: name for name, identity in ids.items()}
         new_events = events(misplaced, self._misplaced, names, observation.at)
-        log, self._misplaced = (*observation.log, *new_events), misplaced
+        log = (*observation.log, *new_events)
+        self._misplaced = misplaced
         self._answered_at |= {node: host.at for node, host in hosts.items()}
         volumes = offered_items.shared_volumes(observation.state)
         domains = [subject.domain for subject in subjects]
@@ -167,14 +168,15 @@ class Libvirt:
         If there seems to be a new such machine, cluster and hosts are queried again, because it may have been started
         or moved between the two queries.
         """
-        view, started_at = self._cluster.view, self._now()
+        view = self._cluster.view
+        started_at = self._now()
         self._host_queries.owners = {subject.domain_name: subject.role.owner for subject in subjects}
         self._host_queries.node_ids = ids
         hosts, errors = await self._hosts_at_once.gather(unreachable)
         found = find_misplaced(subjects, _by_id(hosts, ids, started_at), view) if view else {}
         if view and found.keys() - self._misplaced.keys():
             try:
-                monitor = await query_monitor(self._cluster.transports[view.node], DEADLINE_S)
+                monitor = await query_monitor(self._cluster.transports[view.node], DEADLINE_SECONDS)
                 queried = await asyncio.gather(*(self._query_machines(name, host) for name, host in hosts.items()))
                 newest = _by_id(dict(zip(hosts, queried, strict=True)), ids, started_at)
             except TransportError:
@@ -184,7 +186,7 @@ class Libvirt:
 
     async def _query_machines(self, node: str, host: Host) -> Host:
         """Return the host with the machines that are running there now. Raises TransportError."""
-        finished = await self._cluster.transports[node].run(DOMSTATS, DEADLINE_S)
+        finished = await self._cluster.transports[node].run(DOMSTATS, DEADLINE_SECONDS)
         return replace(host, machines=read_domstats(finished.out)) if finished.code == 0 else host
 
     def _machine(self, subject: Subject, hosts: Mapping[str, Host], volumes: Mapping[str, str]) -> VirtualMachine:
@@ -225,7 +227,9 @@ class Libvirt:
         for name in [subject.domain_name for subject in subjects if subject.role.id in roles]:
             for node in [node for node, host in hosts.items() if name in host.jobs]:
                 with contextlib.suppress(TransportError):
-                    await self._cluster.transports[node].run((*VIRSH, "domjobabort", "--domain", name), DEADLINE_S)
+                    await self._cluster.transports[node].run(
+                        (*VIRSH, "domjobabort", "--domain", name), DEADLINE_SECONDS
+                    )
 
     def _with_memory_results(
         self, tasks: Mapping[str, Task], subjects: list[Subject], hosts: Mapping[str, Host]

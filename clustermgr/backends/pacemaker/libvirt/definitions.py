@@ -101,7 +101,8 @@ def machines_of(view: View) -> list[Definition]:
 
 
 def _shared(view: View) -> Mapping[str, str]:
-    machines, shared = machines_of(view), {}
+    machines = machines_of(view)
+    shared = {}
     for name in SHARED_PARAMETERS:
         values = {machine.params.get(name, "") for machine in machines}
         if len(values) == 1 and (value := values.pop()):

@@ -24,8 +24,11 @@ STATES = {
     6: Power.PAUSED_CRITICAL,  # crashed, and kept for analysis
     7: Power.PAUSED,  # suspended by the guest
 }
-RUNNING, PAUSED = 1, 3
-BOOTED, MIGRATED = 1, 2  # reasons of the state "running"
+RUNNING = 1
+PAUSED = 3
+# Reasons of the state "running".
+BOOTED = 1
+MIGRATED = 2
 PAUSED_REASONS = {
     3: Power.SAVING,
     5: Power.PAUSED_CRITICAL,  # storage error
@@ -37,7 +40,8 @@ PAUSED_REASONS = {
 }
 """States by virDomainPausedReason. All other reasons mean a normal pause."""
 PAUSED_FOR_MIGRATION = (2, 12)  # for a migration, or after the guest has moved
-INCOMING_MIGRATION, OUTGOING_MIGRATION = 4, 5
+INCOMING_MIGRATION = 4
+OUTGOING_MIGRATION = 5
 MIGRATIONS = (INCOMING_MIGRATION, OUTGOING_MIGRATION)  # source and target report the same numbers
 
 
@@ -126,7 +130,8 @@ def _blocks(text: str) -> Iterator[tuple[str, dict[str, str]]]:
         if head := _HEAD.fullmatch(line.strip()):
             if name is not None:
                 yield name, values
-            name, values = head[1], {}
+            name = head[1]
+            values = {}
         elif pair := _PAIR.fullmatch(line):
             values[pair[1]] = pair[2]
     if name is not None:
@@ -134,7 +139,8 @@ def _blocks(text: str) -> Iterator[tuple[str, dict[str, str]]]:
 
 
 def _stats(name: str, values: dict[str, str]) -> Stats:
-    state, reason = parse_number(values.get("state.state")), parse_number(values.get("state.reason"))
+    state = parse_number(values.get("state.state"))
+    reason = parse_number(values.get("state.reason"))
     power = STATES.get(state or 0, Power.UNKNOWN)
     if state == PAUSED:
         power = PAUSED_REASONS.get(reason or 0, power)
@@ -170,8 +176,10 @@ def read_job(text: str) -> Job | None:
     values = _numbers(text)
     if values.get("operation") != OUTGOING_MIGRATION:
         return None
-    total, left = values.get("memory_total") or 0, values.get("memory_remaining") or 0
-    copied, elapsed_ms = values.get("memory_processed") or 0, values.get("time_elapsed") or 0
+    total = values.get("memory_total") or 0
+    left = values.get("memory_remaining") or 0
+    copied = values.get("memory_processed") or 0
+    elapsed_ms = values.get("time_elapsed") or 0
     mb_s = copied / elapsed_ms / 1000 if elapsed_ms > 0 else 0.0
     return Job(total, left, values.get("memory_iteration") or 0, max(mb_s, 0.0))
 
@@ -199,7 +207,8 @@ def read_nodeinfo(text: str) -> tuple[int, int]:
 
 def read_load(cpu: str, memory: str, at: datetime) -> Load:
     """Read the output of `virsh nodecpustats` and `virsh nodememstats`. Caches do not count as used memory."""
-    spent, kib = _figures(cpu), _figures(memory)
+    spent = _figures(cpu)
+    kib = _figures(memory)
     busy = [spent.get("user"), spent.get("system")]
     free = kib.get("free", 0) + kib.get("buffers", 0) + kib.get("cached", 0)
     knows = {"total", "free"} <= kib.keys()

@@ -32,7 +32,8 @@ def _number(configured: int, running: int | None) -> str:
 
 def _disks(configured: Domain, running: Domain) -> str:
     """Return the disks if they differ. Paths that only one side has cannot be compared."""
-    before, now = dict(configured.disks), dict(running.disks)
+    before = dict(configured.disks)
+    now = dict(running.disks)
     moved = {name for name in before.keys() & now.keys() if before[name] and now[name] and before[name] != now[name]}
     if not moved and before.keys() == now.keys():
         return ""

@@ -43,7 +43,8 @@ async def examine(host: Transport, paths: Collection[str]) -> Examined:
         examined.real |= zip(part, real, strict=True)
         finished = await hosts.run(host, (*STAT, *part))
         examined.found |= read_facts(finished.out, examined.real)
-        failed, errors = [path for path in part if path not in examined.found], finished.err.splitlines()
+        failed = [path for path in part if path not in examined.found]
+        errors = finished.err.splitlines()
         if len(failed) == len(errors):
             pairs = zip(failed, errors, strict=True)
             examined.missing |= {path for path, error in pairs if hosts.NO_SUCH_FILE.search(error)}

@@ -19,7 +19,7 @@ from vms.domain.items import Power
 
 # --nowait, because on the target of a migration domstats would wait until the migration has ended.
 DOMSTATS = (*VIRSH_READ, "domstats", "--nowait", "--state", "--balloon", "--vcpu")
-DEADLINE_S = 8.0
+DEADLINE_SECONDS = 8.0
 DEVICE_EVENTS = ("'device-added'", "'device-removed'", "'agent-lifecycle'")
 
 
@@ -41,7 +41,7 @@ class HostQueries:
 
     async def query(self, transport: Transport) -> Host:
         at = self._now()
-        finished = await transport.run(DOMSTATS, DEADLINE_S)
+        finished = await transport.run(DOMSTATS, DEADLINE_SECONDS)
         if finished.code != 0:
             error_lines = finished.err.strip().splitlines()
             if failure_causes.find_cause(finished.err) == "cause-libvirt":
@@ -49,7 +49,9 @@ class HostQueries:
             reason = error_lines[-1] if error_lines else ""
             raise ProgramFailed(transport.node, program="virsh", exit=f"rc {finished.code}", reason=reason)
         if transport.node not in self.sizes:
-            self.sizes[transport.node] = read_nodeinfo((await transport.run((*VIRSH_READ, "nodeinfo"), DEADLINE_S)).out)
+            self.sizes[transport.node] = read_nodeinfo(
+                (await transport.run((*VIRSH_READ, "nodeinfo"), DEADLINE_SECONDS)).out
+            )
         jobs = {name: await _job(transport, name) for name in self.migrating.get(transport.node, ())}
         load = await self._loads.read(transport)
         migrations = {name: job for name, job in jobs.items() if job}
@@ -59,7 +61,16 @@ class HostQueries:
         transferred = await self._transferred.read(transport)
         steady = {name for name, stats in machines.items() if stats.power is Power.RUNNING and name not in jobs}
         addresses = self.agents.read(transport, running, steady)
-        return Host(machines, migrations, at, load, running, blackouts, transferred, addresses)
+        return Host(
+            machines=machines,
+            jobs=migrations,
+            at=at,
+            load=load,
+            running=running,
+            blackouts=blackouts,
+            transferred=transferred,
+            addresses=addresses,
+        )
 
     async def _definitions(self, transport: Transport, machines: Iterable[str]) -> dict[str, Domain]:
         """Return the definitions of its running machines. Each observation reads only some of them again."""
@@ -99,6 +110,6 @@ async def _job(transport: Transport, name: str) -> Job | None:
     """Return the progress of a migration. None if the host does not respond: the migration may have just ended."""
     argv = (*VIRSH_READ, "domjobinfo", "--rawstats", "--domain", name)
     try:
-        return read_job((await transport.run(argv, DEADLINE_S)).out)
+        return read_job((await transport.run(argv, DEADLINE_SECONDS)).out)
     except TransportError:
         return None

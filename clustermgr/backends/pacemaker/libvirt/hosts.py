@@ -14,7 +14,7 @@ from vms.domain.items import Power
 
 VIRSH_READ = ("virsh", "--readonly", "--connect", "qemu:///system")
 VIRSH = ("virsh", "--connect", "qemu:///system")
-DEADLINE_S = 10.0
+DEADLINE_SECONDS = 10.0
 NEW = ".console-new"  # the ending of a file until it is complete
 BUSY = "cannot acquire state change lock"
 NO_SUCH_MACHINE = re.compile("failed to get domain|Domain not found")
@@ -29,7 +29,9 @@ def transport_of(node: str, transports: Mapping[str, Transport]) -> Transport:
     return transports[node]
 
 
-async def run(transport: Transport, argv: Sequence[str], stdin: str = "", deadline_s: float = DEADLINE_S) -> Finished:
+async def run(
+    transport: Transport, argv: Sequence[str], stdin: str = "", deadline_s: float = DEADLINE_SECONDS
+) -> Finished:
     """Run a program and return its result, also if it fails. Raises Unreachable."""
     try:
         return await transport.run(argv, deadline_s, stdin)
@@ -37,7 +39,9 @@ async def run(transport: Transport, argv: Sequence[str], stdin: str = "", deadli
         raise Unreachable(error.message) from error
 
 
-async def output_of(transport: Transport, argv: Sequence[str], stdin: str = "", deadline_s: float = DEADLINE_S) -> str:
+async def output_of(
+    transport: Transport, argv: Sequence[str], stdin: str = "", deadline_s: float = DEADLINE_SECONDS
+) -> str:
     """Run a program and return its output. Raises Refused with its error message, or Unreachable."""
     finished = await run(transport, argv, stdin, deadline_s)
     require_success(transport, argv, finished)

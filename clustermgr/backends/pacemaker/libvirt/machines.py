@@ -88,7 +88,9 @@ def start_time(definition: Definition | None, owner: str, view: View) -> datetim
 
 def machine(subject: Subject, hosts: Mapping[str, Host], before: VirtualMachine | None) -> VirtualMachine:
     """Return the machine. `hosts` contains the hosts that responded, by node id."""
-    role, domain, name = subject.role, subject.domain, subject.domain_name
+    role = subject.role
+    domain = subject.domain
+    name = subject.domain_name
     host = hosts.get(role.owner)
     stats = _stats(subject, host, hosts)
     vm = VirtualMachine(
@@ -198,7 +200,8 @@ def contradiction(subject: Subject, hosts: Mapping[str, Host], vm: VirtualMachin
     The cluster notices the difference only at its next check, and in maintenance never. During starts and stops,
     differences are normal.
     """
-    role, host = subject.role, hosts.get(subject.role.owner)
+    role = subject.role
+    host = hosts.get(subject.role.owner)
     if vm.power in HYPERVISOR_STATES:
         return vm.power if role.state in (RoleState.ONLINE, RoleState.OFFLINE) else None
     if role.state is not RoleState.ONLINE or host is None:

@@ -69,7 +69,8 @@ class ManagedCluster:
     def machine(self, role: str) -> Machine:
         """Return a machine as it was last observed. Raises Refused, or Unreachable."""
         view = self.view()
-        vm, definition = self.state().find(VirtualMachine, role), definition_of(role, view)
+        vm = self.state().find(VirtualMachine, role)
+        definition = definition_of(role, view)
         if vm is None or definition is None or not definition.params.get("config"):
             raise Refused(say("role-unknown", role=role))
         config = definition.params["config"]

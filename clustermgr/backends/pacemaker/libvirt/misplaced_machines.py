@@ -75,7 +75,8 @@ def _misplaced(
     expected |= _source_and_target(members, view) if migrating else set()
     # After a cancelled migration, Pacemaker probes for the machine again. During that time the role keeps its owner.
     expected |= {subject.role.owner} - {""}
-    hosts, unexpected = tuple(running_on), [node for node in running_on if node not in expected]
+    hosts = tuple(running_on)
+    unexpected = [node for node in running_on if node not in expected]
     if len(hosts) > 1 and (unexpected or not migrating):
         return MisplacedMachine(RUNNING_TWICE, hosts, say("runs-on-several-hosts", nodes=", ".join(hosts)))
     if not unexpected or in_transition or subject.role.state in (RoleState.UNKNOWN, RoleState.PENDING):

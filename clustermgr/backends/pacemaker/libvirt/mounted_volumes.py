@@ -26,6 +26,7 @@ def nodes_with_file(path: str, nodes: Mapping[str, Transport], view: View) -> Ma
 
 def _contains(definition: Definition, path: str, view: View) -> bool:
     """Return whether this is a volume that is mounted on several nodes, and contains the file."""
-    folder, parent = definition.params.get("directory", "").rstrip("/"), view.cib.definitions.get(definition.parent)
+    folder = definition.params.get("directory", "").rstrip("/")
+    parent = view.cib.definitions.get(definition.parent)
     is_shared = parent is not None and (parent.kind == "clone" or bool(parent.parent))
     return is_shared and definition.agent.endswith(":Filesystem") and bool(folder) and path.startswith(f"{folder}/")

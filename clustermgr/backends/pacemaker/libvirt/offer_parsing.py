@@ -118,7 +118,8 @@ def read_image(text: str) -> Image | None:
         snapshots = tuple(str(fact["name"]) for fact in facts.get("snapshots", ()))
         content = facts.get("format-specific", {}).get("data", {}).get("data-file")
         backing = str(facts.get("full-backing-filename") or facts.get("backing-filename") or content or "")
-        size, used_mb = int(facts["virtual-size"]), int(facts.get("actual-size", 0)) // MIB
+        size = int(facts["virtual-size"])
+        used_mb = int(facts.get("actual-size", 0)) // MIB
         return Image(str(facts["format"]), -(-size // MIB), backing, snapshots, used_mb, size)
     except (ValueError, KeyError, TypeError, AttributeError):
         return None

@@ -26,7 +26,8 @@ def shared_volumes(state: State) -> dict[str, str]:
 
 def mounts_of(state: State) -> dict[str, set[str]]:
     """Return the names of the nodes that have each shared volume mounted, by its folder."""
-    folders, names = shared_volumes(state), {node.id: node.name for node in state.all(Node)}
+    folders = shared_volumes(state)
+    names = {node.id: node.name for node in state.all(Node)}
     mounts = {folder.rstrip("/"): set[str]() for folder in folders.values()}
     for access in state.all(VolumeAccess):
         if access.state is AccessState.DIRECT and access.disk in folders and access.node in names:
@@ -112,7 +113,8 @@ def _awaited(pending: Collection[str]) -> set[str]:
 def _pending(configured: Domain, running: Domain) -> Iterator[tuple[str, str]]:
     """Return the settings that the console changed for the next start, with their new values."""
     for name in configured.hardware.pending:
-        before, after = _setting(running, name), _setting(configured, name)
+        before = _setting(running, name)
+        after = _setting(configured, name)
         if before != after:
             yield name, after
 
@@ -132,7 +134,8 @@ def _rounded(volume: VolumeContent) -> int:
 
 
 def _host_offer(offers: Offers, name: str, nodes: Mapping[str, str]) -> HostOffer:
-    offer, errors = offers.nodes[name], offers.migrations.errors.get(name, {})
+    offer = offers.nodes[name]
+    errors = offers.migrations.errors.get(name, {})
     switches = tuple(dict.fromkeys((*offer.networks, *offer.bridges)))
     connections = tuple((nodes[other], cause) for other, cause in sorted(errors.items()) if other in nodes)
     supported = offer.capabilities

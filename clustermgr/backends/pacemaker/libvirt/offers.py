@@ -36,7 +36,7 @@ from clusters.contract.ssh.errors import ProgramMissing, TransportError
 from clusters.contract.ssh.transport import Transport
 from vms.domain.items import FileType
 
-DEADLINE_S = 20.0
+DEADLINE_SECONDS = 20.0
 MAX_AGE = timedelta(minutes=5)
 MAX_AGE_WITH_NEW_VOLUME = timedelta(seconds=15)
 """While a shared volume has not been read yet: it is new, or it was not mounted."""
@@ -165,7 +165,7 @@ class Offers:
     async def _read_machines(self, host: Transport) -> Mapping[str, Domain]:
         """Return the machines that libvirt defines on the host. One that cannot be read keeps its last definition."""
         before = self.nodes.get(host.node, NodeOffer()).machines
-        listed = await host.run((*VIRSH_READ, "list", "--all", "--persistent", "--name"), DEADLINE_S)
+        listed = await host.run((*VIRSH_READ, "list", "--all", "--persistent", "--name"), DEADLINE_SECONDS)
         if listed.code != 0:
             return before
         machines = {}
@@ -189,7 +189,8 @@ class Offers:
         if not await _is_mounted(host, path):
             return False
         size_mb, used_mb = read_space(await _output(host, ("df", "--block-size=1M", "--output=size,used", "--", path)))
-        found = await host.run(("find", path, *FILES), DEADLINE_S)  # also fails for one folder, such as lost+found
+        # Also fails for one folder, such as lost+found.
+        found = await host.run(("find", path, *FILES), DEADLINE_SECONDS)
         if not size_mb or (found.code != 0 and not found.out) or not await _is_mounted(host, path):
             return False
         files = tuple(read_files(found.out))
@@ -209,9 +210,10 @@ class Offers:
         for file in [file for file in files if file.is_definition][:MAX_MACHINES]:
             domain = before.get(file.path)
             if self._changed.get(file.path) != file.changed:
-                finished = await host.run(("cat", "--", file.path), DEADLINE_S)
+                finished = await host.run(("cat", "--", file.path), DEADLINE_SECONDS)
                 if finished.code == 0:
-                    domain, self._changed[file.path] = domain_in(finished.out), file.changed
+                    domain = domain_in(finished.out)
+                    self._changed[file.path] = file.changed
             if domain and domain.name:
                 machines[file.path] = domain
         return machines
@@ -231,16 +233,16 @@ class Offers:
             if former is None or kind not in ("", former.format):
                 due.append(info_command(file.path, kind))
         for argv in due[:MAX_IMAGES]:
-            finished = await host.run(argv, DEADLINE_S)
+            finished = await host.run(argv, DEADLINE_SECONDS)
             if finished.code == 0 and (image := read_image(finished.out)):
                 self.images[argv[-1]] = image
 
 
 async def _is_mounted(host: Transport, folder: str) -> bool:
-    return (await host.run(("mountpoint", "--quiet", "--", folder), DEADLINE_S)).code == 0
+    return (await host.run(("mountpoint", "--quiet", "--", folder), DEADLINE_SECONDS)).code == 0
 
 
 async def _output(host: Transport, argv: Sequence[str]) -> str:
     """Return the output of a program, or "" if it fails. Raises TransportError."""
-    finished = await host.run(argv, DEADLINE_S)
+    finished = await host.run(argv, DEADLINE_SECONDS)
     return finished.out if finished.code == 0 else ""

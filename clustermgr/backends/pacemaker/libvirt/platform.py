@@ -27,15 +27,17 @@ async def choose_platform(command: CreateMachine, cluster: ManagedCluster) -> Pl
     accelerated = all(node.accelerated for node in nodes)
     switch, is_bridge = _switch(command.switch, offers)
     return Platform(
-        machine_type,
-        accelerated,
-        await common_processor(cluster, accelerated),
-        switch,
-        is_bridge,
-        firmware,
-        common_files((node.uefi for node in nodes), machine_type) if firmware is Firmware.UEFI else None,
-        "virtio" if all("virtio" in node.video for node in nodes) else "vga",
-        command.system is GuestSystem.WINDOWS and firmware is Firmware.UEFI and all(node.has_tpm for node in nodes),
+        machine_type=machine_type,
+        accelerated=accelerated,
+        cpu=await common_processor(cluster, accelerated),
+        switch=switch,
+        is_bridge=is_bridge,
+        firmware=firmware,
+        uefi=common_files((node.uefi for node in nodes), machine_type) if firmware is Firmware.UEFI else None,
+        video="virtio" if all("virtio" in node.video for node in nodes) else "vga",
+        has_tpm=command.system is GuestSystem.WINDOWS
+        and firmware is Firmware.UEFI
+        and all(node.has_tpm for node in nodes),
     )
 
 

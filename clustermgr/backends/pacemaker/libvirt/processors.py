@@ -36,7 +36,8 @@ async def common_processor(cluster: ManagedCluster, accelerated: bool) -> str:
     baseline = await _baseline(cluster) if accelerated else ""
     if baseline and _model(baseline) not in TOO_OLD:
         return baseline
-    least, nodes = x86_64_v2(), cluster.transports.values()
+    least = x86_64_v2()
+    nodes = cluster.transports.values()
     answers = await asyncio.gather(*(hosts.run(host, COMPARE, least) for host in nodes))
     return least if all(answer.code == 0 for answer in answers) else baseline
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Iterator, Mapping
 from pathlib import PurePosixPath
 
-from clustermgr.backends.pacemaker.libvirt.hosts import DEADLINE_S, VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.hosts import DEADLINE_SECONDS, VIRSH_READ
 from clustermgr.backends.pacemaker.parsing.document import Element, Unreadable, parse_xml
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
@@ -82,7 +82,7 @@ def _is_character_device(path: str) -> bool:
 
 async def _output(node: Transport, argv: tuple[str, ...]) -> str | None:
     try:
-        finished = await node.run(argv, DEADLINE_S)
+        finished = await node.run(argv, DEADLINE_SECONDS)
     except TransportError:
         return None
     return finished.out if finished.code == 0 else None

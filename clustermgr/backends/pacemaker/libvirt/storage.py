@@ -22,9 +22,9 @@ from clusters.contract.ssh.errors import TimedOut, TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import say
 
-DEADLINE_S = 8.0
-WAIT_S = 2.0  # how long an observation waits for the storage
-SHORT_WAIT_S = 0.2  # while an earlier read has not ended yet
+DEADLINE_SECONDS = 8.0
+WAIT_SECONDS = 2.0  # how long an observation waits for the storage
+SHORT_WAIT_SECONDS = 0.2  # while an earlier read has not ended yet
 RETRY_AFTER = timedelta(seconds=30)  # for a host that could not read the storage
 MAX_READERS = 2  # more would probably hang, too
 MAX_CONFIGURATIONS = 16
@@ -89,7 +89,8 @@ class Storage:
 
         This uses the first of the hosts that has the volume of a file mounted, unless its storage has errors.
         """
-        files, self._mounts = memory_files(), mounts or {}
+        files = memory_files()
+        self._mounts = mounts or {}
         self._discard_old(files, hosts)
         oldest_first = sorted(dict.fromkeys(paths), key=self._due_at)
         due = [path for path in oldest_first if self._now() >= self._due_at(path)][:MAX_CONFIGURATIONS]
@@ -106,7 +107,7 @@ class Storage:
         if probed and (due or files or paths):
             self._begin(probed, due or list(paths)[:1], memory_files, hosts)
         if self._reading:
-            await asyncio.wait(self._reading.values(), timeout=SHORT_WAIT_S if late or probed else WAIT_S)
+            await asyncio.wait(self._reading.values(), timeout=SHORT_WAIT_SECONDS if late or probed else WAIT_SECONDS)
 
     def sources(self) -> Iterator[Source]:
         """Return the hosts that cannot read the storage, with the reasons."""
@@ -168,7 +169,7 @@ class Storage:
 
     async def _read(self, host: Transport, path: str) -> None:
         started_at = self._now()
-        finished = await host.run(("cat", "--", path), DEADLINE_S)
+        finished = await host.run(("cat", "--", path), DEADLINE_SECONDS)
         if started_at >= self._changed.get(path, started_at):
             if finished.code == 0:
                 self._domains[path] = started_at + CONFIGURATION_AGE, domain_in(finished.out)
@@ -181,7 +182,7 @@ class Storage:
     async def _locate(self, host: Transport, folder: str) -> None:
         """Find out from time to time on which file system the folder is."""
         if self._now() - self._local.get(folder, (LONG_AGO, False))[0] > FOLDER_AGE:
-            result = await host.run(("df", "--output=fstype", "--", folder), DEADLINE_S)
+            result = await host.run(("df", "--output=fstype", "--", folder), DEADLINE_SECONDS)
             kinds = result.out.split()[1:] if result.code == 0 else []
             self._local[folder] = self._now(), bool(kinds) and not SHARED_FILE_SYSTEMS & set(kinds)
 
@@ -191,7 +192,7 @@ class Storage:
         started_at = self._now()
         # List the folders too: a missing file means nothing if its folder is not mounted.
         folders = {file: str(PurePosixPath(file).parent) for file in files}
-        result = await host.run(("ls", "-d", "--", *dict.fromkeys(folders.values()), *files), DEADLINE_S)
+        result = await host.run(("ls", "-d", "--", *dict.fromkeys(folders.values()), *files), DEADLINE_SECONDS)
         existing = frozenset(result.out.splitlines())
         for file in [file for file in files if started_at >= self._listed.get(file, LONG_AGO)]:
             self._listed[file] = started_at
@@ -214,7 +215,7 @@ def _is_refused(folder: str, errors: str) -> bool:
 
 async def read_machine(host: Transport, argv: Iterable[str]) -> Domain | None:
     """Return the definition that a program prints, or None if it is not readable. Raises TransportError."""
-    finished = await host.run(tuple(argv), DEADLINE_S)
+    finished = await host.run(tuple(argv), DEADLINE_SECONDS)
     return domain_in(finished.out) if finished.code == 0 else None
 
 

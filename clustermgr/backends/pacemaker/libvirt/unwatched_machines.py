@@ -27,7 +27,8 @@ def with_findings(subjects: list[Subject], hosts: Mapping[str, Host], state: Sta
 
 
 def _corrected(subject: Subject, hosts: Mapping[str, Host]) -> Subject:
-    role, name = subject.role, subject.domain_name
+    role = subject.role
+    name = subject.domain_name
     if subject.domain is None or not (role.status == MOVE_BLOCKED or role.information.code == NOT_PROBED):
         return subject  # until the definition was read, the machine may have another name
     powers = {node: host.machines[name].power for node, host in hosts.items() if name in host.machines}

@@ -9,7 +9,8 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 from clustermgr.backends.pacemaker.parsing.cib import Cib
 from clustermgr.backends.pacemaker.state.overrides import Argv
 
-WITH, AFTER = "console-with-", "console-after-"
+WITH = "console-with-"
+AFTER = "console-after-"
 
 
 def are_written(role: str, cib: Cib) -> bool:
@@ -21,7 +22,8 @@ def programs(role: str, volumes: Iterable[str], cib: Cib) -> Iterator[Argv]:
     """Return the programs that tie a machine to these volumes, and to no others."""
     wanted: dict[str, Element] = {}
     for clone in sorted({_clone_of(volume, cib) for volume in volumes} - {""}):
-        near, after = f"{WITH}{clone}--{role}", f"{AFTER}{clone}--{role}"
+        near = f"{WITH}{clone}--{role}"
+        after = f"{AFTER}{clone}--{role}"
         wanted[near] = Element("rsc_colocation", {"id": near, "rsc": role, "with-rsc": clone, "score": "INFINITY"})
         wanted[after] = Element("rsc_order", {"id": after, "first": clone, "then": role, "kind": "Optional"})
     present = set(_present(role, cib))

@@ -14,8 +14,8 @@ from clustermgr.backends.pacemaker.parsing.cib import Cib, Stamp, with_status
 from clusters.contract.ssh.errors import AnswerUnreadable
 from clusters.contract.ssh.transport import Transport
 
-DEADLINE_S = 90.0
-VALID_S = 120.0  # after this time a copy is read again, because a version number might be used twice
+DEADLINE_SECONDS = 90.0
+VALID_SECONDS = 120.0  # after this time a copy is read again, because a version number might be used twice
 VALID_FACTOR = 20.0  # a copy is valid for at least 20 times as long as reading it took
 MAX_COPIES = 4
 
@@ -29,7 +29,7 @@ class CachedCib:
     took: float
 
     def is_fresh(self, now: float) -> bool:
-        return now - self.at < max(VALID_S, VALID_FACTOR * self.took)
+        return now - self.at < max(VALID_SECONDS, VALID_FACTOR * self.took)
 
 
 class CibCache:
@@ -46,7 +46,7 @@ class CibCache:
         """Return the node's configuration. Raises TransportError."""
         started = _now()
         if stamp is None:
-            return await query_cib(transport, DEADLINE_S)
+            return await query_cib(transport, DEADLINE_SECONDS)
         copy = self._copies.get(stamp)
         if copy is None or not copy.is_fresh(started):
             copy = await self._read_changed(transport, stamp, started)
@@ -60,12 +60,12 @@ class CibCache:
     async def _read_changed(self, transport: Transport, stamp: Stamp, started: float) -> CachedCib:
         """Read the record of operations if the configuration itself is known, else everything."""
         if copy := next(self._with_same_configuration(stamp, started), None):
-            finished = await transport.run(STATUS, DEADLINE_S)
+            finished = await transport.run(STATUS, DEADLINE_SECONDS)
             with contextlib.suppress(AnswerUnreadable):
                 if finished.code == OK:
                     cib = await parse_in_thread(transport, partial(with_status, copy.cib, stamp), finished.out)
                     return CachedCib(cib, copy.at, copy.took)
-        cib = await query_cib(transport, DEADLINE_S)
+        cib = await query_cib(transport, DEADLINE_SECONDS)
         return CachedCib(cib, started, _now() - started)
 
     def _with_same_configuration(self, stamp: Stamp, now: float) -> Iterator[CachedCib]:

@@ -124,7 +124,8 @@ def find_transition(
     if operation.task == "migrate_from" and operation.source and operation.at:
         cause, evidence, operation_key = _cause_of_migration(role, operation, view, cli_moves)
         old_owner = ids.get(operation.source, operation.source)
-        key, at = Key("role", role), operation.at
+        key = Key("role", role)
+        at = operation.at
         return Transition(at, key, "owner", old_owner, new_owner, cause, evidence, operation_key)
     if operation.task == "start" and operation.at and owners.get(role):
         return _restart_or_failover(role, operation, owners[role], new_owner, view, cli_moves)
@@ -147,7 +148,8 @@ def _restart_or_failover(
             return Transition(operation.at, Key("role", role), "owner", old_owner, new_owner, cause, why, operation_key)
     cause = Cause.FAILOVER if evidence else Cause.UNKNOWN
     if not evidence and role in cli_moves:
-        cause, evidence = Cause.OUTSIDE, say("evidence-constraint", constraint=cli_moves[role])
+        cause = Cause.OUTSIDE
+        evidence = say("evidence-constraint", constraint=cli_moves[role])
     return Transition(operation.at, Key("role", role), "owner", old_owner, new_owner, cause, evidence)
 
 
@@ -170,7 +172,8 @@ def failover_in_progress(role: Role, old_owner: str, view: View, now: datetime) 
     for failure in view.monitor.failures:
         is_of_role = failure.node == source and _role_of(failure.resource, view) == role.id
         if is_of_role and failure.at and failure.at >= _running_since(failure, view):
-            key, evidence = Key("role", role.id), _failure_message(failure)
+            key = Key("role", role.id)
+            evidence = _failure_message(failure)
             return Transition(now, key, "owner", old_owner, role.owner, Cause.FAILOVER, evidence)
     return None
 

@@ -17,7 +17,9 @@ from clusters.domain.log import Cause, Level, LogEntry, Transition
 from clusters.domain.state import State
 
 MAX_KNOWN_EVENTS = 20_000
-REMOVED, REMOVED_OUTSIDE = 90005, 90007  # event ids of removed roles
+# Event ids of removed roles.
+REMOVED = 90005
+REMOVED_OUTSIDE = 90007
 CLI_PREFIX = "cli-"  # begins the ids of the constraints with which pcs and crm_resource move roles
 CLI_MOVE_WINDOW = timedelta(seconds=10)  # pcs deletes its constraint as soon as the role has moved
 SETTINGS_WINDOW = timedelta(minutes=2)  # a move so soon after a change of settings is its effect

@@ -10,7 +10,7 @@ from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 
 LOG = ("tail", "-c", "400000", "--", "/var/log/pacemaker/pacemaker.log")
-DEADLINE_S = 2.0  # the output helps, but must not delay an observation
+DEADLINE_SECONDS = 2.0  # the output helps, but must not delay an observation
 
 FailureId = tuple[str, str, str, str, str]
 
@@ -46,7 +46,7 @@ async def _log(transport: Transport | None) -> str:
     if transport is None:
         return ""
     try:
-        finished = await transport.run(LOG, DEADLINE_S)
+        finished = await transport.run(LOG, DEADLINE_SECONDS)
     except TransportError:
         return ""
     # Keep only lines with output, because the text is searched once for each failure.

@@ -14,10 +14,10 @@ from clusters.contract.ssh.transport import Transport
 
 T = TypeVar("T")
 
-ANSWER_TIMEOUT_S = 2.0
-SHORT_TIMEOUT_S = 0.2
-MAX_ANSWER_AGE_S = 10.0  # maximum age of an answer that is used
-EXTRA_TIMEOUT_S = 3.0  # for nodes that always answer late
+ANSWER_TIMEOUT_SECONDS = 2.0
+SHORT_TIMEOUT_SECONDS = 0.2
+MAX_ANSWER_AGE_SECONDS = 10.0  # maximum age of an answer that is used
+EXTRA_TIMEOUT_SECONDS = 3.0  # for nodes that always answer late
 
 
 class FanOut(Generic[T]):
@@ -40,9 +40,13 @@ class FanOut(Generic[T]):
                 self._started_at[transport.node] = asyncio.get_running_loop().time()
                 self._running[transport.node] = asyncio.ensure_future(self._query(transport))
         tasks = dict(self._running)  # a concurrent call may remove tasks
-        await self._wait(ANSWER_TIMEOUT_S, [task for node, task in tasks.items() if node not in self._unresponsive])
-        await self._wait(EXTRA_TIMEOUT_S, [task for node, task in tasks.items() if node in slow - self._unresponsive])
-        await self._wait(SHORT_TIMEOUT_S, tasks.values())
+        await self._wait(
+            ANSWER_TIMEOUT_SECONDS, [task for node, task in tasks.items() if node not in self._unresponsive]
+        )
+        await self._wait(
+            EXTRA_TIMEOUT_SECONDS, [task for node, task in tasks.items() if node in slow - self._unresponsive]
+        )
+        await self._wait(SHORT_TIMEOUT_SECONDS, tasks.values())
         return self._collect(tasks)
 
     def _drop_old(self) -> set[str]:
@@ -50,7 +54,7 @@ class FanOut(Generic[T]):
         slow = set()
         now = asyncio.get_running_loop().time()
         for node in [node for node, task in self._running.items() if task.done()]:
-            if now - self._started_at[node] <= MAX_ANSWER_AGE_S:
+            if now - self._started_at[node] <= MAX_ANSWER_AGE_SECONDS:
                 continue
             try:
                 self._running.pop(node).result()
@@ -68,7 +72,7 @@ class FanOut(Generic[T]):
         errors: dict[str, TransportError] = {}
         for node, task in tasks.items():
             if not task.done():
-                timeout = TimedOut(node, program="", seconds=f"{ANSWER_TIMEOUT_S:.1f}")
+                timeout = TimedOut(node, program="", seconds=f"{ANSWER_TIMEOUT_SECONDS:.1f}")
                 errors[node] = self._errors.get(node, timeout)
                 continue
             if self._running.get(node) is task:

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from clustermgr.backends.pacemaker.observing.cib_cache import DEADLINE_S, MAX_COPIES, VALID_S
+from clustermgr.backends.pacemaker.observing.cib_cache import DEADLINE_SECONDS, MAX_COPIES, VALID_SECONDS
 from clustermgr.backends.pacemaker.observing.queries import (
     MONITOR,
     NO_SUCH_OBJECT,
@@ -30,9 +30,11 @@ from clusters.contract.ssh.transport import Transport
 
 logger = logging.getLogger(__name__)
 
-MIN_NODES, MIN_RECORDS = 8, 20_000  # smaller clusters are read completely
-CHECK_AFTER_S = 300.0  # for so long, the size counts as known, and a refusal as lasting
-MONITOR_VALID_S = 30.0  # with the same CIB, the result of crm_mon changes only when a rule or a failure expires
+# Smaller clusters are read completely.
+MIN_NODES = 8
+MIN_RECORDS = 20_000
+CHECK_AFTER_SECONDS = 300.0  # for so long, the size counts as known, and a refusal as lasting
+MONITOR_VALID_SECONDS = 30.0  # with the same CIB, the result of crm_mon changes only when a rule or a failure expires
 MAX_ROUNDS = 6
 NODES_PER_QUERY = 4  # Pacemaker does nothing else while it answers
 MAX_GUESSED = 20  # resources
@@ -57,7 +59,7 @@ class Configuration:
     at: float
 
     def is_valid_for(self, stamp: Stamp) -> bool:
-        return self.stamp.configuration == stamp.configuration and _now() - self.at < VALID_S
+        return self.stamp.configuration == stamp.configuration and _now() - self.at < VALID_SECONDS
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +86,8 @@ class LargeCluster:
 
     def __init__(self, nodes: int) -> None:
         self.nodes = nodes
-        self.is_large, self._check_at = False, 0.0
+        self.is_large = False
+        self._check_at = 0.0
         self._refused_until: dict[str, float] = {}
         self._copies: dict[Stamp, Copy] = {}
         self._configuration: Configuration | None = None  # the last one, so that it is parsed only once
@@ -106,15 +109,16 @@ class LargeCluster:
             if isinstance(refusal, ProgramFailed) and dict(refusal.message.params).get("exit") == TIMED_OUT:
                 raise  # Pacemaker is busy, and a complete reading would make that worse
             logger.info("%s is read completely, because reading its changes failed: %r", transport.node, refusal)
-            self._refused_until[transport.node] = _now() + CHECK_AFTER_S
+            self._refused_until[transport.node] = _now() + CHECK_AFTER_SECONDS
             return None
 
     async def _read_view(self, transport: Transport, stamp: Stamp) -> tuple[Monitor, Cib] | None:
         if (copy := await self._copy(transport, stamp)) is None:
             return None
         fencings = read_fencings(await _query(transport, FENCINGS))
-        at, report = parse_epoch(await _query(transport, CLOCK)), self._report
-        if report is None or report.short != copy.short or _now() - report.at > MONITOR_VALID_S:
+        at = parse_epoch(await _query(transport, CLOCK))
+        report = self._report
+        if report is None or report.short != copy.short or _now() - report.at > MONITOR_VALID_SECONDS:
             report = self._report = Report(copy.short, await _query_monitor(transport, copy.short), _now())
         return replace(report.monitor, at=at, fencings=fencings), copy.cib
 
@@ -122,11 +126,11 @@ class LargeCluster:
         """Return whether the cluster is large. It stays so: its records are missing only shortly after a restart."""
         if not self.is_large and _now() >= self._check_at:
             argv = (*SHALLOW, size_path(MIN_RECORDS))
-            finished = await transport.run(argv, DEADLINE_S)
+            finished = await transport.run(argv, DEADLINE_SECONDS)
             self.is_large = finished.code != NO_SUCH_OBJECT and "<cib" in successful_output(
                 transport.node, argv, finished
             )
-            self._check_at = _now() + CHECK_AFTER_S
+            self._check_at = _now() + CHECK_AFTER_SECONDS
         return self.is_large
 
     async def _copy(self, transport: Transport, stamp: Stamp) -> Copy | None:
@@ -202,14 +206,14 @@ def _assemble(configuration: Configuration, excerpt: Excerpt) -> Copy:
 
 
 async def _query_monitor(transport: Transport, short: str) -> Monitor:
-    finished = await run_or_error(transport, SHORT_MONITOR, DEADLINE_S, short)
+    finished = await run_or_error(transport, SHORT_MONITOR, DEADLINE_SECONDS, short)
     if isinstance(finished, TimedOut):
-        raise TimedOut(transport.node, program=MONITOR[0], seconds=f"{DEADLINE_S:.1f}") from finished
+        raise TimedOut(transport.node, program=MONITOR[0], seconds=f"{DEADLINE_SECONDS:.1f}") from finished
     return await parse_in_thread(transport, read_monitor, successful_output(transport.node, MONITOR, finished))
 
 
 async def _query(transport: Transport, argv: Sequence[str]) -> str:
-    return successful_output(transport.node, argv, await transport.run(argv, DEADLINE_S))
+    return successful_output(transport.node, argv, await transport.run(argv, DEADLINE_SECONDS))
 
 
 def _now() -> float:

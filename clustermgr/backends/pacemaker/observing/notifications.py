@@ -12,14 +12,17 @@ from collections.abc import Callable, Iterable, Sequence
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 
-MIN_RETRY_S, MAX_RETRY_S = 1.0, 60.0
-MAX_RUN_S = 900
-STARTED_AFTER_S, WORKING_AFTER_S = 0.5, 5.0  # a program that runs for this time has started, or has worked
-TIMEOUT_EXIT_CODE = 124  # of `timeout`, after MAX_RUN_S
+MIN_RETRY_SECONDS = 1.0
+MAX_RETRY_SECONDS = 60.0
+MAX_RUN_SECONDS = 900
+# A program that runs for this time has started, or has worked.
+STARTED_AFTER_SECONDS = 0.5
+WORKING_AFTER_SECONDS = 5.0
+TIMEOUT_EXIT_CODE = 124  # of `timeout`, after MAX_RUN_SECONDS
 # Pacemaker's log contains each change of configuration and status. Members of the group haclient may read it.
 LOG = "/var/log/pacemaker/pacemaker.log"
 # On some file systems the kernel does not notify `tail`, which then checks the file at this interval.
-FOLLOW_LOG = ("timeout", str(MAX_RUN_S), "tail", "--follow=name", "--lines=0", "--sleep-interval=0.1", "--", LOG)
+FOLLOW_LOG = ("timeout", str(MAX_RUN_SECONDS), "tail", "--follow=name", "--lines=0", "--sleep-interval=0.1", "--", LOG)
 
 
 def reports_change(line: str) -> bool:
@@ -82,7 +85,7 @@ class Notifications:
     def is_connected(self, node: str) -> bool:
         """Return whether the node sends notifications. A program that has just started may still fail."""
         since = self._started_at.get(node)
-        return since is not None and asyncio.get_running_loop().time() - since > STARTED_AFTER_S
+        return since is not None and asyncio.get_running_loop().time() - since > STARTED_AFTER_SECONDS
 
     def begin(self, on_change: Callable[[], None]) -> None:
         """Start the programs."""
@@ -97,17 +100,19 @@ class Notifications:
         self._tasks.clear()
 
     async def _keep_running(self, on_change: Callable[[], None]) -> None:
-        loop, retry_s = asyncio.get_running_loop(), MIN_RETRY_S
+        loop = asyncio.get_running_loop()
+        retry_s = MIN_RETRY_SECONDS
         while True:
-            transport, started = self._transports.pop(0), loop.time()
+            transport = self._transports.pop(0)
+            started = loop.time()
             try:
                 code = await self._follow(transport, on_change)
             finally:
                 self._transports.append(transport)  # at the end, so that another node is next after a failure
-            if loop.time() - started > WORKING_AFTER_S:
+            if loop.time() - started > WORKING_AFTER_SECONDS:
                 on_change()  # changes until the next program has started are not reported
-            has_worked = code == TIMEOUT_EXIT_CODE or loop.time() - started > WORKING_AFTER_S
-            retry_s = MIN_RETRY_S if has_worked else min(MAX_RETRY_S, 2 * retry_s)
+            has_worked = code == TIMEOUT_EXIT_CODE or loop.time() - started > WORKING_AFTER_SECONDS
+            retry_s = MIN_RETRY_SECONDS if has_worked else min(MAX_RETRY_SECONDS, 2 * retry_s)
             await asyncio.sleep(retry_s)
 
     async def _follow(self, transport: Transport, on_change: Callable[[], None]) -> int | None:

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from clustermgr.backends.pacemaker.observing.cib_cache import CibCache
-from clustermgr.backends.pacemaker.observing.fan_out import ANSWER_TIMEOUT_S, MAX_ANSWER_AGE_S, FanOut
+from clustermgr.backends.pacemaker.observing.fan_out import ANSWER_TIMEOUT_SECONDS, MAX_ANSWER_AGE_SECONDS, FanOut
 from clustermgr.backends.pacemaker.observing.large_clusters import LargeCluster
 from clustermgr.backends.pacemaker.observing.queries import (
     COROSYNC_CONF,
@@ -41,20 +41,22 @@ from clustermgr.backends.pacemaker.parsing.votes import (
 from clusters.contract.ssh.errors import AnswerUnreadable, TimedOut, TransportError
 from clusters.contract.ssh.transport import Finished, Transport
 
-VIEW_TIMEOUT_S = 24.0  # enough for thousands of resources, and shorter than the timeouts of callers
-PROGRAM_TIMEOUT_S = 90.0
+VIEW_TIMEOUT_SECONDS = 24.0  # enough for thousands of resources, and shorter than the timeouts of callers
+PROGRAM_TIMEOUT_SECONDS = 90.0
 # Fixed steps, because pages show the interval, which should rarely change.
-INTERVALS_S = (1.0, 2.0, 5.0, 10.0, 20.0, 30.0, 60.0, 120.0)
-BUSY_INTERVAL_S = 0.5
-INTERVAL_FACTOR, BUSY_INTERVAL_FACTOR = 2.0, 1.0  # minimum interval, as a multiple of the duration of an observation
+INTERVALS_SECONDS = (1.0, 2.0, 5.0, 10.0, 20.0, 30.0, 60.0, 120.0)
+BUSY_INTERVAL_SECONDS = 0.5
+# Minimum interval, as a multiple of the duration of an observation.
+INTERVAL_FACTOR = 2.0
+BUSY_INTERVAL_FACTOR = 1.0
 # If a node is late, a second one is queried for the same view. This slows down both, so the console waits longer while
 # the usual duration is unknown.
-FIRST_FALLBACK_AFTER_S = 8.0
+FIRST_FALLBACK_AFTER_SECONDS = 8.0
 FALLBACK_FACTOR = 3.0  # a node is late after this multiple of the usual duration
 DURATION_DECAY = 0.95  # the usual duration is the longest one, reduced by this factor at each observation
 MAX_NODES_PER_VIEW = 2
-MAX_REST_S = 2.0  # after reading changes, which keeps Pacemaker busy only for a part of its duration
-COROSYNC_SETTINGS_AGE_S = 60.0
+MAX_REST_SECONDS = 2.0  # after reading changes, which keeps Pacemaker busy only for a part of its duration
+COROSYNC_SETTINGS_AGE_SECONDS = 60.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,11 +125,12 @@ class Observer:
         self._usual_duration_s = max(self.duration_s, DURATION_DECAY * self._usual_duration_s)
         views = {}
         for node, answer in answers.items():
-            full_view = full_views.get(node) or TimedOut(node, program="", seconds=f"{VIEW_TIMEOUT_S:.1f}")
+            full_view = full_views.get(node) or TimedOut(node, program="", seconds=f"{VIEW_TIMEOUT_SECONDS:.1f}")
             if isinstance(full_view, TransportError):
                 errors[node] = full_view
             else:
-                settings, read_at = answer.settings, min(answer.queried_at, full_view.at - full_view.took)
+                settings = answer.settings
+                read_at = min(answer.queried_at, full_view.at - full_view.took)
                 corosync = (answer.votes, answer.links, settings.addresses, settings.device, answer.device_state)
                 views[node] = View(node, full_view.monitor, full_view.cib, *corosync, read_at, settings.quorum_options)
         return views, errors
@@ -135,13 +138,13 @@ class Observer:
     def pause_s(self, busy: bool) -> float:
         """Return the time until the next observation, which grows with the duration of an observation."""
         minimum = (BUSY_INTERVAL_FACTOR if busy else INTERVAL_FACTOR) * self.duration_s
-        steps = INTERVALS_S if not busy else (BUSY_INTERVAL_S, *INTERVALS_S)
-        return next((step for step in steps if step >= minimum), INTERVALS_S[-1])
+        steps = INTERVALS_SECONDS if not busy else (BUSY_INTERVAL_SECONDS, *INTERVALS_SECONDS)
+        return next((step for step in steps if step >= minimum), INTERVALS_SECONDS[-1])
 
     @property
     def min_interval_s(self) -> float:
         """Minimum time between observations, also when nodes report changes."""
-        return min(MAX_REST_S if self._by_changes else INTERVALS_S[-1], self.duration_s)
+        return min(MAX_REST_SECONDS if self._by_changes else INTERVALS_SECONDS[-1], self.duration_s)
 
     async def close(self) -> None:
         """Cancel queries that are in progress."""
@@ -152,7 +155,8 @@ class Observer:
         self._reading.clear()
 
     async def _query_node(self, transport: Transport) -> NodeAnswer:
-        queried_at, earlier = asyncio.get_running_loop().time(), self._corosync_settings.get(transport.node)
+        queried_at = asyncio.get_running_loop().time()
+        earlier = self._corosync_settings.get(transport.node)
         # Most clusters have no quorum device. The first observation leaves out its state, because it is unknown yet
         # whether there is one.
         device_query = (DEVICE,) if earlier and earlier.device else ()
@@ -170,7 +174,7 @@ class Observer:
         """Return addresses and quorum settings. They rarely change, so they are read once a minute."""
         now = asyncio.get_running_loop().time()
         read = self._corosync_settings.get(transport.node)
-        if read is None or now - read.at > COROSYNC_SETTINGS_AGE_S:
+        if read is None or now - read.at > COROSYNC_SETTINGS_AGE_SECONDS:
             text = output_or_empty(await run_or_error(transport, COROSYNC_CONF))
             read = self._corosync_settings[transport.node] = CorosyncSettings(
                 now, read_addresses(text), read_device(text), read_quorum_options(text)
@@ -181,7 +185,8 @@ class Observer:
         """Return the full view for each node. After the first group has answered, the others have little time."""
         tasks = {asyncio.ensure_future(self._view_of_group(group)): group for group in groups}
         views: ViewsOrErrors = {}
-        waiting, until = set(tasks), asyncio.get_running_loop().time() + VIEW_TIMEOUT_S
+        waiting = set(tasks)
+        until = asyncio.get_running_loop().time() + VIEW_TIMEOUT_SECONDS
         while waiting:
             left = until - asyncio.get_running_loop().time()
             done, waiting = await asyncio.wait(waiting, timeout=max(0, left), return_when=asyncio.FIRST_COMPLETED)
@@ -236,7 +241,7 @@ class Observer:
 
     async def _read_completely(self, answer: NodeAnswer) -> tuple[Monitor, Cib]:
         monitor, cib = await asyncio.gather(
-            query_monitor(answer.transport, PROGRAM_TIMEOUT_S),
+            query_monitor(answer.transport, PROGRAM_TIMEOUT_SECONDS),
             self._cib_cache.read(answer.transport, answer.stamp),
             return_exceptions=True,
         )
@@ -247,8 +252,8 @@ class Observer:
     @property
     def _fallback_after_s(self) -> float:
         if not self._usual_duration_s:
-            return FIRST_FALLBACK_AFTER_S
-        return max(ANSWER_TIMEOUT_S, FALLBACK_FACTOR * self._usual_duration_s)
+            return FIRST_FALLBACK_AFTER_SECONDS
+        return max(ANSWER_TIMEOUT_SECONDS, FALLBACK_FACTOR * self._usual_duration_s)
 
 
 def _group_by_stamp(answers: Iterable[NodeAnswer], is_large: bool) -> tuple[Group, ...]:
@@ -273,7 +278,7 @@ def _parse_stamp(finished: Finished) -> Stamp | None:
 def _is_current(task: asyncio.Task[FullView], answer: NodeAnswer) -> bool:
     if task.cancelled() or task.exception():
         return False
-    fresh = asyncio.get_running_loop().time() - task.result().at < MAX_ANSWER_AGE_S
+    fresh = asyncio.get_running_loop().time() - task.result().at < MAX_ANSWER_AGE_SECONDS
     return fresh and task.result().stamp == answer.stamp is not None
 
 

@@ -31,7 +31,7 @@ QUORUM = ("corosync-quorumtool", "-s")
 LINKS = ("corosync-cfgtool", "-s")
 COROSYNC_CONF = ("cat", "--", "/etc/corosync/corosync.conf")
 DEVICE = ("corosync-qdevice-tool", "-s")
-DEADLINE_S = 10.0
+DEADLINE_SECONDS = 10.0
 # Exit codes of Pacemaker's programs (crm_exit_t)
 OK = 0
 PERMISSION_DENIED = frozenset({4, 13})
@@ -72,7 +72,7 @@ async def query_cib(transport: Transport, deadline_s: float) -> Cib:
 
 
 async def run_or_error(
-    transport: Transport, argv: Sequence[str], deadline_s: float = DEADLINE_S, stdin: str = ""
+    transport: Transport, argv: Sequence[str], deadline_s: float = DEADLINE_SECONDS, stdin: str = ""
 ) -> Finished | TransportError:
     """Run a program and return its result or its error, so that the caller can choose between errors."""
     try:

@@ -195,15 +195,18 @@ def read_configuration(text: str) -> Cib:
 def read_cib(text: str) -> Cib:
     """Read a CIB. Raises Unreadable if it is incomplete."""
     top = parse_xml(text, "cib")
-    status, configuration = top.find("status"), top.find("configuration")
+    status = top.find("status")
+    configuration = top.find("configuration")
     if configuration is None or status is None:
         raise Unreadable("no <configuration> or no <status>")
     resolve_references(configuration)
     crm_config = configuration.find("crm_config")
     options = read_values(crm_config, "cluster_property_set")
-    defaults, op_defaults = configuration.find("rsc_defaults"), configuration.find("op_defaults")
+    defaults = configuration.find("rsc_defaults")
+    op_defaults = configuration.find("op_defaults")
     aliases = read_aliases(configuration)
-    locations, operations = tuple(read_locations(top, aliases)), tuple(_operations(status))
+    locations = tuple(read_locations(top, aliases))
+    operations = tuple(_operations(status))
     return Cib(
         version=_version(top),
         name=options.get("cluster-name", ""),

@@ -187,7 +187,8 @@ def _role(element: Element, name: str) -> str:
 def _pairs_in_set(group: Element, score: int, aliases: Aliases) -> Iterator[tuple[ResourceRole, ResourceRole, int]]:
     """Return the colocated pairs within a set, as follower, leader and score. In a sequence, each resource follows the
     previous one or, with a negative score, avoids all previous ones. Other sets have no pairs."""
-    names, score = _set_members(group, aliases), _set_score(group, score)
+    names = _set_members(group, aliases)
+    score = _set_score(group, score)
     if not _is_sequence(group):
         return
     if score < 0:
@@ -203,13 +204,15 @@ def _pairs_between_sets(
 ) -> Iterator[tuple[ResourceRole, ResourceRole]]:
     """Return the colocated pairs of two sets, as follower and leader. A set follows the next one. If a set is a
     sequence, only its first resource follows, and only its last one leads."""
-    names, led_by = _set_members(group, aliases), _set_members(leaders, aliases)
+    names = _set_members(group, aliases)
+    led_by = _set_members(leaders, aliases)
     followers = names[:1] if _is_sequence(group) else names
     yield from ((name, leader) for name in followers for leader in (led_by[-1:] if _is_sequence(leaders) else led_by))
 
 
 def _set_members(group: Element, aliases: Aliases) -> list[ResourceRole]:
-    role, references = _role(group, "role"), group.iterfind("resource_ref")
+    role = _role(group, "role")
+    references = group.iterfind("resource_ref")
     return [(name, role) for reference in references for name in _resources(reference, "id", aliases)]
 
 

@@ -63,7 +63,8 @@ def excerpt_path(known: Mapping[str, History]) -> str:
 
 def _changes_path(node: str, history: History) -> str:
     """Return the XPath of <lrm_resources> and the records that may have changed, if no known record was deleted."""
-    count, (call, time) = len(history.records), history.newest_known()
+    count = len(history.records)
+    (call, time) = history.newest_known()
     in_place = f"[lrm_resource[{count}]/@id={_literal(list(history.records)[-1])}]" if count else "[lrm_resource[1]]"
     records = f"{nodes_path([node])}/lrm/lrm_resources{in_place}"
     is_off = f'@rc-code="{NOT_RUNNING}" or @rc-code="0" and @operation="stop"'
@@ -117,7 +118,8 @@ def _history(state: Element, known: History | None) -> History | None:
     if known is None or state.find("lrm/lrm_resources") is None:
         return None
     sent = read_records(state)
-    order, last = list(sent), list(known.records)[-1:]
+    order = list(sent)
+    last = list(known.records)[-1:]
     if len(sent) >= _limit(known) or not sent.keys() >= set(last):
         return None
     end = order.index(last[0]) + 1 if last else 0

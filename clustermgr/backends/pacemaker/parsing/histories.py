@@ -52,7 +52,8 @@ class History:
 
 def deleted_since(old: History, new: History) -> set[str]:
     """Return the resources whose records were deleted, also if they were written again: those are now at the end."""
-    deleted, remaining = set(), iter(new.records)
+    deleted = set()
+    remaining = iter(new.records)
     expected = next(remaining, None)
     for resource in old.records:
         if resource == expected:
@@ -70,7 +71,8 @@ def read_histories(text: str) -> dict[str, History]:
 
 def read_records(state: Element) -> dict[str, Record]:
     """Return the records in a <node_state> element by resource. Raises Unreadable."""
-    elements, node = state.findall("lrm/lrm_resources/lrm_resource"), state.get("uname", "")
+    elements = state.findall("lrm/lrm_resources/lrm_resource")
+    node = state.get("uname", "")
     records = {element.get("id", ""): _record(element, node) for element in elements}
     if len(records) != len(elements):
         raise Unreadable("two records of one resource")
@@ -93,7 +95,8 @@ def _is_dormant(element: Element, operation: ResourceOperation) -> bool:
 
 def _is_expected(element: Element) -> bool:
     """Return whether a probe or a stop has ended with the exit code that the scheduler expected."""
-    code, expected = element.get("rc-code"), element.get("transition-key", "").split(":")[2:3]
+    code = element.get("rc-code")
+    expected = element.get("transition-key", "").split(":")[2:3]
     task = "monitor" if code == NOT_RUNNING else "stop"
     facts = element.get("operation"), element.get("op-status"), element.get("interval")
     return facts == (task, "0", "0") and expected == [code] and element.get("id", "").endswith("_last_0")

@@ -38,7 +38,8 @@ def read_links(text: str, configured: Addresses | None = None) -> Links | None:
         return None
     # What belongs to a link ends at the next one. Other lines may come between, such as warnings of Corosync 3.1.10.
     _, *parts = _LINK.split(text)
-    node, links = local[1], {int(link): facts for link, facts in zip(parts[::2], parts[1::2], strict=True)}
+    node = local[1]
+    links = {int(link): facts for link, facts in zip(parts[::2], parts[1::2], strict=True)}
     nodes = sorted({node for _, node in configured or ()}, key=int)
     return Links(
         node,

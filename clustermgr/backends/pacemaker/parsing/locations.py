@@ -47,7 +47,8 @@ def read_locations(top: Element, aliases: Aliases) -> Iterator[Location]:
     for location in () if constraints is None else children_with_id(constraints, "rsc_location"):
         if is_node_ban(location.get("id", "")):
             continue
-        shared, discovery = location.get("rsc", "") in ("", *aliases), location.get("resource-discovery", "")
+        shared = location.get("rsc", "") in ("", *aliases)
+        discovery = location.get("resource-discovery", "")
         expiry = constraint_expiry(location)
         for resource, role in _constrained_resources(location, top, aliases):
             for constraint in _locations_of_resource(location, resource, role):
@@ -73,7 +74,8 @@ def _constrained_resources(location: Element, top: Element, aliases: Aliases) ->
 
 
 def _locations_of_resource(element: Element, resource: str, role: str) -> Iterator[Location]:
-    identity, pattern = element.get("id", ""), element.get("rsc-pattern", "")
+    identity = element.get("id", "")
+    pattern = element.get("rsc-pattern", "")
     if pattern and not PREFIX_PATTERN.fullmatch(pattern):
         yield Location(identity, resource, "", 0, None, True)
         return
@@ -92,7 +94,8 @@ def _instance_role(role: str) -> str:
 def _location_from_rule(identity: str, resource: str, rule: Element) -> Location:
     """Return the location from a rule. The only supported form is that of the console and of
     `crm_resource --move --lifetime`: the node, and optionally an end date."""
-    expressions, ends = rule.findall("expression"), rule.findall("date_expression")
+    expressions = rule.findall("expression")
+    ends = rule.findall("date_expression")
     until = parse_exact_time(ends[0].get("end", "")) if ends else None
     is_supported = (
         len(expressions) == 1
@@ -104,5 +107,6 @@ def _location_from_rule(identity: str, resource: str, rule: Element) -> Location
     )
     node = expressions[0].get("value", "") if is_supported else ""
     ends_at = until if is_supported else rule_expiry(rule)
-    score, unsupported = parse_number(rule.get("score")) or 0, None if is_supported else read_rule(rule)
+    score = parse_number(rule.get("score")) or 0
+    unsupported = None if is_supported else read_rule(rule)
     return Location(identity, resource, node, score, ends_at, not is_supported, rule=unsupported)

@@ -181,7 +181,8 @@ class Monitor:
 def read_monitor(text: str) -> Monitor:
     """Read the output. Raises Unreadable if it is incomplete."""
     top = _successful_result(text)
-    nodes, resources = top.find("nodes"), top.find("resources")
+    nodes = top.find("nodes")
+    resources = top.find("resources")
     if nodes is None:
         raise Unreadable("no <nodes>")
     units = read_units(resources)

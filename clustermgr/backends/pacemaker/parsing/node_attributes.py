@@ -9,7 +9,9 @@ from clusters.domain.values.scores import INFINITY
 
 STRATEGY = "node-health-strategy"
 PREFIX = "#health"  # of the names of health attributes
-RED, YELLOW, GREEN = "red", "yellow", "green"
+RED = "red"
+YELLOW = "yellow"
+GREEN = "green"
 FIXED_SCORES: Mapping[str, Mapping[str, int]] = {
     "migrate-on-red": {RED: -INFINITY, YELLOW: 0, GREEN: 0},
     "only-green": {RED: -INFINITY, YELLOW: -INFINITY, GREEN: 0},

@@ -42,8 +42,10 @@ def is_node_ban(constraint: str) -> bool:
 def read_node_bans(constraints: Element | None) -> Iterator[NodeBan]:
     """Return these constraints."""
     for location in () if constraints is None else children_with_id(constraints, "rsc_location"):
-        label, rule = LABEL.fullmatch(location.get("id", "")), location.find("rule")
+        label = LABEL.fullmatch(location.get("id", ""))
+        rule = location.find("rule")
         expression = None if rule is None else rule.find("expression")
         if label and rule is not None and expression is not None:
-            node, pattern = expression.get("value", ""), location.get("rsc-pattern", "")
+            node = expression.get("value", "")
+            pattern = location.get("rsc-pattern", "")
             yield NodeBan(label[2], node, Purpose(label[1]), pattern, rule_expiry(rule))

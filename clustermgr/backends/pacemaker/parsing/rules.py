@@ -45,7 +45,8 @@ class Rule:
 
 
 def read_rule(rule: Element) -> Rule:
-    conditions, is_any_enough = tuple(map(_read_condition, rule)), rule.get("boolean-op", "").lower() == "or"
+    conditions = tuple(map(_read_condition, rule))
+    is_any_enough = rule.get("boolean-op", "").lower() == "or"
     return Rule(conditions, is_any_enough, rule.get("score-attribute", ""))
 
 

@@ -39,7 +39,18 @@ def _primitives(definition: Definition, cib: Cib) -> Iterator[Definition]:
 def _member(definition: Definition, monitor: Monitor, cib: Cib) -> Instance:
     nodes = _last_node(definition.id, monitor, cib)
     managed = False if parse_bool(cib.options.get("maintenance-mode", "")) else None
-    return Instance(definition.id, definition.agent, "", "", managed, None, None, None, "", nodes)
+    return Instance(
+        id=definition.id,
+        agent=definition.agent,
+        role="",
+        target_role="",
+        managed=managed,
+        failed=None,
+        blocked=None,
+        orphaned=None,
+        pending="",
+        nodes=nodes,
+    )
 
 
 def _last_node(resource: str, monitor: Monitor, cib: Cib) -> tuple[str, ...]:

@@ -49,7 +49,8 @@ class Votes:
 
     def tolerated_failures(self) -> int:
         """Return how many members may fail at the same time, without dynamic adjustments."""
-        spare, lost = self.present - self.needed, 0
+        spare = self.present - self.needed
+        lost = 0
         if not self.by_node:
             return max(0, spare)
         for votes in sorted(self.by_node.values(), reverse=True):

@@ -9,7 +9,11 @@ from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import failure_policy
 from clusters.domain.messages import Message, say
 
-INVALID_PARAMETER, NOT_IMPLEMENTED, NO_PERMISSION, MISSING, NOT_CONFIGURED = 2, 3, 4, 5, 6
+INVALID_PARAMETER = 2
+NOT_IMPLEMENTED = 3
+NO_PERMISSION = 4
+MISSING = 5
+NOT_CONFIGURED = 6
 """Exit codes of agents."""
 
 
@@ -42,7 +46,8 @@ def _is_ignored(error: ResourceOperation, view: View) -> bool:
     if error.status == NOT_INSTALLED:
         return False
     resource = error.resource.partition(":")[0]
-    timeout_s, now = failure_policy.limits(resource, view.cib).failure_timeout_s, view.monitor.reference_time
+    timeout_s = failure_policy.limits(resource, view.cib).failure_timeout_s
+    now = view.monitor.reference_time
     if timeout_s and error.at and now and error.at + timedelta(seconds=timeout_s) < now:
         return True
     if error.rc == NOT_IMPLEMENTED and error.is_recurring:

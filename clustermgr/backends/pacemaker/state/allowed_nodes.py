@@ -55,7 +55,8 @@ def scores(location: Location, view: View) -> Mapping[str, int]:
     scores_by_node = {}
     for node in view.monitor.nodes:
         attributes = view.attributes[node.id]
-        rule, at = location.rule, view.monitor.reference_time
+        rule = location.rule
+        at = view.monitor.reference_time
         is_certain = applies(rule, attributes, at) if rule else None
         named = rule.score_attribute if rule else ""
         score = (parse_number(attributes.get(named)) or 0) if named else location.score

@@ -90,7 +90,8 @@ class AntiAffinity:
 
     def _constraints_of_others(self, role: str, cib: Cib) -> tuple[str, ...]:
         """Return constraints of other programs on the role or its members."""
-        colocations, definition = cib.constraints.colocations, cib.definitions.get(role)
+        colocations = cib.constraints.colocations
+        definition = cib.definitions.get(role)
         # Primitives, such as virtual machines, have no members.
         searched = () if definition and definition.kind == "primitive" else colocations
         definitions = filter(None, map(cib.definitions.get, searched))

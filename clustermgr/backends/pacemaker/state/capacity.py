@@ -11,7 +11,8 @@ from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode, Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.domain.messages import NOTHING, Message, say
 
-STRATEGY_OPTION, DEFAULT_STRATEGY = "placement-strategy", "default"
+STRATEGY_OPTION = "placement-strategy"
+DEFAULT_STRATEGY = "default"
 STRATEGIES = frozenset({DEFAULT_STRATEGY, "utilization", "minimal", "balanced"})
 Amounts = dict[str, int | None]
 
@@ -84,9 +85,11 @@ def missing_capacity(unit: Unit, node: ReportedNode, view: View) -> Message:
         return NOTHING
     # The members of a group are placed one by one, so the first stopped one lacks something.
     first = next((member.id for member in unit.members if not member.nodes), "")
-    capacity, in_use = view.cib.capacity.get(node.id, {}), used(node, view)
+    capacity = view.cib.capacity.get(node.id, {})
+    in_use = used(node, view)
     for name, required in sorted(requirements(first, view.cib).items()):
-        provided, amount = capacity.get(name, 0), in_use.get(name, 0)
+        provided = capacity.get(name, 0)
+        amount = in_use.get(name, 0)
         if required and provided is not None and amount is not None and required > provided - amount:
             return say("why-node-full", node=node.name, name=name, needed=required, free=max(0, provided - amount))
     return NOTHING

@@ -49,7 +49,8 @@ def _stored_roles(node: str, view: View) -> list[str]:
 
 def _drained_roles(node: str, view: View) -> list[str]:
     """Return the stored roles if the node is still paused or being resumed."""
-    reported, stored = find_node(node, view), _stored_roles(node, view)
+    reported = find_node(node, view)
+    stored = _stored_roles(node, view)
     resuming = any(parent_key(move.key) and move.role in stored for move in read_moves(view.cib))
     return [] if reported and reported.standby is False and not reported.is_paused and not resuming else stored
 

@@ -141,7 +141,8 @@ def _partners(unit: Unit, view: View, *, with_stopped_followers: bool) -> Iterat
     """Return the roles that must run on the same node, directly or through others.
 
     A role also stays away from nodes where those that follow it cannot run. The instances of a clone do not."""
-    seen, waiting = {unit.id}, [unit]
+    seen = {unit.id}
+    waiting = [unit]
     while waiting:
         present = waiting.pop()
         names = names_of(present)

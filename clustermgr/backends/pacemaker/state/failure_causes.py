@@ -57,7 +57,8 @@ def find_output(log: str, failure: Failure) -> str:
     Pacemaker 2.1.5 to 2.1.7 write it as one entry, with "\\n" between the lines; other versions write an entry for each
     line. Up to 2.1.2, an entry contains the number of the call."""
     action = rf"{re.escape(failure.resource)}_{re.escape(failure.task)}_[0-9]+"
-    node, call = re.escape(failure.node), re.escape(failure.call)
+    node = re.escape(failure.node)
+    call = re.escape(failure.call)
     entry = re.compile(rf"(?:(?<![\w.-]){action}@{node} output|(?<![\w.-]){node}-{action}:{call}) \[ (.*)\]")
     entries = [(_second_of_day(line), match[1]) for line in log.splitlines() if (match := entry.search(line))]
     # The same action may have failed before. The entries of one failure have the same time.

@@ -10,7 +10,9 @@ from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.monitor import Fencing, ReportedNode
 from clustermgr.backends.pacemaker.parsing.node_views import View
 
-PREFIX, FORMER_PREFIX = "fencing-", "stonith-"  # since Pacemaker 3.0.2 the new name takes precedence
+# Since Pacemaker 3.0.2 the new name takes precedence.
+PREFIX = "fencing-"
+FORMER_PREFIX = "stonith-"
 
 
 def option(options: Mapping[str, str], name: str) -> str:

@@ -57,7 +57,8 @@ def instance_status(instance: Instance, chosen: ChosenView, wanted: bool, spread
     instance = _one_owner(instance, chosen.view)
     state = STATES.get(instance.role, ResourceState.UNKNOWN)
     failures = _unresolved(instance, chosen.view)
-    reason, cause = _failure_reason(failures), failure_causes.common_cause(failures)
+    reason = _failure_reason(failures)
+    cause = failure_causes.common_cause(failures)
     if unreliable := _unreliable_owners(instance, chosen):
         return InstanceStatus(instance, ResourceState.UNKNOWN, _owner_message(unreliable, chosen.view))
     if len(instance.nodes) > 1 and not spread and instance.role != MIGRATING:
@@ -96,7 +97,8 @@ def _unresolved(instance: Instance, view: View) -> list[Failure]:
 def _owner_message(owners: list[str], view: View) -> Message:
     """Return why the state of resources on these nodes is unknown: the node is joining, unclean, or was stopped with
     unmanaged resources, which may still be running there."""
-    nodes, names = [node for node in view.monitor.nodes if node.id in owners], ", ".join(owners)
+    nodes = [node for node in view.monitor.nodes if node.id in owners]
+    names = ", ".join(owners)
     if nodes and all(node.pending is True for node in nodes):
         return say("owner-joining", node=names)
     left = nodes and all(node.online is False and node.unclean is False for node in nodes)

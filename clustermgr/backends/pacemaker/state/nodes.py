@@ -117,10 +117,12 @@ def _node(node: ReportedNode, view: View, own_view: View | None) -> Node:
     if state is NodeState.DOWN:
         information = why_down(node, view)
     if state in (NodeState.DOWN, NodeState.UNKNOWN) and own_view and node.online is False:
-        state, information = NodeState.ISOLATED, say("node-unreachable-for-nodes", node=node.name)
+        state = NodeState.ISOLATED
+        information = say("node-unreachable-for-nodes", node=node.name)
         # A node that has just been started looks for the others. Only if it finds none, it reports a lost quorum.
         if node.unclean is False and node.expected_up is False and own_view.quorate is not False:
-            state, information = NodeState.JOINING, say("node-pending", node=node.name)
+            state = NodeState.JOINING
+            information = say("node-pending", node=node.name)
     drain, drain_message = drain_state(node, view)
     paused = node.is_paused and node.pending is not True  # a joining node is briefly reported as paused
     return Node(

@@ -65,7 +65,8 @@ Labelled = tuple[str, Iterable[Override], datetime | None, Element | None]
 def create(changes: Iterable[Labelled], cib: Cib) -> Argv:
     """Return the program that writes everything in one change."""
     top = Element("configuration")
-    resources, constraints = SubElement(top, "resources"), SubElement(top, "constraints")
+    resources = SubElement(top, "resources")
+    constraints = SubElement(top, "constraints")
     for label, wanted, until, constraint in changes:
         for number, override in enumerate(wanted):
             primitive = _resource_element(resources, override.resource, cib)

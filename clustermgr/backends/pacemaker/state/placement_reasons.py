@@ -158,7 +158,8 @@ def _colocation_conflicts(node: ReportedNode, names: frozenset[str], forecast: V
     for colocation in constraints_of(names, forecast.cib.constraints.colocations):
         if colocation.follower_role or colocation.leader_role:
             continue
-        is_follower, score = colocation.follower in names, score_text(colocation.score)
+        is_follower = colocation.follower in names
+        score = score_text(colocation.score)
         if is_follower and colocation.score >= INFINITY and colocation.leader not in names | roles_on_node:
             yield say("why-together-must", roles=colocation.leader, score=score, constraint=colocation.id)
         other = colocation.leader if is_follower else colocation.follower
@@ -210,7 +211,8 @@ def _colocation_code(colocation: Colocation, is_follower: bool) -> str:
 
 
 def _order_reasons(resources: tuple[str, ...], position: int, mandatory: bool, constraint: str) -> Iterator[Message]:
-    before, after = ", ".join(resources[:position]), ", ".join(resources[position + 1 :])
+    before = ", ".join(resources[:position])
+    after = ", ".join(resources[position + 1 :])
     if before:
         yield say("why-after-must" if mandatory else "why-after", roles=before, constraint=constraint)
     if after:

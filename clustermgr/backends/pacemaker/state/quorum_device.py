@@ -46,7 +46,8 @@ def remarks(view: View) -> Iterator[Message]:
         yield say("quorum-not-reported")
     if not is_configured(view):
         return
-    host, state = _host(view), device_state(view)
+    host = _host(view)
+    state = device_state(view)
     votes = view.votes.device if view.votes else None
     if state is WitnessState.UNKNOWN:
         yield say("quorum-device-unknown", host=host)

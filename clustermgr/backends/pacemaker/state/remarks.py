@@ -36,7 +36,8 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
     yield from failed_fencing(node, view)
     yield from capacity.of_node(node, view)
     for attribute in _attributes(node, view):
-        value, expected = parse_number(attribute.value), parse_number(attribute.expected)
+        value = parse_number(attribute.value)
+        expected = parse_number(attribute.expected)
         is_low = value is not None and expected is not None and value < expected
         parameters = {"name": attribute.name, "value": attribute.value}
         if is_low:

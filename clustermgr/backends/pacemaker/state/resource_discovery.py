@@ -6,7 +6,8 @@ from collections.abc import Iterator
 
 from clustermgr.backends.pacemaker.parsing.node_views import View
 
-NEVER, EXCLUSIVE = "never", "exclusive"
+NEVER = "never"
+EXCLUSIVE = "exclusive"
 
 
 def is_probed(resource: str, node: str, view: View) -> bool:

@@ -112,12 +112,14 @@ def _role_item(unit: Unit, parts: list[InstanceStatus], wanted: bool, chosen: Ch
     if state is RoleState.PARTIAL and unit.kind == "clone" and information == HELD_STOPPED:
         information = say("clone-lacks", resources=", ".join(_incomplete_members(unit, parts, chosen.view)))
     if state is RoleState.ONLINE and promotions.lacks_promoted_instance(unit, cib):
-        state, information = RoleState.PARTIAL, say("no-instance-promoted")
+        state = RoleState.PARTIAL
+        information = say("no-instance-promoted")
     failed_nodes = exclusions.refusing_nodes(unit, chosen.view) if chosen.trusted and not spread else ()
     if state is RoleState.ONLINE and not information:
         information = failure_policy.against_failover(failed_nodes)
     migrating = any(part.instance.role == MIGRATING for part in parts) and state is RoleState.PENDING
-    limits, type_ = failure_policy.limits(unit.id, cib), role_type(unit)
+    limits = failure_policy.limits(unit.id, cib)
+    type_ = role_type(unit)
     status = _status(state, parts, type_, migrating)
     return Role(
         id=unit.id,
@@ -197,7 +199,8 @@ def _status(state: RoleState, parts: list[InstanceStatus], type_: RoleType, migr
 
 
 def _resource_item(part: InstanceStatus, unit: Unit, previous: str, view: View) -> Resource:
-    instance, cib = part.instance, view.cib
+    instance = part.instance
+    cib = view.cib
     identity = configured_id(instance)
     spread = unit.kind in ("clone", "bundle")
     resource = Resource(

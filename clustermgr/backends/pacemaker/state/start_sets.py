@@ -12,7 +12,8 @@ from clustermgr.backends.pacemaker.parsing.cib import Cib
 from clustermgr.backends.pacemaker.state.affinity_rules import decode_name, encode_name
 from clusters.domain.items import GroupSet
 
-MEMBER, ORDER = "console-set", "console-start"
+MEMBER = "console-set"
+ORDER = "console-start"
 MEMBER_ID = re.compile(rf"{MEMBER}\.([A-Za-z0-9_]+)\.(\d+)")
 ORDER_ID = re.compile(rf"{ORDER}\.([A-Za-z0-9_]+)\.([A-Za-z0-9_]+)\.\d+")
 

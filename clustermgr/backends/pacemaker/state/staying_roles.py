@@ -33,7 +33,8 @@ def held_roles(node: str, view: View) -> list[str]:
 def staying_roles(node: str, view: View) -> frozenset[str]:
     """Return the held roles, and those that must stay with them, such as the file system of a virtual machine."""
     present = roles_on(node, view)
-    open_, staying = held_roles(node, view), set[str]()
+    open_ = held_roles(node, view)
+    staying = set[str]()
     while open_:
         role = open_.pop()
         staying.add(role)
@@ -81,7 +82,8 @@ def _would_stop(member: Instance, node: str) -> bool:
 
 def _partners(unit: Unit, view: View) -> set[str]:
     """Return the resources that must be on the same node, or that must start first."""
-    names, partners = frozenset(_names(unit)), set[str]()
+    names = frozenset(_names(unit))
+    partners = set[str]()
     for colocation in constraints_of(names, view.cib.constraints.colocations):
         if colocation.score >= INFINITY:
             partners |= set(colocation.resources)

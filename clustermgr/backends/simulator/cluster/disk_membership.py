@@ -74,7 +74,8 @@ def assign(engine: Engine, key: str, command: AssignDisk) -> None:
 
 
 def _assignment_refusal(engine: Engine, disk: Disk, command: AssignDisk) -> Message:
-    facts, role = engine.facts, command.assigned_role
+    facts = engine.facts
+    role = command.assigned_role
     reason = without_quorum(engine) or disk_changes.assignment_refusal(facts, disk) or refuses(facts, command)
     for affected in filter(None, (disk.role, role)) if not reason else ():
         reason = reason or role_commands.busy(engine, affected)

@@ -15,7 +15,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import ResourceState
 
 MOMENTARY = frozenset({FaultType.GUEST_CRASH})
-FLAP_S = 30
+FLAP_SECONDS = 30
 FULL_SPEED_MB_S = 1100
 
 
@@ -123,7 +123,7 @@ def _slow_network(engine: Engine, fault: Fault, on: bool) -> None:
 
 def _flap(engine: Engine, fault: Fault, on: bool) -> None:
     if on:
-        flap(engine, fault.target, int(fault.param("seconds", str(FLAP_S))))
+        flap(engine, fault.target, int(fault.param("seconds", str(FLAP_SECONDS))))
     else:
         engine.timeline.stop(f"flap:{fault.target}")
         _isolate_node(engine, fault.target, False)

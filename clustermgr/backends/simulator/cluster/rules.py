@@ -26,7 +26,8 @@ def set_rule(engine: Engine, key: str, command: AddAffinityRule | SetAffinityRul
         reason = affinity_changes.refusal(engine.facts, command)
         rule = None if reason else affinity_changes.rule_of(command, engine.facts)
     except ValueError as wrong:
-        reason, rule = say("not-a-value", value=wrong), None
+        reason = say("not-a-value", value=wrong)
+        rule = None
     if rule:
         engine.put(rule)
     engine.finish(key, reason)

@@ -87,7 +87,16 @@ def sized(name: str, profile: str, nodes: int, memory_gb: int, node_names: Seque
     names = tuple(node_names) or tuple(f"{name}-HV{number:02}" for number in range(1, nodes + 1))
     # With the same seed, the random events of all clusters would happen at the same moments.
     seed = crc32(name.encode())
-    return Sample(name, profile, names, hardware, volumes, AMSTERDAM.networks[:3], WitnessKind.DISK, seed)
+    return Sample(
+        name=name,
+        profile=profile,
+        nodes=names,
+        hardware=hardware,
+        volumes=volumes,
+        networks=AMSTERDAM.networks[:3],
+        witness=WitnessKind.DISK,
+        seed=seed,
+    )
 
 
 def build(sample: Sample, origin: datetime, tables: Tables) -> Engine:
@@ -115,7 +124,8 @@ def add_file_server(engine: Engine, name: str, owner: str, disk: str) -> None:
     """Add a clustered file server with its own disk, address and name."""
     own_disk = Disk(disk, disk, use=DiskUse.ROLE, role=name, owner=owner, capacity_mb=2000 * GB, file_system="NTFS")
     building.add_disk(engine, own_disk)
-    address, own_name = f"{name}.ip", f"{name}.name"
+    address = f"{name}.ip"
+    own_name = f"{name}.name"
     resources = (
         Resource(disk, disk, name, "physical-disk"),
         Resource(address, f"IP Address of {name}", name, "ip-address"),

@@ -1,6 +1,6 @@
 """The faults of a simulated cluster continue in its copy, also those that the cluster has not noticed yet."""
 
-from clustermgr.backends.simulator.cluster.faults import FLAP_S, no_such_target
+from clustermgr.backends.simulator.cluster.faults import FLAP_SECONDS, no_such_target
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import Service
 from clustermgr.backends.simulator.nodes import power
@@ -64,7 +64,7 @@ def _apply(engine: Engine, fault: Fault, powered: set[str], heard: set[str]) -> 
     if getattr(engine.facts.get(Key("guest-service", fault.target)), "state", "") in ("online", "offline"):
         return  # the service has left the machine in which it fails
     if fault.type is FaultType.FLAP and fault.target in heard:
-        seconds = int(fault.param("seconds", str(FLAP_S)))
+        seconds = int(fault.param("seconds", str(FLAP_SECONDS)))
         engine.after(seconds * 1000, f"flap:{fault.target}", "flap", fault.target, seconds)
     elif fault.target not in {FaultType.POWER: powered, FaultType.ISOLATE: heard}.get(fault.type, ()):
         engine.tables.faults[fault.type](engine, fault, True)

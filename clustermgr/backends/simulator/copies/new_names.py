@@ -34,7 +34,10 @@ OF_MACHINES = {
 }
 """By type of resource: the end of its id, and the beginning of its name."""
 HIDDEN = "…"
-NODE, DISK, NETWORK, SITE = labelled("node"), labelled("disk"), labelled("network"), labelled("site")
+NODE = labelled("node")
+DISK = labelled("disk")
+NETWORK = labelled("network")
+SITE = labelled("site")
 
 
 def role_id(names: Replacements, identity: str) -> str:
@@ -60,7 +63,9 @@ def _resource_id(names: Replacements, identity: str) -> str:
 
 def _resource_ids(names: Replacements) -> dict[str, str]:
     """Return ids as the simulator makes them. The resource of a disk has the id of the disk."""
-    ids, counts, disks = {}, Counter[str](), {disk.id for disk in names.state.all(Disk)}
+    ids = {}
+    counts = Counter[str]()
+    disks = {disk.id for disk in names.state.all(Disk)}
     for resource in sorted(names.state.all(Resource), key=lambda resource: resource.id):
         end = OF_MACHINES[resource.type][0] if resource.type in OF_MACHINES else _type(resource)
         stem = f"{role_id(names, resource.role)}.{end}"
@@ -96,7 +101,8 @@ def _network_address(names: Replacements, network: str, host: int) -> str:
 
 
 def _link(names: Replacements, adapter: Interface, separator: str) -> str:
-    node, network = names.label("node", adapter.node), names.label("network", adapter.network)
+    node = names.label("node", adapter.node)
+    network = names.label("network", adapter.network)
     return f"{node}{separator}{network}"
 
 
@@ -138,7 +144,8 @@ def _fault_params(names: Replacements, fault: ActiveFault, params: Any) -> tuple
     return tuple((name, replaced(name, text)) for name, text in params)
 
 
-ROLE, RESOURCE = each_of(role_id), each_of(_resource_id)
+ROLE = each_of(role_id)
+RESOURCE = each_of(_resource_id)
 RULES: Rules = {
     ClusterInfo: {
         "id": kept, "profile": kept, "current_host": NODE, "properties": _properties, "empty_sites": SITE,

@@ -35,7 +35,8 @@ def adopt(engine: Engine) -> None:
 
 def complete(engine: Engine) -> None:
     """Count the memory in use, and correct votes with which the running cluster would have no quorum."""
-    facts, present = engine.facts, members(engine)
+    facts = engine.facts
+    present = members(engine)
     for node in facts.all(Node):
         facts.put(updated(node, memory_used_mb=facts.bookings.memory_mb[node.id]))
     if present and facts.cluster.current_host not in present:

@@ -23,7 +23,8 @@ class Replacements:
     """The new names of one cluster. `numbers` has those of an earlier copy, and gets the new ones."""
 
     def __init__(self, state: State, rules: Rules, numbers: Mapping[str, int] | None = None) -> None:
-        self.state, self._rules = state, rules
+        self.state = state
+        self._rules = rules
         self.numbers = dict(numbers or {})
         self.memory: dict[Any, Any] = {}  # for rules
         self._labels: dict[tuple[str, str], str] = {}
@@ -59,7 +60,8 @@ class Replacements:
     def replaced(self, item: Any) -> Any:
         """Return an object, or a part of one, with its new names."""
         kind: type = type(item)
-        rules, values = self._rules[kind], {}
+        rules = self._rules[kind]
+        values = {}
         for name, empty in _texts(kind):
             value = getattr(item, name)
             if value and value != empty:

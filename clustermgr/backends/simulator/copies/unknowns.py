@@ -40,7 +40,8 @@ def missing_memory(comparison: Comparison) -> Message:
 
 def assumptions(comparison: Comparison) -> Iterator[Message]:
     """Yield the assumptions on which this result depends."""
-    before, roles = comparison.before, comparison.roles
+    before = comparison.before
+    roles = comparison.roles
     moved = [role for role, later in roles if later.owner != role.owner]
     if any(has_unread_owners(before, role.id) for role in moved):
         yield say("forecast-assumes-owners")

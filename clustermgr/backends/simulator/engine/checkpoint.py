@@ -161,7 +161,8 @@ def _to_json(value: Any) -> Any:
 
 def _from_json(kind: Any, data: Any) -> Any:
     """Return JSON data as the annotated type. The codec cannot do that: the containers of the engine are mutable."""
-    origin, parts = get_origin(kind), get_args(kind)
+    origin = get_origin(kind)
+    parts = get_args(kind)
     if origin in (Union, UnionType):
         wanted = [part for part in parts if part is not type(None)]
         return data if data is None or len(wanted) > 1 else _from_json(wanted[0], data)

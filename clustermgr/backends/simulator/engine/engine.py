@@ -163,7 +163,8 @@ class Engine:
     @contextmanager
     def caused_by(self, why: ChangeReason) -> Iterator[None]:
         """Record this reason for all changes inside the block."""
-        before, self.why = self.why, why
+        before = self.why
+        self.why = why
         try:
             yield
         finally:

@@ -46,7 +46,8 @@ class Journal:
         for what in RECORDED_FIELDS.get(after.kind, ()):
             if getattr(before, what) is getattr(after, what):
                 continue
-            old, new = field_text(getattr(before, what)), field_text(getattr(after, what))
+            old = field_text(getattr(before, what))
+            new = field_text(getattr(after, what))
             if old != new:
                 self.add(Transition(at, key_of(after), what, old, new, why.cause, why.evidence, why.operation))
 

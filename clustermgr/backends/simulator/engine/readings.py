@@ -20,7 +20,9 @@ from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 
 DISCONNECTING = frozenset({FaultType.POWER, FaultType.ISOLATE})
-BASE_CPU, BASE_MEMORY = 3, 0.02  # what a host needs itself: percent of its processors, share of its memory
+# What a host needs itself: percent of its processors, share of its memory.
+BASE_CPU = 3
+BASE_MEMORY = 0.02
 BITS = 0xFFFFFFFF
 
 
@@ -51,7 +53,10 @@ class Readings(Mapping[Key, Reading]):
     """All readings at one moment, computed at the first access. Safe in every thread, because a State is immutable."""
 
     def __init__(self, usage: Iterable[Usage], state: State, at: datetime, copying: Sequence[Copying] = ()) -> None:
-        self._usage, self._state, self._at, self._copying = usage, state, at, copying
+        self._usage = usage
+        self._state = state
+        self._at = at
+        self._copying = copying
 
     def __getitem__(self, key: Key) -> Reading:
         return self._readings[key]
@@ -77,7 +82,8 @@ class Readings(Mapping[Key, Reading]):
 
 def processor_use(usage: Iterable[Usage], state: State, moments: Sequence[datetime]) -> ProcessorUse:
     """Return the mean use of the processors at these moments."""
-    nodes, roles = defaultdict[str, float](float), defaultdict[str, float](float)
+    nodes = defaultdict[str, float](float)
+    roles = defaultdict[str, float](float)
     for at in moments:
         uses = tuple(use for of in usage for use in of(state, at))
         for use in uses:
@@ -105,7 +111,8 @@ def wave(seed: int, seconds: float, period: float) -> float:
     place = int(turns)
     part = turns - place
     # As `noise`, but without the calls: this is called several times for every object.
-    before, after = hash((seed, place)) & BITS, hash((seed, place + 1)) & BITS
+    before = hash((seed, place)) & BITS
+    after = hash((seed, place + 1)) & BITS
     # Smoothed at both ends, because a real load has no corners.
     return (before + (after - before) * part * part * (3 - 2 * part)) / BITS
 
@@ -124,7 +131,8 @@ def percent(share: float) -> int:
 def _with_copying(use: RoleUsage, mb_s: float) -> RoleUsage:
     """Return the use of a role whose disk is being copied."""
     reading = use.reading
-    read, written = (reading.read_mb_s or 0) + mb_s, (reading.written_mb_s or 0) + mb_s
+    read = (reading.read_mb_s or 0) + mb_s
+    written = (reading.written_mb_s or 0) + mb_s
     return replace(use, reading=replace(reading, read_mb_s=read, written_mb_s=written))
 
 
@@ -162,7 +170,9 @@ def _nodes(
         if migration.target:
             totals[migration.source].sent_mb_s += migration.mb_s
             totals[migration.target].received_mb_s += migration.mb_s
-    responding, cluster, seconds = responding_nodes(state), state.cluster.name, at.timestamp()
+    responding = responding_nodes(state)
+    cluster = state.cluster.name
+    seconds = at.timestamp()
     for node in (node for node in state.all(Node) if node.id in responding):
         total = totals[node.id]
         own = BASE_CPU * (0.5 + wave(seed(cluster, node.id), seconds, 180)) / 100

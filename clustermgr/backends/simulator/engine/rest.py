@@ -23,7 +23,8 @@ def at_rest(engine: Engine, ignored: Collection[str] = ()) -> bool:
 
 def settle(engine: Engine, within_ms: int, max_timers: int, ignored: Collection[str] = ()) -> bool:
     """Run until the cluster is at rest; False if that takes longer, or more than `max_timers` timers."""
-    limit, last = engine.now + within_ms, engine.timeline.count + max_timers
+    limit = engine.now + within_ms
+    last = engine.timeline.count + max_timers
     while not at_rest(engine, ignored):
         at = engine.timeline.next_at()
         if at is None or at > limit or engine.timeline.count > last:

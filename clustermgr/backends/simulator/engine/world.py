@@ -73,7 +73,9 @@ class World:
         return node in self.links.get(network, ()) and f"{node}@{network}" not in self.cut_links
 
     def _reachable(self, first: str, nodes: list[str]) -> tuple[list[str], list[str]]:
-        group, rest, fresh = [first], [node for node in nodes if node != first], [first]
+        group = [first]
+        rest = [node for node in nodes if node != first]
+        fresh = [first]
         while fresh:
             reached = [node for node in rest if self.can_communicate(fresh[0], node)]
             rest = [node for node in rest if node not in reached]

@@ -15,7 +15,9 @@ from clusters.domain.state import State
 from clusters.domain.values.item_copies import updated
 from vms.domain.items import Power, VirtualMachine
 
-SUBNETS, FIRST_HOST, HOSTS = 512, 10, 240
+SUBNETS = 512
+FIRST_HOST = 10
+HOSTS = 240
 REPORTING = frozenset({Power.RUNNING, Power.PAUSED, Power.PAUSED_CRITICAL})
 
 
@@ -37,7 +39,8 @@ class GuestAddresses:
         return self._completed
 
     def _with_addresses(self, state: State, identity: str) -> Iterator[tuple[Key, Item]]:
-        machine, role = state.find(VirtualMachine, identity), state.find(Role, identity)
+        machine = state.find(VirtualMachine, identity)
+        role = state.find(Role, identity)
         if machine is None:
             self._taken.discard(self._addresses.pop(identity, ""))
             return

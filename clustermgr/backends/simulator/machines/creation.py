@@ -35,7 +35,10 @@ from vms.domain.versions import secure_boot_of
 COPY_MB_S = 400
 TICK_MS = 2_000
 STEP_MS = 1_000
-COPY, DEFINE, ADD, START = "copy", "define", "add", "start"
+COPY = "copy"
+DEFINE = "define"
+ADD = "add"
+START = "start"
 STEPS = (COPY, DEFINE, ADD, START)
 PROGRESS = {COPY: 0.0, DEFINE: 0.8, ADD: 0.85, START: 0.9}
 
@@ -43,7 +46,8 @@ PROGRESS = {COPY: 0.0, DEFINE: 0.8, ADD: 0.85, START: 0.9}
 @handles(CreateMachine)
 def create(engine: Engine, key: str, command: CreateMachine) -> None:
     """Begin to create a machine, or continue after a failure."""
-    name, facts = command.machine, engine.facts
+    name = command.machine
+    facts = engine.facts
     reason = role_commands.first_refusal(engine, "cluster", "self", when.has_quorum)
     if f"role/{name}" in engine.jobs:
         reason = reason or say("busy-creating")
@@ -144,7 +148,8 @@ def _node_for(engine: Engine, command: CreateMachine) -> str:
 
 def _begin_step(engine: Engine, name: str, job: Job) -> None:
     command = _command_of(job)
-    job.began, job.ms = engine.now, STEP_MS
+    job.began = engine.now
+    job.ms = STEP_MS
     if job.parts[0] == COPY:
         job.ms += job.size_mb * 1000 // COPY_MB_S
         if command.source is not DiskSource.EXISTING:
@@ -153,7 +158,8 @@ def _begin_step(engine: Engine, name: str, job: Job) -> None:
 
 
 def _report(engine: Engine, name: str, job: Job) -> None:
-    step, left = job.parts[0], job.began + job.ms - engine.now
+    step = job.parts[0]
+    left = job.began + job.ms - engine.now
     share = 1 - left / job.ms
     progress = PROGRESS[step] + (PROGRESS[DEFINE] * share if step == COPY else 0)
     engine.report(job.task, Phase.RUNNING, say(f"creation-{step}", disk=job.volume, node=job.node), progress)

@@ -11,7 +11,8 @@ from clustermgr.backends.simulator.nodes.power import SHUTTING_DOWN
 from vms.domain.items import Power, StartAction, StopAction, UnclusteredMachine, VirtualMachine
 
 IN_USE = frozenset({Power.RUNNING, Power.PAUSED})
-RAN, DID_NOT_RUN = "ran", "did-not-run"
+RAN = "ran"
+DID_NOT_RUN = "did-not-run"
 
 
 def power_after_stop(engine: Engine, machine: VirtualMachine, node: str) -> Power:
@@ -29,7 +30,8 @@ def node_switched(engine: Engine, node: str) -> None:
 
 
 def _follow_host(engine: Engine, outside: UnclusteredMachine, memo: str) -> None:
-    machine, is_on = outside.machine, outside.node in engine.world.powered
+    machine = outside.machine
+    is_on = outside.node in engine.world.powered
     power = machine.power
     if not is_on and memo not in engine.memo:
         engine.memo[memo] = RAN if power in IN_USE else DID_NOT_RUN

@@ -16,7 +16,10 @@ from vms.domain.offline import EFFECTS
 
 CONFIGURATION = "virtual-machine-configuration"
 STORAGE_MB_S = 800  # for saving and restoring memory
-BOOT_MS, SHUT_DOWN_MS, FORCED_MS, TURN_OFF_MS = 8_000, 15_000, 6_000, 500
+BOOT_MS = 8_000
+SHUT_DOWN_MS = 15_000
+FORCED_MS = 6_000
+TURN_OFF_MS = 500
 NEVER_MS = 10**9
 ACTIONS = {
     SAVE: OfflineAction.SAVE,

@@ -71,7 +71,8 @@ def apply_pending(engine: Engine, machine: VirtualMachine) -> VirtualMachine:
         return machine
     values = {name: READERS[name](text) for name, text in machine.pending}
     role = engine.facts.role(machine.role)
-    host, needed_mb = engine.facts.node(role.owner), values.get("memory_mb", 0)
+    host = engine.facts.node(role.owner)
+    needed_mb = values.get("memory_mb", 0)
     others_mb = (host.memory_used_mb or 0) - (0 if role.state in INACTIVE else role.known_memory_mb)
     if needed_mb > role.known_memory_mb and host.memory_mb is not None and others_mb + needed_mb > host.memory_mb:
         return machine
@@ -81,7 +82,8 @@ def apply_pending(engine: Engine, machine: VirtualMachine) -> VirtualMachine:
 def _change_hardware(engine: Engine, command: SetMachine) -> None:
     machine = machine_of(engine, command.role)
     disks = _changed_disks(engine, machine, command)
-    switches, vlans = dict(command.switches), dict(command.vlans)
+    switches = dict(command.switches)
+    vlans = dict(command.vlans)
     kept = [adapter for adapter in machine.adapters if adapter.id not in command.removed_adapters]
     adapters = [
         replace(adapter, switch=switches.get(adapter.id, adapter.switch), vlan=int(vlans.get(adapter.id, adapter.vlan)))
@@ -122,6 +124,7 @@ def _too_large(engine: Engine, command: SetMachine) -> Message:
     role = engine.facts.role(command.role)
     node = engine.facts.node(role.owner)
     kept_mb = free_memory.reserved_mb(engine, role, node.id)
-    more, free = memory_mb - role.known_memory_mb, (node.memory.free_mb if node.memory else 0) - kept_mb
+    more = memory_mb - role.known_memory_mb
+    free = (node.memory.free_mb if node.memory else 0) - kept_mb
     runs = role.state not in INACTIVE
     return say("not-enough-memory", needed_mb=more, free_mb=max(free, 0)) if runs and more > max(free, 0) else NOTHING

@@ -24,7 +24,8 @@ from vms.domain.commands import AddMachine, DeleteMachine, RemoveMachine
 from vms.domain.drift import changes
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 
-CREATED, DELETED = 13002, 13003
+CREATED = 13002
+DELETED = 13003
 
 
 @handles(AddMachine)

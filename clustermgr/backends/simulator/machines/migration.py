@@ -14,7 +14,7 @@ from clusters.domain.states import DiskUse, RoleState
 from vms.domain import migration
 from vms.domain.items import Heartbeat, MigrationState, Power
 
-SETUP_MS = round(migration.SETUP_S * 1000)
+SETUP_MS = round(migration.SETUP_SECONDS * 1000)
 STATES = {"setup": MigrationState.SETUP, "transfer": MigrationState.TRANSFER, "move": MigrationState.MOVE}
 NEEDED_ON_TARGET = frozenset({"switch", "network", "disk", "iso"})
 

@@ -7,7 +7,8 @@ from clustermgr.backends.simulator.machines.files import one_adapter, one_disk
 from clustermgr.backends.simulator.machines.offers import SWITCHES
 from clusters.domain import codec
 
-SIZE_MB, USED_MB = 80 * 1024, 24 * 1024
+SIZE_MB = 80 * 1024
+USED_MB = 24 * 1024
 
 
 def with_disk(machine: dict[str, codec.Json]) -> dict[str, codec.Json]:

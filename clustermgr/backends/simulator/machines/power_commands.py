@@ -12,7 +12,9 @@ from vms.domain import conditions as vm
 from vms.domain.commands import DeleteSavedState, PauseMachine, ResetMachine, ResumeMachine
 from vms.domain.items import Heartbeat, OfflineAction, Power
 
-RESET, PAUSED, RESUMED = 18512, 18516, 18518
+RESET = 18512
+PAUSED = 18516
+RESUMED = 18518
 BOOT_MS = 8_000
 
 

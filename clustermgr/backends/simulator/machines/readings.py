@@ -19,15 +19,19 @@ from vms.domain.items import Power, VirtualMachine
 ACTIVE = frozenset({Power.RUNNING, Power.STARTING, Power.STOPPING, Power.RESTORING, Power.SAVING})
 PAUSED = frozenset({Power.PAUSED, Power.PAUSED_CRITICAL})  # memory is in use, but no processor
 BUSIEST_HOUR = 14
-WARM_S = 600.0  # until a started guest has filled its memory
+WARM_SECONDS = 600.0  # until a started guest has filled its memory
 BUSY_HANGS = 0.5  # share of guests that use all their processor when they do not respond; the others use none
-READS_PER_MB, WRITES_PER_MB = 32, 64  # reads have 32 kB on average, writes 16 kB
+# Reads have 32 kB on average, writes 16 kB.
+READS_PER_MB = 32
+WRITES_PER_MB = 64
 IDLE = (0.0,) * 5
 
 
 def uses(state: State, at: datetime) -> Iterator[RoleUsage]:
     """Return the use of every running guest whose node responds."""
-    responding, cluster, now = responding_nodes(state), state.cluster.name, Moment(at)
+    responding = responding_nodes(state)
+    cluster = state.cluster.name
+    now = Moment(at)
     hung = {fault.target: fault.since for fault in state.all(ActiveFault) if fault.type == FaultType.GUEST_HANG}
     for vm in state.all(VirtualMachine):
         if vm.owner in responding and (vm.power in ACTIVE or vm.power in PAUSED):
@@ -46,7 +50,8 @@ class Moment:
 
 
 def _use(vm: VirtualMachine, own: int, now: Moment, hung_since: datetime | None) -> RoleUsage:
-    share, rates = _memory(vm, own, Moment(hung_since) if hung_since else now), IDLE
+    share = _memory(vm, own, Moment(hung_since) if hung_since else now)
+    rates = IDLE
     cpus = vm.cpus or 1
     if vm.power in PAUSED:
         cpu = 0.0
@@ -61,7 +66,8 @@ def _use(vm: VirtualMachine, own: int, now: Moment, hung_since: datetime | None)
 def _cpu(own: int, now: Moment) -> float:
     """Return the busy share of its processors: its own level, the time of day, and short peaks."""
     level = 0.03 + 0.5 * noise(own, 2) ** 2
-    slow, quick = wave(own, now.seconds, 900), wave(own ^ 1, now.seconds, 75)
+    slow = wave(own, now.seconds, 900)
+    quick = wave(own ^ 1, now.seconds, 75)
     return min(level * now.busy * (0.5 + slow) + 0.16 * quick**3 + 0.01, 0.99)
 
 
@@ -69,15 +75,18 @@ def _rates(own: int, processors: float, seconds: float) -> tuple[float, float, f
     """Return the use of storage and network, which grows with the work of the processors."""
     read_share, written_share, received_share, sent_share = _character(own)
     turn = wave(own ^ 4, seconds, 240)  # between reading and answering
-    read, written = processors * read_share * (0.4 + turn), processors * written_share * (1.4 - turn)
-    received, sent = processors * received_share * (1.4 - turn), processors * sent_share * (0.4 + turn)
+    read = processors * read_share * (0.4 + turn)
+    written = processors * written_share * (1.4 - turn)
+    received = processors * received_share * (1.4 - turn)
+    sent = processors * sent_share * (0.4 + turn)
     return read, written, READS_PER_MB * read + WRITES_PER_MB * written, received, sent
 
 
 @lru_cache(maxsize=10_000)
 def _character(own: int) -> tuple[float, float, float, float]:
     """Return the megabytes per second that one processor of this guest reads, writes, receives and sends."""
-    read, received = 2 + 40 * noise(own, 4) ** 2, 0.5 + 12 * noise(own, 5) ** 2
+    read = 2 + 40 * noise(own, 4) ** 2
+    received = 0.5 + 12 * noise(own, 5) ** 2
     return read, read * (0.1 + 0.6 * noise(own, 6)), received, received * (0.3 + 1.5 * noise(own, 7))
 
 
@@ -86,4 +95,4 @@ def _memory(vm: VirtualMachine, own: int, now: Moment) -> float:
     seconds = now.seconds
     settled = 0.42 + 0.42 * noise(own, 3) + 0.1 * wave(own ^ 2, seconds, 2400) + 0.02 * wave(own ^ 3, seconds, 150)
     up_s = (now.at - vm.started_at).total_seconds() if vm.started_at else 0.0
-    return settled * (0.35 + 0.65 * min(max(up_s, 0.0) / WARM_S, 1.0))
+    return settled * (0.35 + 0.65 * min(max(up_s, 0.0) / WARM_SECONDS, 1.0))

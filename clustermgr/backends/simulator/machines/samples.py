@@ -94,7 +94,8 @@ def utrecht(origin: datetime) -> Engine:
     engine = samples.build(samples.UTRECHT, origin, VIRTUAL_MACHINES)
     machines = (("EXCH01", 16, 40), ("SQL01", 16, 60), ("TS01", 8, 30), ("INTRANET", 4, 15), ("DC01", 2, 5))
     for place, (name, memory_gb, dirty) in enumerate(machines):
-        owner, disk = samples.UTRECHT.nodes[place % 2], f"Disk {name}"
+        owner = samples.UTRECHT.nodes[place % 2]
+        disk = f"Disk {name}"
         building.add_disk(
             engine, Disk(disk, disk, use=DiskUse.ROLE, role=name, owner=owner, capacity_mb=400 * GB, file_system="NTFS")
         )
@@ -130,7 +131,8 @@ def sized(
     engine.change(engine.facts.cluster, name=cluster_name or name, address=address)
     priorities = (Priority.MEDIUM, Priority.MEDIUM, Priority.HIGH, Priority.LOW)
     for number in range(machines):
-        machine, owner = f"VM-{number + 1:04}", sample.nodes[number % nodes]
+        machine = f"VM-{number + 1:04}"
+        owner = sample.nodes[number % nodes]
         disk = sample.volumes[number % len(sample.volumes)][0] if sample.volumes else f"Disk {machine}"
         if not sample.volumes:
             building.add_disk(

@@ -19,7 +19,9 @@ from vms.domain.items import Heartbeat, Power, VirtualMachine
 
 MAX_PAUSE_MS = 1_800_000  # AutomaticCriticalErrorActionTimeout: then the machine is turned off
 ALIVE = (Power.RUNNING, Power.PAUSED_CRITICAL)
-MAINTAINED, OFFLINE = "maintained", "offline"  # why a machine waits for its volume
+# Why a machine waits for its volume.
+MAINTAINED = "maintained"
+OFFLINE = "offline"
 
 
 def access_changed(engine: Engine, disk: str, nodes: Sequence[str]) -> None:

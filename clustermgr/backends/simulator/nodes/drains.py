@@ -65,7 +65,8 @@ def forget_reasons(engine: Engine, node: str) -> None:
 
 def _reason(engine: Engine, roles: list[str]) -> Message:
     """Return which roles could not leave, and why the first one could not."""
-    why, names = to_parameter((engine.stayed[roles[0]],)), [engine.facts.role(role).name for role in roles]
+    why = to_parameter((engine.stayed[roles[0]],))
+    names = [engine.facts.role(role).name for role in roles]
     if len(names) == 1:
         return say("drain-stopped", role=names[0], why=why)
     return say("drain-stopped-by-several", roles=", ".join(names), role=names[0], why=why)

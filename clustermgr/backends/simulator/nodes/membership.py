@@ -67,7 +67,8 @@ def regroup(engine: Engine) -> None:
     """Timer: a node sent no heartbeats for too long; remove all that do not respond now."""
     now_members = members(engine)
     main = main_side(engine, now_members)
-    silent, engine.silent = engine.silent, {}
+    silent = engine.silent
+    engine.silent = {}
     # Also those whose time is not over yet, because all nodes are checked together.
     gone = [node for node in now_members if node not in main]
     if main:

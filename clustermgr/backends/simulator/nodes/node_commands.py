@@ -205,7 +205,8 @@ def set_node(engine: Engine, key: str, command: commands.SetNode) -> None:
 
 
 def _first_refusal(engine: Engine, node: str, *checks: Check) -> Message:
-    context, key = ActionContext(engine.facts), Key("node", node)
+    context = ActionContext(engine.facts)
+    key = Key("node", node)
     return next((reason for check in checks if (reason := check(context, key))), NOTHING)
 
 

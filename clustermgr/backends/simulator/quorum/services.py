@@ -26,7 +26,8 @@ def set_service(engine: Engine, node_id: str, service: Service, information: Mes
 
 def refresh_node(engine: Engine, node_id: str, information: Message = NOTHING) -> None:
     """Update the state that is shown for the node; paused and quarantined have priority (D09, R04)."""
-    node, service = engine.facts.node(node_id), engine.services[node_id]
+    node = engine.facts.node(node_id)
+    service = engine.services[node_id]
     state = NODE_STATES[service]
     if quarantined(engine, node_id) and service is not Service.MEMBER:
         state = NodeState.QUARANTINED

@@ -49,9 +49,11 @@ def switch(value: bool | None) -> str:
 
 def _by_usage(engine: Engine, command: Any) -> list[str]:
     """Return the words of a command that says itself how scenarios write it (`scenario/usage.py`)."""
-    words, usage = command.scenario.split()[:1], command.scenario.split()[1:]
+    words = command.scenario.split()[:1]
+    usage = command.scenario.split()[1:]
     for text, field in zip(usage, fields(command), strict=False):
-        value, (name, equals, _) = getattr(command, field.name), text.strip("[]").partition("=")
+        value = getattr(command, field.name)
+        (name, equals, _) = text.strip("[]").partition("=")
         if text.startswith("<"):
             words += value if isinstance(value, tuple) else [value]
         elif value:

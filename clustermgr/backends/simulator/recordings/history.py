@@ -21,7 +21,8 @@ from clusters.domain.state import State
 
 def periods_of(recorded: Recorded, first: State) -> list[Period]:
     """Return the steps with the states before and after them."""
-    changes, states = deque(recorded.changes), [first]
+    changes = deque(recorded.changes)
+    states = [first]
     for step in recorded.steps:
         # While the clock is paused, only the wall time shows what came first.
         moment = recorded.began + timedelta(milliseconds=step.at_ms), step.requested_at

@@ -20,7 +20,8 @@ NAMED_KINDS = ("node", "role", "resource", "disk", "network", "set", "rule", "un
 def repeat(old: Engine, new: Engine, steps: tuple[Step, ...], duration_ms: int, ids: Mapping[str, str]) -> Repetition:
     """Return what ends differently in the new cluster. `ids` has its ids by those of the old one, where they differ."""
     real_names = _real_names(steps, new, ids)
-    then, now = _Run(old, {}), _Run(new, ids)
+    then = _Run(old, {})
+    now = _Run(new, ids)
     for number, (step, until_ms) in enumerate(zip(steps, ends_of(steps, duration_ms), strict=True), start=1):
         for run in (then, now):
             run.begin(step)
@@ -54,7 +55,9 @@ class _Run:
     """The steps in one cluster."""
 
     def __init__(self, engine: Engine, ids: Mapping[str, str]) -> None:
-        self._engine, self._ids, self._began = engine, ids, engine.now
+        self._engine = engine
+        self._ids = ids
+        self._began = engine.now
         self._before: list[State] = []
         self._after: list[State] = []
         self._missing: dict[int, list[str]] = {}  # by operation

@@ -38,9 +38,11 @@ def write_scenario(
     """Return the scenario, and what it has of each step. Raises ScenarioError if the set-up is not valid."""
     first = parse(setup).blocks[0]
     began = runner.set_up(progress, first.lines).now
-    blocks, written = [_block(first.source, progress)], []
+    blocks = [_block(first.source, progress)]
+    written = []
     for number, period in enumerate(periods, start=1):
-        lines, left_out = [f"# Step {number}"], 0
+        lines = [f"# Step {number}"]
+        left_out = 0
         for request in period.step.requests:
             lines += _wait(progress, began + request.at_ms)
             if line := _send(progress, request, writers):
@@ -56,7 +58,8 @@ def write_scenario(
 
 
 def _block(lines: Sequence[str], progress: Progress) -> str:
-    transcript, progress.output = progress.output or ["ok"], []
+    transcript = progress.output or ["ok"]
+    progress.output = []
     return "\n".join([*lines, RULE, *transcript])
 
 
@@ -100,10 +103,13 @@ def _is_one_word(word: str) -> bool:
 
 def _expect(progress: Progress, period: Period) -> tuple[list[str], int]:
     """Return the recorded results as lines, and the number of those that the scenario does not reach."""
-    lines, other_results = [], 0
-    state, step = progress.cluster.state(), period.step
+    lines = []
+    other_results = 0
+    state = progress.cluster.state()
+    step = period.step
     for item, field in _results(period):
-        recorded, reached = getattr(item, field), getattr(state.get(key_of(item)), field, None)
+        recorded = getattr(item, field)
+        reached = getattr(state.get(key_of(item)), field, None)
         words = ("cluster" if item.kind == "cluster" else str(key_of(item)), field, text(recorded))
         if recorded != reached:
             other_results += 1
@@ -130,5 +136,6 @@ def _if_true(progress: Progress, words: tuple[str, ...]) -> list[str]:
     if not all(map(_is_one_word, words)) or words[2] == "not":
         return []
     expecting.check(progress, Line(0, "expect", words, {}))
-    failures, progress.failures = progress.failures, []
+    failures = progress.failures
+    progress.failures = []
     return [] if failures else [shlex.join(["expect", *words])]

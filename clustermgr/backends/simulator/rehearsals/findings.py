@@ -49,13 +49,15 @@ class Investigation:
         yield from (self._about_group(members, trial) for members, trial in groups[:MAX_GROUPS])
 
     def _about_quorum(self, trials: Sequence[Trial]) -> Finding:
-        facts, case = self.start.facts, trials[0].outcome.case
+        facts = self.start.facts
+        case = trials[0].outcome.case
         witness = facts.find(Witness, "witness")
         failed = sum(node.current_vote for node in failing_nodes(case, facts))
         if witness and any(fault.type is FaultType.WITNESS for fault in faults_of(case, facts)):
             failed += witness.vote
         cure = self._cure(changes.candidates(Obstacle.QUORUM, facts, (), 0), trials, lambda trial: trial.lacks_quorum)
-        left, votes = facts.cluster.votes_present - failed, facts.cluster.votes
+        left = facts.cluster.votes_present - failed
+        votes = facts.cluster.votes
         reason = trials[0].outcome.reason
         return Finding(Obstacle.QUORUM, _cases(trials), votes_left=left, votes=votes, reason=reason, cure=cure)
 
@@ -63,7 +65,8 @@ class Investigation:
         def concerned(trial: Trial) -> list[str]:
             return [role for role, found in trial.obstacles.items() if found is obstacle]
 
-        facts, roles = self.start.facts, {role for trial in trials for role in concerned(trial)}
+        facts = self.start.facts
+        roles = {role for trial in trials for role in concerned(trial)}
         needed = {
             trial.outcome.case: sum(facts.role(role).known_memory_mb for role in concerned(trial))
             // max(len(serving_nodes(facts)) - max(len(failing_nodes(trial.outcome.case, facts)), 1), 1)
@@ -78,7 +81,8 @@ class Investigation:
         return Finding(obstacle, _cases(trials), len(roles), named, reason=reason, cure=cure)
 
     def _about_group(self, members: frozenset[str], trial: Trial) -> Finding:
-        named, case = self._named(members), trial.outcome.case
+        named = self._named(members)
+        case = trial.outcome.case
         candidates = changes.moves(self.start.facts, self.machines, named[-1], case.target)
         cure = self._cure(candidates, [trial], lambda repeated: members in repeated.groups)
         group = self.subjects.groups[members]

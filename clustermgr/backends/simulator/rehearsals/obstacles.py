@@ -20,7 +20,8 @@ BY_REFUSAL = {
 
 def obstacles_of(engine: Engine, lost: Iterable[str]) -> dict[str, Obstacle]:
     """Return why each of these roles has not started again."""
-    capacity, found = free_capacity(engine), {}
+    capacity = free_capacity(engine)
+    found = {}
     for role in map(engine.facts.role, lost):
         if role.priority <= Priority.NO_AUTO_START:
             found[role.id] = Obstacle.NO_AUTO_START

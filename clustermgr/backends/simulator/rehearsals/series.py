@@ -26,7 +26,9 @@ from clusters.domain.versions.windows_versions import windows_version
 
 MAX_SECONDS = 540.0
 """Of processor time. Rehearsals that have not ended by then have no result, and no further change is tried."""
-FAILURES_END, PATCHING_END = 45, 85  # percent of the progress
+# Percent of the progress.
+FAILURES_END = 45
+PATCHING_END = 85
 
 log = logging.getLogger(__name__)
 
@@ -40,7 +42,8 @@ def run_all(
     max_seconds: float = MAX_SECONDS,
 ) -> Report:
     """Return the report for a running cluster. `progress` receives percentages."""
-    began, deadline = time.monotonic(), time.process_time() + max_seconds
+    began = time.monotonic()
+    deadline = time.process_time() + max_seconds
 
     def may_continue(first: float, width: float, share: float) -> bool:
         progress(int(first + width * share))
@@ -49,7 +52,8 @@ def run_all(
     start = _copy(state, at, zone, machines)
     running = frozenset(role.id for role in start.facts.all(Role) if is_serving(role))
     subjects = Subjects(running, groups_of(start.facts, machines, running))
-    cases, trials = cases_of(start.facts), []
+    cases = cases_of(start.facts)
+    trials = []
     for number, case in enumerate(cases):
         first = FAILURES_END * (number + 1) / len(cases)
         trial = _rehearse(start, case, subjects, partial(may_continue, first, PATCHING_END - FAILURES_END))
@@ -57,10 +61,15 @@ def run_all(
         trials.append(Trial(Outcome(case, Verdict.UNKNOWN, reason=doubt)) if doubt else trial)
     findings = Investigation(start, subjects, machines, partial(may_continue, PATCHING_END, 0)).findings(trials)
     return Report(
-        tuple(_rows([trial.outcome for trial in trials])), tuple(findings), len(running),
-        len(serving_nodes(start.facts)), round(time.monotonic() - began), witness_kind(state) is WitnessKind.DISK,
-        windows_version(state.cluster) is not None, any(has_unread_owners(state, role) for role in running),
-    )  # fmt: skip
+        outcomes=tuple(_rows([trial.outcome for trial in trials])),
+        findings=tuple(findings),
+        running=len(running),
+        nodes=len(serving_nodes(start.facts)),
+        seconds=round(time.monotonic() - began),
+        has_disk_witness=witness_kind(state) is WitnessKind.DISK,
+        is_windows=windows_version(state.cluster) is not None,
+        assumes_owners=any(has_unread_owners(state, role) for role in running),
+    )
 
 
 def _copy(state: State, at: datetime, zone: tzinfo, machines: Machines) -> Engine:

@@ -10,7 +10,8 @@ from clusters.domain.items import Disk, Node, Role
 
 def update(engine: Engine, before: Role, after: Role) -> None:
     """Update used memory, and the owner of the role's disks."""
-    old, new = _memory_by_node(before), _memory_by_node(after)
+    old = _memory_by_node(before)
+    new = _memory_by_node(after)
     if old != new:
         _update_used_memory(engine, old, new)
     if before.owner != after.owner:

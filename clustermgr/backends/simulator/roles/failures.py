@@ -138,7 +138,9 @@ def _fail_over(engine: Engine, resource: Resource, change: RoleChange, decision:
     if change.word:  # the role was being moved to another node, which has failed now
         for key in change.tasks:
             engine.finish(key, resource.information)
-    change.node, change.manner, change.word = target, KILL, ""
+    change.node = target
+    change.manner = KILL
+    change.word = ""
     change.why = ChangeReason(Cause.FAILOVER, decision.reason, change.why.operation)
 
 

@@ -15,7 +15,8 @@ def between(engine: Engine, source: str, target: str) -> Network | None:
 
 def speed_mb_s(engine: Engine, source: str, target: str) -> int:
     """Return the speed between the nodes. A fault can make it lower than that of the network."""
-    network, limit = between(engine, source, target), engine.world.bandwidth_mb_s
+    network = between(engine, source, target)
+    limit = engine.world.bandwidth_mb_s
     return min(limit, round(migration_mb_s(network.speed_mbit))) if network and network.speed_mbit else limit
 
 

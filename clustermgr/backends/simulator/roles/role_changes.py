@@ -206,8 +206,10 @@ def _bring_online(engine: Engine, resource: Resource, node: str) -> None:
     broken = _start_fails(engine, resource.id, node)
     engine.change(engine.facts.resource(resource.id), state=ResourceState.ONLINE_PENDING)
     # The resource monitor cannot distinguish a late failure from a slow start, so both end at the time limit.
-    failure, limit = broken or outcome.failure, resource.pending_timeout_s * 1000
-    timer, ms = f"resource:{resource.id}", engine.with_jitter(outcome.ms)
+    failure = broken or outcome.failure
+    limit = resource.pending_timeout_s * 1000
+    timer = f"resource:{resource.id}"
+    ms = engine.with_jitter(outcome.ms)
     if ms > limit:
         engine.after(limit, timer, "resource-timeout", resource.id)
     elif failure:

@@ -26,7 +26,8 @@ def by_user(key: str) -> ChangeReason:
 
 def first_refusal(engine: Engine, kind: str, identity: str, *checks: Check) -> Message:
     """Return the first reason why it is impossible now, or NOTHING."""
-    context, key = ActionContext(engine.facts), Key(kind, identity)
+    context = ActionContext(engine.facts)
+    key = Key(kind, identity)
     return next((reason for check in checks if (reason := check(context, key))), NOTHING)
 
 

@@ -56,7 +56,8 @@ def ready(engine: Engine, role: str) -> bool:
     groups = engine.facts.all(GroupSet)
     if not groups:
         return True  # without computing the moments of thousands of roles
-    began, online = _moments(engine, engine.began), _moments(engine, engine.online)
+    began = _moments(engine, engine.began)
+    online = _moments(engine, engine.online)
     return may_start(role, groups, began, online, engine.moment())
 
 

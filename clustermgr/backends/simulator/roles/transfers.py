@@ -157,7 +157,8 @@ def _start(engine: Engine, transfer: Transfer) -> None:
         if failure := _refusal(engine, transfer, role):
             abort(engine, role.id, failure)
             return
-        transfer.running, transfer.behind = True, NOTHING
+        transfer.running = True
+        transfer.behind = NOTHING
         _plan(engine, transfer, _speed(engine, transfer))
         engine.log(20413, Key("role", role.id), transfer.source, role=role.name, target=transfer.target)
         _report_progress(engine, transfer)

@@ -86,12 +86,17 @@ def _add_node(engine: Engine, line: Line) -> list[Command]:
     usual = usual_hardware(engine.facts)
     return [
         commands.AddNode(
-            name, line.count("cpus", usual.cpus or 1), line.size("memory", str(usual.memory_mb)),
-            line.values.get("hardware", usual.hardware), line.values.get("site", ""), line.values.get("version", ""),
-            tuple(filter(None, line.values.get("without", "").split(","))), line.switch("storage", True),
+            server=name,
+            cpus=line.count("cpus", usual.cpus or 1),
+            memory_mb=line.size("memory", str(usual.memory_mb)),
+            hardware=line.values.get("hardware", usual.hardware),
+            site=line.values.get("site", ""),
+            version=line.values.get("version", ""),
+            without_networks=tuple(filter(None, line.values.get("without", "").split(","))),
+            has_storage=line.switch("storage", True),
         )
         for name in line.words
-    ]  # fmt: skip
+    ]
 
 
 def _rule(make: Callable[[str, Values], Command], skipped: int = 0) -> MakeCommands:

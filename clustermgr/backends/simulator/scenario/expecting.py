@@ -31,7 +31,8 @@ def check(progress: Progress, line: Line) -> None:
 
 
 def _field(progress: Progress, line: Line) -> str:
-    name, field = line.word(0), RENAMED_FIELDS.get(line.word(1), line.word(1))
+    name = line.word(0)
+    field = RENAMED_FIELDS.get(line.word(1), line.word(1))
     negated = line.word(2) == "not"
     wanted = line.word(3 if negated else 2)
     whole = name in ("cluster", "witness")
@@ -39,7 +40,8 @@ def _field(progress: Progress, line: Line) -> str:
     if item is None or not hasattr(item, field):
         return f"there is no {name} with a {field}"
     value = getattr(item, field)
-    found, wanted = text(value), current_code(wanted) if isinstance(value, Message) else wanted
+    found = text(value)
+    wanted = current_code(wanted) if isinstance(value, Message) else wanted
     file = progress.cluster.facts.get(Key("file", found)) if field == "dvd" else None
     # In any letter case: otherwise "not n1" would be true for N1.
     if (wanted.lower() in (found.lower(), (file.name if file else found).lower())) is negated:
@@ -53,7 +55,8 @@ def _count(progress: Progress, code: str, subject: str) -> int:
 
 def _gone(progress: Progress, line: Line) -> str:
     """Check that nothing with that name, id or key exists."""
-    name, state = line.word(1).lower(), progress.cluster.state()
+    name = line.word(1).lower()
+    state = progress.cluster.state()
     left = [key for key, item in state.items() if name in (str(key).lower(), key.id.lower(), item.name.lower())]
     return f"there is still {left[0]}" if left else ""
 
@@ -106,7 +109,8 @@ def _refused(progress: Progress, line: Line) -> str:
 
 
 def _operation(progress: Progress, line: Line) -> str:
-    name, phase = line.word(1), line.word(2)
+    name = line.word(1)
+    phase = line.word(2)
     key = next((key for subject, key in reversed(progress.keys.items()) if subject.id == name), "")
     task = progress.cluster.tasks.get(key)
     if task is None:
@@ -119,7 +123,8 @@ def _operation(progress: Progress, line: Line) -> str:
 
 def _why(progress: Progress, line: Line) -> str:
     """Check the cause of the object's last change."""
-    name, cause = line.word(1), line.word(2)
+    name = line.word(1)
+    cause = line.word(2)
     causes = [transition.cause for transition in progress.transitions if transition.key.id == name]
     return "" if causes and causes[-1] == cause else f"{name} changed because of {causes[-1] if causes else 'nothing'}"
 
@@ -138,7 +143,8 @@ def _patching(progress: Progress, line: Line) -> str:
 
 def _runs(progress: Progress, line: Line) -> str:
     """Check where the role or resource is really running, whatever the cluster shows."""
-    name, wanted = line.word(1), line.word(2)
+    name = line.word(1)
+    wanted = line.word(2)
     engine = progress.cluster
     if engine.facts.find(Role, name) is None and engine.facts.find(Resource, name) is None:
         raise ScenarioError(line.number, f"there is no {name}")

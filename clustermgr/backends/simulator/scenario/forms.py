@@ -87,6 +87,7 @@ def _id_of_name(engine: Engine, text: str, kind: str) -> str:
     return text
 
 
-OBJECTS, NOTHING_MORE = Form(), Form(max_words=0, min_words=0)
+OBJECTS = Form()
+NOTHING_MORE = Form(max_words=0, min_words=0)
 OWNERS = dict.fromkeys(("preferred", "preferred_owners", *POSSIBLE_OWNERS), "node")
 """The values of a role that name nodes."""

@@ -43,7 +43,8 @@ class Incidents:
                 self._progress[transition.before] = transition.at
         minutes = RULES[RuleCode.DRAIN_STUCK].only_after_min
         step = ObservedStep(self._state, state, at, (*stuck_drains(state, self._progress, minutes, at), *reported))
-        incidents, since = self._known.values(), at - RETURNS_WITHIN
+        incidents = self._known.values()
+        since = at - RETURNS_WITHIN
         recent = [incident for incident in incidents if incident.is_open or (incident.ended_at or at) >= since]
         for incident in continue_incidents(recent, step, {}, self._latest):
             self._known[incident.identity] = incident

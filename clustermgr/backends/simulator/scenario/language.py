@@ -122,7 +122,9 @@ def parse(text: str) -> Scenario:
             expected.append(raw.rstrip())
         elif expected is not None:
             blocks.append(Block(tuple(source), tuple(lines), tuple(expected)))
-            source, lines, expected = [], [], None
+            source = []
+            lines = []
+            expected = None
         elif raw.strip() or source:
             source.append(raw.rstrip())
             # Thousands of lines of a copy are the same.

@@ -44,6 +44,7 @@ class Progress:
     def follow_incidents(self, transitions: Sequence[Transition]) -> None:
         """Continue the incidents to the present state, after these changes."""
         if self.incidents:
-            state, at = self.cluster.state(), self.cluster.moment()
+            state = self.cluster.state()
+            at = self.cluster.moment()
             waiting = waiting_run(self.patching.run, 1, state.cluster.name) if self.patching else ()
             self.incidents.follow(state, transitions, at, waiting)

@@ -20,17 +20,30 @@ def _create(engine: Engine, line: Line) -> list[Command]:
         raise ScenarioError(line.number, f"priority={values['priority']} is not a valid value") from error
     kind = line.choice("type", RoleType.GENERIC_SERVICE)
     runs, client, address, disk, node = (values.get(name, "") for name in ("runs", "client", "address", "disk", "on"))
-    return [commands.CreateRole(line.word(0), kind, runs, client, address, disk, node, rank)]
+    return [
+        commands.CreateRole(
+            new_role=line.word(0),
+            role_type=kind,
+            runs=runs,
+            access_name=client,
+            address=address,
+            disk=disk,
+            node=node,
+            priority=rank,
+        )
+    ]
 
 
 def _add_resource(engine: Engine, line: Line) -> list[Command]:
-    role, kind = object_id(engine, line.word(0), "role"), line.choice("type", commands.NewResource.SERVICE)
+    role = object_id(engine, line.word(0), "role")
+    kind = line.choice("type", commands.NewResource.SERVICE)
     runs = object_id(engine, line.value("runs"), "disk") if kind is commands.NewResource.DISK else line.value("runs")
     return [commands.AddResource(role, kind, runs, line.values.get("address", ""))]
 
 
 def _add_share(engine: Engine, line: Line) -> list[Command]:
-    role, disk = object_id(engine, line.word(0), "role"), line.value("disk")
+    role = object_id(engine, line.word(0), "role")
+    disk = line.value("disk")
     return [commands.AddShare(role, line.value("share"), disk, line.values.get("folder", ""))]
 
 

@@ -41,7 +41,8 @@ from clusters.domain.versions.properties import PROPERTIES, normalized, only_in_
 ORIGIN = datetime(2026, 1, 5, 8, 0, tzinfo=UTC)
 YEARS = range(1970, 2201)
 OF_CLUSTER = ("profile", "nodes", "memory", "witness", "name", "seed", "jitter", "at")
-UNATTENDED, COMMAND = "unattended", "command"
+UNATTENDED = "unattended"
+COMMAND = "command"
 SETTLE_MS = 86_400_000  # `settle` stops after a day of cluster time
 
 
@@ -115,7 +116,8 @@ def _require_objects(progress: Progress, lines: Iterable[Line]) -> None:
     for line in lines:
         for name, text in line.pairs() if line.verb == "cluster" else ():
             spelled = next((spelling for spelling in PROPERTIES if spelling.lower() == name.lower()), "")
-            command, facts = SetCluster(((spelled, text),)), progress.cluster.facts
+            command = SetCluster(((spelled, text),))
+            facts = progress.cluster.facts
             refused = (not_in_version(facts, command) or refusal(facts, command)) if spelled else NOTHING
             if refused and not only_in_scenarios(spelled, text):
                 raise ScenarioError(line.number, message_text(refused))
@@ -174,7 +176,8 @@ def _cluster(progress: Progress, line: Line) -> Engine:
     # Each version has its own properties; a misspelled name would silently change nothing.
     properties = dict(profile.properties)
     line = Form((*OF_CLUSTER, *properties), min_words=0, max_words=0).fit(line)
-    name, seed = line.values.get("name", "cluster"), line.count("seed", 0)
+    name = line.values.get("name", "cluster")
+    seed = line.count("seed", 0)
     engine = building.new(name, profile.name, _moment(line), progress.tables, seed)
     engine.jitter = _jitter(line)
     memory = line.size("memory", "64g")
@@ -272,7 +275,8 @@ def _is_at_rest(progress: Progress) -> bool:
 
 def _next_at(progress: Progress) -> int | None:
     """Return when the next timer expires or the patching run continues."""
-    engine, patching = progress.cluster, progress.patching
+    engine = progress.cluster
+    patching = progress.patching
     moments = engine.timeline.next_at(), patching.next_at(engine) if patching else None
     return min((at for at in moments if at is not None), default=None)
 
@@ -332,7 +336,8 @@ def _agree(written: Sequence[str], shown: Sequence[str], transcript: Transcript 
 
 def _agree_in_words(written: str, shown: str) -> bool:
     """Compare one line. A message may have got more parameters since the transcript was written."""
-    words, more = written.split(), shown.split()
+    words = written.split()
+    more = shown.split()
     return more[: len(words)] == words and all("=" in word for word in more[len(words) :])
 
 

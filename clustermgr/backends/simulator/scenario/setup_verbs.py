@@ -77,12 +77,15 @@ def network(engine: Engine, line: Line) -> None:
 def role(engine: Engine, line: Line) -> None:
     """role files on=N1 type=file-server disk=data1 online=yes ...: a role that is no virtual machine."""
     name = line.word(0)
-    kind, owner = line.choice("type", RoleType.GENERIC_SERVICE), on_node(engine, line)
+    kind = line.choice("type", RoleType.GENERIC_SERVICE)
+    owner = on_node(engine, line)
     disks = names(line.values.get("disk", ""))
     resources = [_resource(engine, line, disk, "physical-disk", ()) for disk in disks]
     for disk in disks:
         engine.put(Disk(disk, disk, use=DiskUse.ROLE, role=name, owner=owner, capacity_mb=102400))
-    address, net_name, main = f"{name}.ip", f"{name}.name", f"{name}.service"
+    address = f"{name}.ip"
+    net_name = f"{name}.name"
+    main = f"{name}.service"
     resources.append(_resource(engine, line, address, "ip-address", ()))
     resources.append(_resource(engine, line, net_name, "network-name", (address,)))
     resources.append(_resource(engine, line, main, kind.value, (net_name, *disks)))

@@ -45,7 +45,8 @@ class Transcript:
         return [line for line in lines if not " ".join(line.split()[1:]).startswith(names)] or ["ok"]
 
     def _line(self, key: Key, now: State, transition: Transition | None) -> str:
-        before, after = describe(self.before.get(key)), describe(now.get(key))
+        before = describe(self.before.get(key))
+        after = describe(now.get(key))
         # A resource changes with its role, which has its own line; only failures are of interest.
         if before == after or (key.kind == "resource" and ResourceState.FAILED not in (before, after)):
             return ""

@@ -23,7 +23,8 @@ OF_DISKS = frozenset({FaultType.VOLUME.value, FaultType.STORAGE_PATH.value})
 @handles(RepairDisk)
 def repair(engine: Engine, key: str, command: RepairDisk) -> None:
     """Replace the disk. It stays offline until a user has restored its data."""
-    disk, new = engine.facts.find(Disk, command.disk), engine.facts.find(UnclusteredDisk, command.replacement)
+    disk = engine.facts.find(Disk, command.disk)
+    new = engine.facts.find(UnclusteredDisk, command.replacement)
     reason = _refusal(engine, disk, command)
     if disk is None or new is None or reason:
         engine.finish(key, reason or say("no-such-object"))

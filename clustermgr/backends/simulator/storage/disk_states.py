@@ -42,7 +42,8 @@ def take_offline(engine: Engine, key: str, command: TakeDiskOffline) -> None:
 
 def continue_taking_offline(engine: Engine, disk_id: str) -> None:
     """Timer: take the disk offline when no role uses it any more."""
-    key, disk = str(engine.memo.get(f"going-offline:{disk_id}", "")), engine.facts.find(Disk, disk_id)
+    key = str(engine.memo.get(f"going-offline:{disk_id}", ""))
+    disk = engine.facts.find(Disk, disk_id)
     if disk is None or without_quorum(engine):
         engine.memo.pop(f"going-offline:{disk_id}", None)
         engine.finish(key, without_quorum(engine) or say("no-such-object"))

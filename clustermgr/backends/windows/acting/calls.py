@@ -8,7 +8,7 @@ from typing import Any
 
 from clustermgr.backends.windows.reads import Step
 
-SHORT_S = 60.0
+SHORT_SECONDS = 60.0
 NO_OUTPUT: Step = ("Out-Null", {})
 Gate = Callable[[], Awaitable[datetime]]
 """Asks Hyper-V whether a call would do harm, and raises Failed if it may. Returns when Hyper-V was asked."""
@@ -41,7 +41,7 @@ class Call:
     owner_of: str = ""  # the role whose owner runs it, also if the role has moved meanwhile
     other_than: str = ""  # a node that runs it only if no other member can
     once: bool = False  # never sent twice: "again" in pipelines.json is "read" or "once"
-    limit_s: float = SHORT_S  # a call with a longer limit does not hold up short ones
+    limit_s: float = SHORT_SECONDS  # a call with a longer limit does not hold up short ones
     gate: Gate | None = None  # passed before each try, so that no stored answer opens it
 
 

@@ -26,8 +26,8 @@ from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Operation, Phase, Task
 from clusters.domain.state import State
 
-CLEAN_UP_S = 60.0
-FIRST_LOOK_S = 8.0
+CLEAN_UP_SECONDS = 60.0
+FIRST_LOOK_SECONDS = 8.0
 CANCELLED_EARLY = say("cancelled-before-start")
 
 log = logging.getLogger(__name__)
@@ -52,7 +52,9 @@ class Executor:
     def __init__(
         self, acting: Acting, account: Account, observer: Observer, timing: Timing, wake: Callable[[], None]
     ) -> None:
-        self._handlers, self._store, self._may_send = acting.handlers, acting.store, acting.may_send
+        self._handlers = acting.handlers
+        self._store = acting.store
+        self._may_send = acting.may_send
         self._inspector = Inspector(observer, timing)
         self._sender = Sender(account, timing.patience_s, observer.candidates)
         self._timing = timing
@@ -67,7 +69,7 @@ class Executor:
         return key in self._jobs
 
     async def tasks(self) -> dict[str, Task]:
-        if self._jobs and time.monotonic() - self._cleaned_at > CLEAN_UP_S:
+        if self._jobs and time.monotonic() - self._cleaned_at > CLEAN_UP_SECONDS:
             await self._forget_ended()
         return {key: job.task for key, job in self._jobs.items()}
 
@@ -171,6 +173,6 @@ class Executor:
 
 async def _first_looks(jobs: Iterable[Job]) -> None:
     with suppress(TimeoutError):
-        async with asyncio.timeout(FIRST_LOOK_S):
+        async with asyncio.timeout(FIRST_LOOK_SECONDS):
             for job in [job for job in jobs if not job.journal.end]:
                 await job.has_looked.wait()

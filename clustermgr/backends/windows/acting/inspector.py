@@ -20,7 +20,7 @@ from clustermgr.backends.windows.tables import Malformed
 from clusters.domain.messages import say
 from clusters.domain.state import State
 
-MAX_RETRY_S = 5.0
+MAX_RETRY_SECONDS = 5.0
 MAX_FAILURES = 8  # in a row; with the pauses between them, half a minute
 
 
@@ -74,7 +74,7 @@ class Inspector:
             return []
 
     async def pause_after(self, failures: int) -> None:
-        await asyncio.sleep(self._timing.retry_after_s(failures, MAX_RETRY_S))
+        await asyncio.sleep(self._timing.retry_after_s(failures, MAX_RETRY_SECONDS))
 
     async def wait_for_change(self, seconds: float) -> None:
         with suppress(TimeoutError):

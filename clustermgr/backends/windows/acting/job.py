@@ -24,7 +24,9 @@ class Job:
     """`changed` is called when `task` is different."""
 
     def __init__(self, key: str, command: Command, journal: Journal, store: Store, changed: Callable[[], None]) -> None:
-        self.key, self.command, self.journal = key, command, journal
+        self.key = key
+        self.command = command
+        self.journal = journal
         self.against_calls = NOTHING  # why it may only read the results of earlier calls, and cancel them
         self.cancel_requested = asyncio.Event()
         self.has_looked = asyncio.Event()  # it has ended, or has read that the cluster is still at work
@@ -70,12 +72,14 @@ class Job:
         """Store that a call leaves now, or that the last try had no effect. Raises Abandoned or Failed."""
         if is_sent and self.against_calls and not self.journal.is_cancel_requested:
             raise Failed(self.against_calls)
-        sent, self._sent_at = self.journal.sent, min(self._sent_at, datetime.now(UTC))
+        sent = self.journal.sent
+        self._sent_at = min(self._sent_at, datetime.now(UTC))
         sent[call] = sent.get(call, 0) + (1 if is_sent else -1)
         if not sent[call]:
             del sent[call]
         await self.save()
-        self._reported, self._before_turn = self._before_turn or self._reported, None
+        self._reported = self._before_turn or self._reported
+        self._before_turn = None
         self._changed()
 
     async def request_cancel(self) -> None:

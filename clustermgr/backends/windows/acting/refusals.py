@@ -12,7 +12,8 @@ from clusters.domain.state import State
 from clusters.domain.text.original_texts import with_original
 from clusters.domain.versions.windows_versions import windows_version
 
-NO_PROGRAMS, PATH_REFUSED = say("windows-no-programs"), say("windows-refused-path")
+NO_PROGRAMS = say("windows-no-programs")
+PATH_REFUSED = say("windows-refused-path")
 _REASONS: Mapping[str, Message] = {
     "WsfcObjectNotFound ClusterObjectNotFound PSArgument CmdletizationQuery_NotFound": BY_CODE[5013],
     "WsfcNotOnThisNode ObjectNotFound": say("windows-refused-not-on-node"),

@@ -39,10 +39,15 @@ class Run:
     dictionaries of these."""
 
     def __init__(self, job: Job, jobs: Collection[Job], inspector: Inspector, sender: Sender, timing: Timing) -> None:
-        self.report, self.save_report = job.report, job.save_report
-        self.own_moves, self.log_reads, self.read_log = inspector.own_moves, inspector.log_reads, inspector.read_log
+        self.report = job.report
+        self.save_report = job.save_report
+        self.own_moves = inspector.own_moves
+        self.log_reads = inspector.log_reads
+        self.read_log = inspector.read_log
         self.updating = inspector.updating
-        self._job, self._journal, self._jobs = job, job.journal, jobs
+        self._job = job
+        self._journal = job.journal
+        self._jobs = jobs
         self._inspector = inspector
         self._sender = sender
         self._timing = timing
@@ -214,7 +219,8 @@ class Run:
             await self._job.note_sending(name, is_sent)
 
         proven_at = await call.gate() if call.gate else None
-        state, output = self.state, []
+        state = self.state
+        output = []
         try:
             if self._sender.is_queued(call, state):
                 self._job.wait_for_turn(say("windows-call-queued"))
@@ -252,7 +258,8 @@ class Run:
 
     async def _until(self, check: Check[T], limit_s: float = float("inf")) -> T:
         """Return the first true result; after the limit any result. Changes of the state are checked immediately."""
-        end, pause_s = time.monotonic() + limit_s, self._timing.check_s
+        end = time.monotonic() + limit_s
+        pause_s = self._timing.check_s
         while True:
             began = time.monotonic()
             view = await self._look(check)

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import SHORT_S, Call
+from clustermgr.backends.windows.acting.calls import SHORT_SECONDS, Call
 from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.options import Address
@@ -23,7 +23,8 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 
 # For each node. Windows allows an account 30 sessions, and reading needs some of them.
-MAX_SHORT_CALLS, MAX_LONG_CALLS = 2, 8
+MAX_SHORT_CALLS = 2
+MAX_LONG_CALLS = 8
 MAX_NODES_TRIED = 3
 LOST_BY_THE_NODE = frozenset({"ClusterRpcConnection", "ClusterNodeNotReachable", "InvalidHandle"})
 """Errors of a node that lost its connection to the cluster, possibly after the cluster accepted the call."""
@@ -37,7 +38,8 @@ class Sender:
     """`candidates` returns the addresses of all nodes, the best first."""
 
     def __init__(self, account: Account, patience_s: float, candidates: Callable[[], Sequence[Address]]) -> None:
-        self._account, self._settings = account, account.settings
+        self._account = account
+        self._settings = account.settings
         self._pool = SessionPool(account, patience_s)
         self._candidates = candidates
         self._failures: dict[Address, tuple[float, RemotingError]] = {}  # the last time that a node opened no session
@@ -84,13 +86,15 @@ class Sender:
 
     def is_queued(self, call: Call, state: State) -> bool:
         """Return whether a long call has to wait for others on its node."""
-        return call.limit_s > SHORT_S and any(self._long[node].locked() for node in self._addresses(call, state)[:1])
+        return call.limit_s > SHORT_SECONDS and any(
+            self._long[node].locked() for node in self._addresses(call, state)[:1]
+        )
 
     async def close(self) -> None:
         await self._pool.close()
 
     async def _send_to(self, address: Address, call: Call, note: Callable[[bool], Awaitable[None]]) -> list[Any]:
-        async with self._session(address, is_long=call.limit_s > SHORT_S) as session:
+        async with self._session(address, is_long=call.limit_s > SHORT_SECONDS) as session:
             await note(True)
             session.finishes_calls = True
             try:
@@ -106,7 +110,8 @@ class Sender:
     @asynccontextmanager
     async def _session(self, address: Address, *, is_long: bool) -> AsyncIterator[Session]:
         """Wait for a free session. If the node fails meanwhile, the calls in its queue do not each wait for it."""
-        queued_at, is_open = time.monotonic(), False
+        queued_at = time.monotonic()
+        is_open = False
         async with (self._long if is_long else self._short)[address]:
             if (failure := self._failures.get(address)) and failure[0] > queued_at:
                 raise Lost(failure[1].message)

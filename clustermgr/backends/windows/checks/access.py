@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 from clustermgr.backends.windows.checks.contacts import contacts, obstacle
 from clustermgr.backends.windows.checks.membership import membership
-from clustermgr.backends.windows.checks.reading import LIMIT_S, Reading
+from clustermgr.backends.windows.checks.reading import LIMIT_SECONDS, Reading
 from clustermgr.backends.windows.checks.report import MAX_SECONDS, REFUSED, report
 from clustermgr.backends.windows.options import Address, Settings, parse_options
 from clustermgr.backends.windows.reads import Part, Read
@@ -47,7 +47,8 @@ class WindowsAccess:
 
 async def _from_any_node(settings: Settings, secrets: Secrets) -> Membership:
     """Try one node after the other. Raises Refused, preferably with the error of a node that responded."""
-    responses, account = await contacts(settings), Account(settings, secrets)
+    responses = await contacts(settings)
+    account = Account(settings, secrets)
     obstacles = {address: obstacle(responses[address.name], address) for address in settings.nodes}
     errors = []
     for address in (address for address, reason in obstacles.items() if not reason):
@@ -62,4 +63,4 @@ async def _from_any_node(settings: Settings, secrets: Secrets) -> Membership:
 
 async def _from_node(address: Address, account: Account) -> Membership:
     async with short_session(address, account) as session:
-        return membership(await session.read(Read(Part.CLUSTER), LIMIT_S))
+        return membership(await session.read(Read(Part.CLUSTER), LIMIT_SECONDS))

@@ -64,7 +64,8 @@ def _described(shown: certificates.Certificate, address: Address) -> Contact:
         _name(shown.subject), _name(shown.issuer), shown.valid_until, shown.thumbprint.lower(), shown.fingerprint,
         is_signed=not shown.objection,
     )  # fmt: skip
-    now, node = datetime.now(UTC), address.name
+    now = datetime.now(UTC)
+    node = address.name
     if shown.fingerprint == address.fingerprint or shown.valid_from <= now <= shown.valid_until:
         return Contact(certificate)
     if now < shown.valid_from:
@@ -86,4 +87,4 @@ def _offers_http(address: Address) -> bool:
 
 
 def _connect(address: Address) -> None:
-    socket.create_connection((address.host, address.port), timeout=certificates.CONNECT_S).close()
+    socket.create_connection((address.host, address.port), timeout=certificates.CONNECT_SECONDS).close()

@@ -7,9 +7,16 @@ from clusters.contract.access_checks import Finding, Verdict
 from clusters.contract.member_checks import Certificate
 from clusters.domain.messages import Message, say
 
-REACH, CERTIFICATE, LOGON, POWERSHELL = "check-reach", "check-certificate", "check-logon", "check-powershell"
-CLUSTER, IDENTITY, MACHINES = "check-cluster", "check-identity", "check-hyper-v"
-LOGS, CLOCK, ROLE = "check-logs", "check-clock", "check-role"
+REACH = "check-reach"
+CERTIFICATE = "check-certificate"
+LOGON = "check-logon"
+POWERSHELL = "check-powershell"
+CLUSTER = "check-cluster"
+IDENTITY = "check-identity"
+MACHINES = "check-hyper-v"
+LOGS = "check-logs"
+CLOCK = "check-clock"
+ROLE = "check-role"
 ORDER = (REACH, CERTIFICATE, LOGON, POWERSHELL, CLUSTER, IDENTITY, MACHINES, LOGS, CLOCK, ROLE)
 WORDS = {
     CERTIFICATE: ("certificate", "tls"),
@@ -31,7 +38,8 @@ def of_certificate(certificate: Certificate | None, node: str) -> Finding:
     """Return the result for a trusted certificate, or for HTTP."""
     if certificate is None:
         return Finding(CERTIFICATE, Verdict.SKIPPED, say("check-http"))
-    left, day = certificate.expires - datetime.now(UTC), certificate.expires.date()
+    left = certificate.expires - datetime.now(UTC)
+    day = certificate.expires.date()
     if left < timedelta(0):
         return Finding(CERTIFICATE, Verdict.WARNING, say("check-certificate-expired", node=node, day=day))
     if left < RENEW_BEFORE:

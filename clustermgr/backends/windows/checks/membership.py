@@ -13,7 +13,8 @@ NO_ROLES = frozenset({CORE_GROUP, 2, 3, 4, 5})  # also available storage, tempor
 def membership(tables: Tables) -> Membership:
     """Return what the part Cluster of a snapshot says."""
     properties = {row.get("Name"): row.get("Value") for row in rows_of(tables, "cluster")}
-    nodes, addresses = [row for row in rows_of(tables, "nodes") if row.get("Name")], _client_addresses(tables)
+    nodes = [row for row in rows_of(tables, "nodes") if row.get("Name")]
+    addresses = _client_addresses(tables)
     members = [
         Member(str(row["Name"]), STATES.get(row.get("State", -1), NodeState.UNKNOWN), addresses.get(row["Name"], ""))
         for row in nodes

@@ -16,8 +16,8 @@ from clustermgr.backends.windows.tables import Tables, rows_of
 from clusters.contract.access_checks import Finding, Verdict
 from clusters.domain.messages import Message, say
 
-LIMIT_S = 60
-MAX_SKEW_S = 30
+LIMIT_SECONDS = 60
+MAX_SKEW_SECONDS = 30
 EVENT_LOGS = ("System", "Microsoft-Windows-FailoverClustering/Operational")
 ROLES = {
     Rights.READER: say("check-role-reader"),
@@ -38,7 +38,8 @@ class Reading:
 
     async def findings(self, session: Session) -> AsyncIterator[Finding]:
         """Yield the results. They end early if the cluster cannot be read, or the session is lost."""
-        node, began = session.address.name, datetime.now(UTC)
+        node = session.address.name
+        began = datetime.now(UTC)
         try:
             tables = await self._read_cluster(session)
         except RemotingError as error:
@@ -63,10 +64,12 @@ class Reading:
     async def _read_cluster(self, session: Session) -> Tables:
         """Read the whole cluster once. That can take long, so the other nodes return only its core group."""
         name = core_group(self.snapshot or {}).get("Name")
-        return await session.read(Read(Part.GROUPS, groups=(str(name),)) if name else Read(Part.CLUSTER), LIMIT_S)
+        return await session.read(Read(Part.GROUPS, groups=(str(name),)) if name else Read(Part.CLUSTER), LIMIT_SECONDS)
 
     def _identity(self, tables: Tables, session: Session) -> Finding:
-        node, host, own = session.address.name, session.address.host, computer_name(tables)
+        node = session.address.name
+        host = session.address.host
+        own = computer_name(tables)
         if not is_same_computer(node, own):
             return Finding(IDENTITY, Verdict.FAILED, say("check-other-computer", node=node, host=host, own=own))
         found = membership(tables)
@@ -79,7 +82,7 @@ class Reading:
     async def _machines(self, session: Session) -> Finding:
         node = session.address.name
         try:
-            await session.read(Read(Part.HOST), LIMIT_S)
+            await session.read(Read(Part.HOST), LIMIT_SECONDS)
         except RemotingError as error:
             if error.message.code == "windows-command-missing":
                 return Finding(MACHINES, Verdict.WARNING, say("check-hyper-v-missing", node=node))
@@ -91,7 +94,7 @@ class Reading:
         node = session.address.name
         try:
             for log in EVENT_LOGS:
-                await session.call(("Get-WsfcLog", {"Log": log, "Max": 1}), limit_s=LIMIT_S)
+                await session.call(("Get-WsfcLog", {"Log": log, "Max": 1}), limit_s=LIMIT_SECONDS)
         except RemotingError as error:
             missing = say("check-logs-right-missing", node=node, user=self.settings.user)
             return Finding(LOGS, Verdict.FAILED, self._explained(error, node, missing))
@@ -118,11 +121,12 @@ def _clock(tables: Tables, node: str, began: datetime, ended: datetime) -> Findi
     """Compare the time in the reply with the time during which the console waited for it."""
     try:
         at = datetime.fromisoformat(rows_of(tables, "begin")[0]["Time"])
-        ahead_s, slow_s = (at - ended).total_seconds(), (began - at).total_seconds()
+        ahead_s = (at - ended).total_seconds()
+        slow_s = (began - at).total_seconds()
     except (LookupError, TypeError, ValueError):
         return Finding(CLOCK, Verdict.SKIPPED)
-    if ahead_s > MAX_SKEW_S:
+    if ahead_s > MAX_SKEW_SECONDS:
         return Finding(CLOCK, Verdict.WARNING, say("check-clock-fast", node=node, seconds=round(ahead_s)))
-    if slow_s > MAX_SKEW_S:
+    if slow_s > MAX_SKEW_SECONDS:
         return Finding(CLOCK, Verdict.WARNING, say("check-clock-slow", node=node, seconds=round(slow_s)))
     return Finding(CLOCK, Verdict.WELL)

@@ -44,8 +44,12 @@ class Step:
     def __init__(
         self, old: State, new: State, at: datetime, roles: RoleCauses, others: StateCauses, past: Past
     ) -> None:
-        self._old, self._new, self._at = old, new, at
-        self._roles, self._others, self._past = roles, others, past
+        self._old = old
+        self._new = new
+        self._at = at
+        self._roles = roles
+        self._others = others
+        self._past = past
         # Without quorum every node is down, and no role fails over.
         self._is_running = bool(old.cluster.has_quorum and new.cluster.has_quorum)
         self.logs: dict[Choice, None] = {}  # those that are worth reading now
@@ -67,7 +71,8 @@ class Step:
         if all(getattr(before, name) == getattr(after, name) for name in ("owner", "status", "persistent_online")):
             return
         episode = self._roles.episode_of(before, after, self._at, is_manual=self._is_manual(before, after))
-        former, node = self._old.find(Node, before.owner), self._new.find(Node, before.owner)
+        former = self._old.find(Node, before.owner)
+        node = self._new.find(Node, before.owner)
         is_telling = self._is_running and (
             before.owner not in self._roles.lost_unobserved or _has_other_state(former, node)
         )
@@ -120,14 +125,16 @@ def _has_other_state(before: Node | None, after: Node | None) -> bool:
 
 def _transitions(change: Change, at: datetime) -> Iterator[Transition]:
     for what in RECORDED_FIELDS.get(change.key.kind, ()):
-        before, after = field_text(getattr(change.before, what)), field_text(getattr(change.after, what))
+        before = field_text(getattr(change.before, what))
+        after = field_text(getattr(change.after, what))
         if before != after:
             yield Transition(at, change.key, what, before, after)
 
 
 def _failed_resources(changes: Sequence[Change]) -> Iterator[Resource]:
     for change in changes:
-        before, after = change.before, change.after
+        before = change.before
+        after = change.after
         is_failed = isinstance(after, Resource) and after.state is ResourceState.FAILED
         if is_failed and isinstance(before, Resource) and before.state is not ResourceState.FAILED:
             yield cast(Resource, after)

@@ -11,7 +11,9 @@ from clusters.domain.observing.lifecycle import CHANGING, role_severity
 from clusters.domain.observing.move_methods import CONNECTED_STATUSES, MOVE_STATUSES
 from clusters.domain.states import RoleState
 
-LIVE_MIGRATING, QUEUED, WAITING = "live-migrating", "queued", "waiting"
+LIVE_MIGRATING = "live-migrating"
+QUEUED = "queued"
+WAITING = "waiting"
 PLANNED_MOVES = frozenset({*MOVE_STATUSES, QUEUED})
 NOT_LASTING = frozenset({"unmonitored", "unknown", "application-critical"})
 
@@ -44,8 +46,10 @@ class Episode:
         if role.owner != self.owner:
             self.has_moved = True
             if self.failure:
-                self.reason, self.failure = replace(self.failure, cause=Cause.FAILOVER), None
-        self.owner, self.changed_at = role.owner, at
+                self.reason = replace(self.failure, cause=Cause.FAILOVER)
+                self.failure = None
+        self.owner = role.owner
+        self.changed_at = at
         self.is_own_move |= bool(role.target)
         self.is_planned |= role.status in PLANNED_MOVES
         self.is_live = role.status in (LIVE_MIGRATING, QUEUED)

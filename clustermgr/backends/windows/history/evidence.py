@@ -12,9 +12,16 @@ from clusters.domain.log import Cause, ChangeReason, LogEntry
 from clusters.domain.messages import say
 
 CLUSTER = Key(ClusterInfo.kind, "self")
-RESOURCE_FAILED, FAILOVER, FAILBACK, BALANCED = 1069, 1153, 1154, 1808
-PREEMPTED, APPLICATION_CRITICAL, NETWORK_LOST = 1251, 1250, 1255
-SERVICE_STOPPED, QUARANTINED, ISOLATED = 1063, 1672, 1673
+RESOURCE_FAILED = 1069
+FAILOVER = 1153
+FAILBACK = 1154
+BALANCED = 1808
+PREEMPTED = 1251
+APPLICATION_CRITICAL = 1250
+NETWORK_LOST = 1255
+SERVICE_STOPPED = 1063
+QUARANTINED = 1672
+ISOLATED = 1673
 
 STATES_AFTER: dict[int, tuple[str, ...]] = {
     **dict.fromkeys((1061, 1062, 1680), ("up", "paused")),
@@ -95,7 +102,8 @@ def state_evidence(entry: LogEntry, node: str) -> Iterator[StateEvidence]:
     """Yield what the event says about nodes, the quorum, networks, volumes and the witness."""
     if entry.subject is None or entry.code not in STATES_AFTER:
         return
-    key, reason = entry.subject, _state_reason(entry, node)
+    key = entry.subject
+    reason = _state_reason(entry, node)
     if key.kind == Disk.kind:
         key = Key(VolumeAccess.kind, f"{key.id}@{entry.node}")
     yield StateEvidence(entry.at, key, STATES_AFTER[entry.code], reason)

@@ -23,7 +23,7 @@ from clusters.domain.observing.changes import diff
 from clusters.domain.state import State
 from clusters.domain.times import pauses
 
-LOG_DELAY_S = 2.0  # Windows writes an event a moment after the change, and one read serves all changes until then
+LOG_DELAY_SECONDS = 2.0  # Windows writes an event a moment after the change, and one read serves all changes until then
 MAX_PAUSE = timedelta(seconds=30)  # without a report for longer, the console has not observed the cluster
 FORGET_EVERY = timedelta(minutes=1)
 
@@ -40,7 +40,8 @@ class History:
         self._journal = Journal(stored)
         self._roles, self._others = RoleCauses(self._journal), StateCauses(self._journal)
         self._past, self._clocks, self._directory = Past(last_seen), Clocks(), Directory()
-        self._state, self._is_observing = last_seen, False
+        self._state = last_seen
+        self._is_observing = False
         self._directory.update(diff(State(), last_seen))
         self._orders: dict[NodeLog, int] = {}  # of the newest reply
         self._early: list[tuple[Reply, list[Record]]] = []  # replies that came before the first state
@@ -72,8 +73,10 @@ class History:
         step = Step(self._state if is_continued else State(), state, at, self._roles, self._others, self._past)
         self._directory.update(changes)
         step.record(changes)
-        self._state, self._is_observing = state, True
-        early, self._early = self._early, []
+        self._state = state
+        self._is_observing = True
+        early = self._early
+        self._early = []
         continued = [planned for reply, records in early for planned in self._add_records(reply, records)]
         return [*continued, *self._plan(step.logs)]
 
@@ -119,7 +122,7 @@ class History:
         self._asked |= {(node.casefold(), log) for node, log in logs}
         logs |= {(read.node, read.log): None for read in self._missed.values()}
         self._missed.clear()
-        return [Planned(self._read(node, log), LOG_DELAY_S) for node, log in logs]
+        return [Planned(self._read(node, log), LOG_DELAY_SECONDS) for node, log in logs]
 
     def _add_records(self, reply: Reply, records: Sequence[Record]) -> Sequence[Planned]:
         log = reply.read.node.casefold(), reply.read.log

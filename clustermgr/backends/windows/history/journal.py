@@ -41,7 +41,8 @@ class Journal:
     """Numbers changes and batches of events, so that each follows exactly one cursor."""
 
     def __init__(self, stored: Cursor) -> None:
-        self._stored_change, self._stored_batch = stored.change, stored.batch
+        self._stored_change = stored.change
+        self._stored_batch = stored.batch
         self._positions = dict(stored.positions)
         self._positions_text = format_positions(self._positions)
         # Each with whether it is new. The others explain one that was added before.
@@ -72,10 +73,12 @@ class Journal:
         )
 
     def _forget(self, change: int, batch: int) -> None:
-        changes, batches = change - self._stored_change, batch - self._stored_batch
+        changes = change - self._stored_change
+        batches = batch - self._stored_batch
         if not (0 <= changes <= len(self._changes) and 0 <= batches <= len(self._batches)):
             return  # an older cursor, or that of another journal
-        self._stored_change, self._stored_batch = change, batch
+        self._stored_change = change
+        self._stored_batch = batch
         for _ in range(changes):
             self._changes.popleft()
         if stored := [self._batches.popleft() for _ in range(batches)]:
@@ -83,7 +86,8 @@ class Journal:
             self._positions_text = format_positions(self._positions)
 
     def _next_batches(self) -> list[_Batch]:
-        batches, count = [], 0
+        batches = []
+        count = 0
         for batch in self._batches:
             if count >= MAX_EVENTS:
                 break

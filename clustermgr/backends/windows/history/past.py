@@ -46,7 +46,8 @@ class Past:
             elif isinstance(change.after, Node):
                 self._follow_node(change.key, change.before, change.after)
         keys = [*(change.key for change in changes), *self._outdated]
-        self._given, self._outdated = state, set()
+        self._given = state
+        self._outdated = set()
         if not self._values:
             self._completed = state
         elif items := [*self._different(keys, state)]:
@@ -54,7 +55,8 @@ class Past:
         return self._completed
 
     def add_event(self, entry: LogEntry, state: State) -> None:
-        key, item = entry.subject, state.get(entry.subject) if entry.subject else None
+        key = entry.subject
+        item = state.get(entry.subject) if entry.subject else None
         if key and isinstance(item, Role) and entry.code == FAILOVER:
             self._set(key, "failovers", tuple(sorted({*self._get(key, "failovers"), entry.at})))
         elif key and isinstance(item, Resource) and entry.code == RESOURCE_FAILED:
@@ -70,7 +72,8 @@ class Past:
         seconds = dict(state.cluster.properties).get(DURATIONS.get(begins, ""), "")
         if not (seconds.isdecimal() and 0 < int(seconds) < UNLIMITED):
             return
-        key, end = key_of(node), at + timedelta(seconds=int(seconds))
+        key = key_of(node)
+        end = at + timedelta(seconds=int(seconds))
         known = self._ends.get((key, begins), end)
         # Of two reports about the same moment, the earlier one is more exact.
         self._ends[key, begins] = end = min(end, known) if abs(end - known) <= SAME_MOMENT else max(end, known)

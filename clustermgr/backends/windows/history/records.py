@@ -49,11 +49,13 @@ def parse_time(text: str) -> datetime:
 
 
 def _record(row: Row) -> Record:
-    number, code = int(row["RecordId"]), int(row["Id"])
+    number = int(row["RecordId"])
+    code = int(row["Id"])
     if not 0 <= code <= MAX_CODE:
         raise ValueError(f"no event has the ID {code}")
     level = LEVELS.get(int(row.get("Level") or 0), Level.INFORMATION)
-    names, values = _texts(row.get("Names")), _texts(row.get("Values"))
+    names = _texts(row.get("Names"))
+    values = _texts(row.get("Values"))
     return Record(number, parse_time(row["Time"]), code, level, _text(row.get("Message")), names, values)
 
 

@@ -42,7 +42,8 @@ class RoleCauses:
         """Return the episode that this change of a role continues or begins."""
         episodes = self._episodes.setdefault(after.id, [])
         if not episodes or is_manual or not episodes[-1].continues_with(after, at):
-            is_planned, was_waiting = before.status in PLANNED_MOVES and keeps_running(after), before.status == WAITING
+            is_planned = before.status in PLANNED_MOVES and keeps_running(after)
+            was_waiting = before.status == WAITING
             new = Episode(after.id, before.owner, before.owner, at, at, is_planned, is_manual, was_waiting=was_waiting)
             episodes[:] = [*episodes, new][-MAX_EPISODES:]
         return episodes[-1]

@@ -32,12 +32,14 @@ def disks_of(
         path = row.text("Path", MAX_PATH)
         kind, controller, location = _place(row)
         place = f"{'SCSI' if kind else 'IDE'} {controller}:{location}"
-        identity, name = row.text("Id") or place, FILE_ENDING.sub("", path.rpartition("\\")[2]) or place
+        identity = row.text("Id") or place
+        name = FILE_ENDING.sub("", path.rpartition("\\")[2]) or place
         disk = updated(
             seen.get((identity, name)) or VirtualDisk(identity, name), volume=folders.split(path)[0], path=path
         )
         if path and (file := sizes.get(row.lookup("Path"))):
-            size_mb, used_mb = file.megabytes("Size", MAX_DISK_MB), file.megabytes("FileSize", MAX_DISK_MB)
+            size_mb = file.megabytes("Size", MAX_DISK_MB)
+            used_mb = file.megabytes("FileSize", MAX_DISK_MB)
             disk = updated(disk, size_mb=size_mb or disk.size_mb, used_mb=used_mb)
         disks[identity] = disk
     return tuple(disks.values())
@@ -55,10 +57,8 @@ def with_checkpoints(machine: VirtualMachine, rows: list[Record], current: str) 
     seen = {checkpoint.id: checkpoint for checkpoint in machine.checkpoints}
     checkpoints = []
     for identity, row in by_id.items():
-        old, size = (
-            seen.get(identity) or Checkpoint("", "", has_memory=None),
-            row.number("SizeOfSystemFiles", MAX_DISK_MB * MB),
-        )
+        old = seen.get(identity) or Checkpoint("", "", has_memory=None)
+        size = row.number("SizeOfSystemFiles", MAX_DISK_MB * MB)
         checkpoints.append(Checkpoint(
             identity, row.text("Name") or identity, _parent(identity, by_id), row.time("CreationTime"),
             old.has_memory if size is None else size >= WITH_MEMORY, old.size_mb if size is None else size // MB,

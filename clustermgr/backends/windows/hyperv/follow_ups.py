@@ -10,11 +10,11 @@ from clustermgr.backends.windows.hyperv.summaries import Summaries
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.state.answers import Answer
 from clustermgr.backends.windows.state.facts import Facts
-from clustermgr.backends.windows.state.mirror import SETTLE_S
+from clustermgr.backends.windows.state.mirror import SETTLE_SECONDS
 from clustermgr.backends.windows.state.records import guid
 from vms.domain.items import Power, VirtualMachine
 
-LOCAL_EVERY_S = 30.0
+LOCAL_EVERY_SECONDS = 30.0
 AFTER_START = (timedelta(minutes=1), timedelta(minutes=2), timedelta(minutes=5))
 """Guests report their names and addresses late."""
 MAX_SINGLE_READS = 5
@@ -25,7 +25,8 @@ class FollowUps:
     """Plans the reads of machines on their own nodes."""
 
     def __init__(self, facts: Facts, summaries: Summaries) -> None:
-        self._facts, self._summaries = facts, summaries
+        self._facts = facts
+        self._summaries = summaries
         self._is_local_only = False  # no node describes the machines of the others
         self._unchecked: int | None = None  # the order of a read of all machines, until it is known what it lacks
         self._new: list[VirtualMachine] = []  # or with other settings
@@ -44,7 +45,7 @@ class FollowUps:
         if new.power is Power.RUNNING and (old is None or _has_started(old, new)):
             self._starting.append(new)
         if new.power in CHANGING:  # saving or starting a machine may end without an event of the cluster
-            self._facts.plan_on(new.owner, Part.LOCAL_MACHINES, SETTLE_S)
+            self._facts.plan_on(new.owner, Part.LOCAL_MACHINES, SETTLE_SECONDS)
 
     def plan(self, answer: Answer) -> None:
         """Plan what is needed after a reply has been used."""
@@ -53,14 +54,15 @@ class FollowUps:
             self.ask_nodes(self._facts.nodes if self._is_local_only else self._lacking(machines, self._unchecked))
             self._unchecked = None
         if self._is_local_only and answer.read.part in (Part.LOCAL_MACHINES, Part.HOST):
-            self.ask_nodes([self._facts.node_id(answer.host)], LOCAL_EVERY_S)
+            self.ask_nodes([self._facts.node_id(answer.host)], LOCAL_EVERY_SECONDS)
         if answer.read.part is Part.GROUPS:
             groups = filter(None, map(self._facts.groups.named, answer.read.groups))
             found = (self._facts.draft.find(VirtualMachine, group.id) for group in groups)
             self.ask_nodes(self._lacking(tuple(filter(None, found)), answer.order))
         self._read_settings([(machine, 0.0) for machine in self._new])
         self._read_settings(self._after_starts(answer))
-        self._new, self._starting = [], []
+        self._new = []
+        self._starting = []
 
     def ask_nodes(self, nodes: Collection[str], after_s: float = 0.0) -> None:
         """Plan to read the states of the machines on these nodes."""
@@ -76,11 +78,13 @@ class FollowUps:
     def _after_starts(self, answer: Answer) -> list[tuple[VirtualMachine, float]]:
         """Return the next read of each started machine that needs a new one: the observer keeps one time for a read."""
         self._started |= {machine.id: answer.at for machine in self._starting}
-        concerned, reads = {machine.id for machine in self._starting}, []
+        concerned = {machine.id for machine in self._starting}
+        reads = []
         if answer.read.part in (Part.MACHINE, Part.HOST):
             concerned |= self._started.keys()
         for role in concerned:
-            machine, since = self._facts.draft.find(VirtualMachine, role), self._started[role]
+            machine = self._facts.draft.find(VirtualMachine, role)
+            since = self._started[role]
             wait = next((since + delay - answer.at for delay in AFTER_START if since + delay > answer.at), None)
             if machine is None or wait is None:
                 del self._started[role]

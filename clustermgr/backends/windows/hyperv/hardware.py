@@ -18,7 +18,8 @@ TEMPLATES = {
     "microsoftueficertificateauthority": SecureBoot.UEFI_AUTHORITY,
     "opensourceshieldedvm": SecureBoot.SHIELDED,
 }
-SECURE_BOOT_ON, SECURE_BOOT_OFF = 0, 1
+SECURE_BOOT_ON = 0
+SECURE_BOOT_OFF = 1
 SHUTDOWN_SERVICE = "\\9f8233ac"
 WORKS = 2
 BOOT_DEVICES = {device.value: device for device in BootDevice}
@@ -57,7 +58,8 @@ def with_hardware(machine: VirtualMachine, tables: Tables, folders: Folders) -> 
 
 
 def _with_settings(machine: VirtualMachine, row: Record) -> VirtualMachine:
-    is_dynamic, firmware = row.is_on("DynamicMemoryEnabled"), FIRMWARE.get(row.code("Generation"), machine.firmware)
+    is_dynamic = row.is_on("DynamicMemoryEnabled")
+    firmware = FIRMWARE.get(row.code("Generation"), machine.firmware)
     is_in_use = machine.power not in STOPPED and machine.memory_mb
     return updated(
         machine, memory_mb=machine.memory_mb if is_in_use else row.megabytes("MemoryStartup") or machine.memory_mb,

@@ -22,7 +22,9 @@ class Hosts:
     """Keeps the list of each node's machines. A node that has not been read keeps what was seen."""
 
     def __init__(self, facts: Facts, machines: Machines, files: StoredFiles) -> None:
-        self._facts, self._machines, self._files = facts, machines, files
+        self._facts = facts
+        self._machines = machines
+        self._files = files
         self._outside: dict[str, Rows] = {}  # by host: the rows of `hardware` for machines outside the cluster
 
     def take(self, answer: Answer) -> None:
@@ -56,7 +58,8 @@ class Hosts:
         # A machine that has moved is on the node that was read last.
         for rows, node in sorted(lists, key=lambda pair: pair[0].order):
             for row in rows.records:
-                uuid, name = row.guid("Id"), row.text("Name") or row.guid("Id")
+                uuid = row.guid("Id")
+                name = row.text("Name") or row.guid("Id")
                 old = facts.draft.find(UnclusteredMachine, uuid)
                 machine = updated(old.machine if old else unknown_machine(uuid, name, uuid), owner=node)
                 config = "" if self._files.is_unfinished(name, row.text("Path", MAX_PATH)) else uuid

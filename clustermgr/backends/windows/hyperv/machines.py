@@ -45,7 +45,8 @@ class Machines:
 
     def update(self, group: Group, member: Member, folders: Folders) -> tuple[VirtualMachine, Guest]:
         """Return the machine of a role, and what the role shows of it. `member` is the resource of the machine."""
-        facts, old = self._facts, self._facts.draft.find(VirtualMachine, group.id)
+        facts = self._facts
+        old = self._facts.draft.find(VirtualMachine, group.id)
         uuid = member.parameters.guid("VmID") or (old.uuid if old else "")
         old = old if old and old.uuid == uuid else unknown_machine(group.id, group.row.text("Name"), uuid)
         machine = _with_policy(old, member, facts.node_id(group.row.text("OwnerNode")))

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from clustermgr.backends.windows.hyperv.follow_ups import LOCAL_EVERY_S, FollowUps
+from clustermgr.backends.windows.hyperv.follow_ups import LOCAL_EVERY_SECONDS, FollowUps
 from clustermgr.backends.windows.hyperv.hosts import Hosts
 from clustermgr.backends.windows.hyperv.machines import Machines, stop_machines
 from clustermgr.backends.windows.hyperv.readings import Readings
@@ -12,7 +12,7 @@ from clustermgr.backends.windows.mirror import Snapshot
 from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
 from clustermgr.backends.windows.state.answers import Answer
 from clustermgr.backends.windows.state.groups import Group
-from clustermgr.backends.windows.state.mirror import SETTLE_S, ClusterMirror
+from clustermgr.backends.windows.state.mirror import SETTLE_SECONDS, ClusterMirror
 from clustermgr.backends.windows.state.records import guid, host_name
 from clustermgr.backends.windows.state.resources import MACHINE
 from clustermgr.backends.windows.state.roles import NO_GUEST, Guest
@@ -55,19 +55,20 @@ class HyperVMirror(ClusterMirror):
         return planned
 
     def miss(self, read: Read) -> Sequence[Planned]:
-        facts, host = self.facts, host_name(read.node)
+        facts = self.facts
+        host = host_name(read.node)
         self._snapshot = None
         match read.part:
             case Part.MACHINES:
                 self._follow_ups.ask_nodes(facts.nodes)
             case Part.LOCAL_MACHINES:
                 self._machines.summaries.loads.pop(host, None)
-                self._follow_ups.ask_nodes([facts.node_id(host)], LOCAL_EVERY_S)
+                self._follow_ups.ask_nodes([facts.node_id(host)], LOCAL_EVERY_SECONDS)
             case Part.LOAD:
                 self._counters.forget(host)
             case Part.MOVES | Part.JOBS:
-                self._machines.moves.plan(SETTLE_S)
-                self._machines.jobs.plan(host, SETTLE_S)
+                self._machines.moves.plan(SETTLE_SECONDS)
+                self._machines.jobs.plan(host, SETTLE_SECONDS)
         return super().miss(read)
 
     def details(self, role: str) -> Sequence[Read]:
@@ -87,8 +88,10 @@ class HyperVMirror(ClusterMirror):
         return self._snapshot
 
     def take_machines(self, answer: Answer) -> Collection[str]:
-        machines, part = self._machines, answer.read.part
-        changed, roles = {*machines.summaries.take(answer)}, set[str]()
+        machines = self._machines
+        part = answer.read.part
+        changed = {*machines.summaries.take(answer)}
+        roles = set[str]()
         if part in (Part.HOST, Part.MACHINE, Part.MACHINE_FILES):
             changed.update(machines.settings.take(answer))
         self._follow_ups.take(answer)
@@ -135,7 +138,7 @@ class HyperVMirror(ClusterMirror):
             self._machines.waiting.discard(role)
             self.facts.draft.remove(VirtualMachine, role)
             self._has_other_machines = True
-            self.facts.plan_on(old.owner, Part.HOST, SETTLE_S)  # the machine may still be there
+            self.facts.plan_on(old.owner, Part.HOST, SETTLE_SECONDS)  # the machine may still be there
 
     def finish(self, answer: Answer) -> None:
         is_outside = self.facts.draft.find(UnclusteredMachine, guid(answer.read.machine)) is not None

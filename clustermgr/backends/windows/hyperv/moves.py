@@ -17,7 +17,8 @@ from clusters.domain.values.item_copies import updated
 from clusters.domain.values.node_states import IN_SERVICE
 from vms.domain.items import MigrationState, VirtualMachine
 
-WAITING, MIGRATING = 32771, 32774
+WAITING = 32771
+MIGRATING = 32774
 WITH_PROGRESS = frozenset({WAITING, 32772, 32773, MIGRATING, 32778, 32779})
 """What Windows does with a machine: it waits, merges disks, is exported, migrates, or moves its disks."""
 UNDER_WAY = {state.value: state for state in (MigrationState.SETUP, MigrationState.TRANSFER, MigrationState.MOVE)}
@@ -25,7 +26,7 @@ ENDED = {state.value: state for state in (MigrationState.CANCELLED, MigrationSta
 SWITCHING = frozenset({ResourceState.OFFLINE_PENDING, ResourceState.OFFLINE, ResourceState.ONLINE_PENDING})
 """The states that the resource passes when the machine changes its node."""
 ANOTHER_IN_PROGRESS = 2147942570
-EVERY_S = 2.0
+EVERY_SECONDS = 2.0
 MAX_NAMES = 50
 
 
@@ -56,7 +57,9 @@ class Moves:
 
     def take(self, answer: Answer) -> set[str]:
         """Keep the rows of the table `moves`, and return their roles. Groups that differ from them are read again."""
-        groups, roles, outdated = self._facts.groups, set(), set()
+        groups = self._facts.groups
+        roles = set()
+        outdated = set()
         for row in answer.records("moves"):
             group = groups.holder_of(row.guid("Id"))
             member = next((member for member in group.members if member.id == row.guid("Id")), None) if group else None
@@ -76,7 +79,8 @@ class Moves:
         self, group: Group, member: Member, machine: VirtualMachine, old_owner: str
     ) -> tuple[VirtualMachine, str]:
         """Return the machine with its migration, and the status "live-migrating", "queued" or ""."""
-        doing, move = activity(member.row), self._rows.get(group.id)
+        doing = activity(member.row)
+        move = self._rows.get(group.id)
         is_served = self._can_send(machine.owner) and state_of(member) is not ResourceState.FAILED
         if is_served and (doing == MIGRATING or self._is_switching(group, member, machine, old_owner)):
             self._sources.setdefault(group.id, machine.owner)
@@ -99,7 +103,7 @@ class Moves:
         for by_role in (self.busy, self._sources, self._waiting, self._rows):
             by_role.pop(role, None)
 
-    def plan(self, after_s: float = EVERY_S) -> None:
+    def plan(self, after_s: float = EVERY_SECONDS) -> None:
         """Plan the reads that follow the moves, and that say why a machine has stayed on its node."""
         self._plan(Part.MOVES, self._stayed)
         self._stayed = []
@@ -132,7 +136,8 @@ def _position(row: Record) -> tuple[str, int, int]:
 
 def _migrating(machine: VirtualMachine, group: Group, member: Member, move: Move | None) -> VirtualMachine:
     if activity(member.row) != MIGRATING:
-        state, progress = MigrationState.MOVE, machine.migration_progress
+        state = MigrationState.MOVE
+        progress = machine.migration_progress
     else:
         state = machine.migration if machine.migration in UNDER_WAY else MigrationState.TRANSFER
         progress = _percent(member.row)
@@ -149,9 +154,11 @@ def _percent(row: Record) -> int:
 
 def _not_migrating(machine: VirtualMachine, group: Group, move: Move | None, old_owner: str) -> VirtualMachine:
     """Return the machine with the result of its last migration, which is shown until it stops or moves."""
-    state, failure = machine.migration, machine.migration_failure
+    state = machine.migration
+    failure = machine.migration_failure
     if state in UNDER_WAY or machine.power in STOPPED or machine.owner != old_owner:
-        state, failure = MigrationState.NONE, NOTHING
+        state = MigrationState.NONE
+        failure = NOTHING
     if move is not None and move.order >= group.changed and move.row.code("MigrationState") in ENDED:
         state = ENDED[move.row.code("MigrationState")]
         failure = _failure(move.row) if state is MigrationState.FAILED else NOTHING

@@ -1,6 +1,6 @@
 """Remarks and warnings about a machine: its shielding, and the jobs of Hyper-V that work on it."""
 
-from clustermgr.backends.windows.hyperv.moves import EVERY_S
+from clustermgr.backends.windows.hyperv.moves import EVERY_SECONDS
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.state.answers import Answer, Rows
 from clustermgr.backends.windows.state.facts import Facts
@@ -9,10 +9,14 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.item_copies import updated
 from vms.domain.items import VirtualMachine
 
-RUNNING, FAILED = range(2, 7), 10
-MERGES, EXPORT, DISK_MOVES = (5, 50), 62, (306, 307)
-KEPT_S = 300.0  # Hyper-V keeps a job for so long after its end
-OF_JOBS, SHIELDED = "hyperv-job-", "hyperv-shielded"
+RUNNING = range(2, 7)
+FAILED = 10
+MERGES = (5, 50)
+EXPORT = 62
+DISK_MOVES = (306, 307)
+KEPT_SECONDS = 300.0  # Hyper-V keeps a job for so long after its end
+OF_JOBS = "hyperv-job-"
+SHIELDED = "hyperv-shielded"
 
 
 class Jobs:
@@ -28,8 +32,9 @@ class Jobs:
         tables = self._hosts.setdefault(answer.host, {})
         before = tables["jobs"].records if tables else []
         answer.keep_newer(tables, "jobs")
-        self.plan(answer.host, EVERY_S)
-        unconfirmed, self._unconfirmed = self._unconfirmed, set()
+        self.plan(answer.host, EVERY_SECONDS)
+        unconfirmed = self._unconfirmed
+        self._unconfirmed = set()
         return unconfirmed | {row.guid("VMId") for row in (*before, *answer.records("jobs"))}
 
     def plan(self, host: str, after_s: float) -> None:
@@ -37,7 +42,7 @@ class Jobs:
         states = {row.code("JobState") for row in self._rows(host) or ()}
         if not states.isdisjoint(RUNNING) or FAILED in states:
             is_running = not states.isdisjoint(RUNNING)
-            self._facts.plan_on(self._facts.node_id(host), Part.JOBS, after_s if is_running else KEPT_S)
+            self._facts.plan_on(self._facts.node_id(host), Part.JOBS, after_s if is_running else KEPT_SECONDS)
 
     def with_jobs(self, machine: VirtualMachine) -> VirtualMachine:
         """Return the machine with notes about its jobs."""
@@ -46,7 +51,7 @@ class Jobs:
         if rows is None:
             if any(note.code.startswith(OF_JOBS) for note in machine.remarks + machine.warnings):
                 self._unconfirmed.add(machine.uuid)
-                facts.plan_on(machine.owner, Part.JOBS, EVERY_S)
+                facts.plan_on(machine.owner, Part.JOBS, EVERY_SECONDS)
             return machine
         own = [row for row in rows if row.guid("VMId") == machine.uuid]
         running = (_progress(row) for row in own if row.code("JobState") in RUNNING)
@@ -83,7 +88,8 @@ def with_notes(
 
 def _progress(job: Record) -> Message:
     """Return what the job does. Those of live migrations are left out, because the machine shows its migration."""
-    kind, percent = job.code("JobType"), job.number_or("PercentComplete", 0, 100)
+    kind = job.code("JobType")
+    percent = job.number_or("PercentComplete", 0, 100)
     if kind in MERGES:
         return say("hyperv-job-merging", percent=percent)
     if kind in DISK_MOVES:

@@ -23,7 +23,9 @@ class Readings(Mapping[Key, Reading]):
     """Computed at the first access, in any thread. `loads` and `traffic` are by host, and must not change."""
 
     def __init__(self, state: State, loads: Mapping[str, Mapping[str, Load]], traffic: Mapping[str, Traffic]) -> None:
-        self._state, self._loads, self._traffic = state, loads, traffic
+        self._state = state
+        self._loads = loads
+        self._traffic = traffic
 
     def __getitem__(self, key: Key) -> Reading:
         return self._readings[key]
@@ -45,7 +47,8 @@ class Readings(Mapping[Key, Reading]):
         for node in self._state.all(Node):
             host = host_name(node.name)
             if node.state in IN_SERVICE:
-                loads, traffic = self._loads.get(host, {}), self._traffic.get(host, NO_TRAFFIC)
+                loads = self._loads.get(host, {})
+                traffic = self._traffic.get(host, NO_TRAFFIC)
                 own = [(vm, _reading(vm, loads.get(vm.uuid, NO_LOAD), traffic, names)) for vm in by_node[node.id]]
                 readings |= {Key("role", machine.id): reading for machine, reading in own}
                 readings[Key("node", node.id)] = _of_node(node, own, traffic)

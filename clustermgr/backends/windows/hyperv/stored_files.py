@@ -37,7 +37,8 @@ class StoredFiles:
     """`is_listed`: all volumes are listed regularly. Otherwise only the folders are known that a command has read."""
 
     def __init__(self, facts: Facts, *, is_listed: bool) -> None:
-        self._facts, self._is_listed = facts, is_listed
+        self._facts = facts
+        self._is_listed = is_listed
         self._listings: dict[str, Listing] = {}
         self._order = 0  # of the last listing of all volumes
         self._due: datetime | None = None
@@ -55,7 +56,8 @@ class StoredFiles:
         volumes = self._online_volumes()
         is_due = self._due is None or (answer.read.part is Part.STORAGE and answer.at >= self._due)
         if is_due or volumes != self._volumes:
-            self._due, self._volumes = answer.at + EVERY, volumes
+            self._due = answer.at + EVERY
+            self._volumes = volumes
             self._facts.plans.add(Read(Part.FILES))
 
     def take(self, answer: Answer) -> None:
@@ -82,7 +84,8 @@ class StoredFiles:
         self._facts.draft.replace_all(StoredFile, islice(self._files(folders), MAX_FILES) if self._listings else ())
 
     def _files(self, folders: Folders) -> Iterator[StoredFile]:
-        draft, volumes = self._facts.draft, self._online_volumes()
+        draft = self._facts.draft
+        volumes = self._online_volumes()
         # The existing disk of an incomplete machine stays on offer, so that its creation can be repeated.
         complete = (outside.machine for outside in draft.all(UnclusteredMachine) if outside.config)
         machines = (*draft.all(VirtualMachine), *complete)

@@ -10,7 +10,8 @@ from clustermgr.backends.windows.state.records import Record, host_name
 TOLERANCE = timedelta(seconds=10)
 MAX_UPTIME_MS = 30 * 365 * 86_400_000
 MAX_DURATION = timedelta(minutes=10)
-RUNNING, OFF = 2, 3
+RUNNING = 2
+OFF = 3
 ALWAYS_CHANGING = ("ProcessorLoad", "UpTime")
 
 
@@ -47,7 +48,8 @@ class Summaries:
         """Keep the rows of a reply, also of an incomplete table. Return the machines whose state has changed."""
         changed = []
         for row in answer.records("machines"):
-            machine, host = row.guid("Name"), host_name(row.text("HostComputerSystemName")) or answer.host
+            machine = row.guid("Name")
+            host = host_name(row.text("HostComputerSystemName")) or answer.host
             if answer.host.startswith(host) and len(host) == NETBIOS_LENGTH:
                 host = answer.host  # Windows has shortened the name
             old = self.find(machine, host)
@@ -76,8 +78,10 @@ class Summaries:
         uptime_ms = row.number("UpTime", MAX_UPTIME_MS)
         if uptime_ms is None or (not uptime_ms and row.code("EnabledState") != RUNNING):
             return None
-        uptime, duration = timedelta(milliseconds=uptime_ms), min(answer.ended - answer.began, MAX_DURATION)
-        on_node, here = answer.began - uptime, answer.at - duration - uptime
+        uptime = timedelta(milliseconds=uptime_ms)
+        duration = min(answer.ended - answer.began, MAX_DURATION)
+        on_node = answer.began - uptime
+        here = answer.at - duration - uptime
         former_on_node, former = self._starts.get(machine, (None, None))
         tolerance = TOLERANCE + duration  # the row was read at some moment of the call
         if former and (

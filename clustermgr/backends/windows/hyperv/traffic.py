@@ -45,7 +45,8 @@ class Counters:
         tables = [table for table in COLUMNS if answer.is_complete(table) and not answer.is_unsupported(table)]
         now = self._sums[answer.host] = {table: _sums(answer.records(table), COLUMNS[table]) for table in tables}
         rates = {table: _rates(before[table], sums) for table, sums in now.items() if table in before}
-        disks, adapters = rates.get("diskload"), rates.get("networkload")
+        disks = rates.get("diskload")
+        adapters = rates.get("networkload")
         self.traffic[answer.host] = Traffic(disks, None if adapters is None else _by_machine(adapters))
 
     def forget(self, host: str) -> None:

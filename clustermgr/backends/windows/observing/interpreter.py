@@ -50,9 +50,11 @@ class Interpreter:
         self._history = history
         self._done = done
         self._inbox: list[News] = []
-        self._moving, self._checked = Moving(), Checked()
+        self._moving = Moving()
+        self._checked = Checked()
         self._arrived = asyncio.Event()
-        self._batch_ended, self._changed = asyncio.Event(), asyncio.Event()
+        self._batch_ended = asyncio.Event()
+        self._changed = asyncio.Event()
         self._added = self._interpreted = 0
         self._lock = asyncio.Lock()
         self._has_cluster = False
@@ -123,7 +125,8 @@ class Interpreter:
                 malformed.append((news.read, str(error)))
         if not self._has_cluster:
             return Result(planned, malformed, has_news=False)
-        before, read = self.snapshot, self._mirror.snapshot()
+        before = self.snapshot
+        read = self._mirror.snapshot()
         state = self._history.complete(self._checked.added_to(self._moving.added_to(read.state)))
         planned += self._history.see(state, datetime.now(UTC))
         self.snapshot = replace(read, state=state)

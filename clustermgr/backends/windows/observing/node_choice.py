@@ -5,7 +5,7 @@ import math
 import time
 from collections.abc import Collection
 
-from clustermgr.backends.windows.observing.timing import LIMITS_S
+from clustermgr.backends.windows.observing.timing import LIMITS_SECONDS
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.remoting.errors import Lost, RemotingError, ServiceStopped, WrongPassword
@@ -13,8 +13,8 @@ from clustermgr.backends.windows.remoting.pool import SessionPool
 from clustermgr.backends.windows.tables import Tables, rows_of
 from clusters.domain.messages import Message, say, to_parameter
 
-AVOID_S = 60.0  # after a failure, other nodes are preferred for this time
-FIRST_READ_S = 5.0  # the expected time of a read, until one was measured
+AVOID_SECONDS = 60.0  # after a failure, other nodes are preferred for this time
+FIRST_READ_SECONDS = 5.0  # the expected time of a read, until one was measured
 MAX_TRIES = 8  # at the same time
 MAX_REASONS = 3
 
@@ -30,11 +30,11 @@ class NodeChoice:
         self._cluster_id = settings.cluster_id
         self._pool = pool
         self._failed_at: dict[Address, float] = {}
-        self.took_s = FIRST_READ_S
+        self.took_s = FIRST_READ_SECONDS
 
     def candidates(self) -> list[Address]:
         """Return all nodes, the best first."""
-        recently = time.monotonic() - AVOID_S
+        recently = time.monotonic() - AVOID_SECONDS
 
         def rank(address: Address) -> tuple[float, bool, bool]:
             failed_at = max(self._failed_at.get(address, -math.inf), recently)
@@ -65,7 +65,8 @@ class NodeChoice:
     async def read_cluster(self) -> Tables | None:
         """Return a complete read, and make its node the current one; None if all nodes have failed. A further node is
         tried when one fails or is slow."""
-        waiting, tries = self.candidates(), dict[asyncio.Task[Tables], tuple[Address, float]]()
+        waiting = self.candidates()
+        tries = dict[asyncio.Task[Tables], tuple[Address, float]]()
         try:
             while waiting or tries:
                 if waiting and len(tries) < MAX_TRIES and self._are_slow(tries.values()):
@@ -88,7 +89,7 @@ class NodeChoice:
             await asyncio.gather(*tries, return_exceptions=True)
 
     async def _read(self, address: Address) -> Tables:
-        tables = await self._pool.read(address, Read(Part.CLUSTER), LIMITS_S[Part.CLUSTER])
+        tables = await self._pool.read(address, Read(Part.CLUSTER), LIMITS_SECONDS[Part.CLUSTER])
         # A node that was evicted can be a member of another cluster now.
         found = next((row.get("Value") for row in rows_of(tables, "cluster") if row.get("Name") == "Id"), None)
         identity = str(found or "").strip("{}").lower()

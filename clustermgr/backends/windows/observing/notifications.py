@@ -6,7 +6,10 @@ from dataclasses import dataclass, field
 from clustermgr.backends.windows.reads import Part, Reply
 from clustermgr.backends.windows.tables import Row, rows_of
 
-NODE, GROUP, RESOURCE, REGISTRY = 2, 3, 4, 8  # EventObjectType
+NODE = 2  # EventObjectType
+GROUP = 3  # EventObjectType
+RESOURCE = 4  # EventObjectType
+REGISTRY = 8  # EventObjectType
 STORAGE_GROUPS = (2, 4)  # GroupType: available storage, shared volume
 
 
@@ -55,7 +58,8 @@ class Names:
         return needed
 
     def _add_role(self, event: Row, needed: Needed) -> None:
-        name, is_group = str(event.get("EventObjectName") or ""), event["EventObjectType"] == GROUP
+        name = str(event.get("EventObjectName") or "")
+        is_group = event["EventObjectType"] == GROUP
         # Only changes of the state name the group of a resource.
         group = name if is_group else str(event.get("EventGroup") or self._groups.get(name.casefold(), ""))
         if group and event.get("EventProperty") != "Name":

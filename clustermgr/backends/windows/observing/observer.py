@@ -28,7 +28,7 @@ from clusters.domain.states import NodeState
 
 OF_THE_CLUSTER = (Part.CLUSTER, Part.STORAGE, Part.MACHINES, Part.ROLES)
 OF_EACH_NODE = (Part.HOST, Part.LOG, Part.LOAD)
-SHORT_WATCH_S = 15
+SHORT_WATCH_SECONDS = 15
 POLLING_FACTOR = 4  # without notifications, the pause between complete reads is so many times as long as one
 
 
@@ -150,7 +150,8 @@ class Observer:
 
     def _searched(self, began: float, order: int) -> None:
         """Follow the node that has returned the complete read, or note that there is none."""
-        choice, before = self._reader.choice, self._failure
+        choice = self._reader.choice
+        before = self._failure
         self._is_stopped = is_stopped = choice.is_service_stopped([node.name for node in self.state.nodes()])
         self.errors = {name.casefold(): error for name, error in choice.errors.items()}
         self._search_ended.set()
@@ -183,7 +184,7 @@ class Observer:
             await asyncio.sleep(self._timing.retry_after_s(self._short_watches))
         began = time.monotonic()
         await watch.run()
-        self._short_watches = self._short_watches + 1 if time.monotonic() - began < SHORT_WATCH_S else 0
+        self._short_watches = self._short_watches + 1 if time.monotonic() - began < SHORT_WATCH_SECONDS else 0
         self._watch = self._watching = None
         self._reader.choice.avoid(watch.address)
         self._reader.lanes.cancel_cluster_reads()
@@ -229,13 +230,15 @@ class Observer:
 
     def _follow_nodes(self, nodes: tuple[Node, ...]) -> None:
         """Begin to read nodes that have joined, and leave the current node if it is paused."""
-        reader, self._nodes = self._reader, nodes
+        reader = self._reader
+        self._nodes = nodes
         running = [node.name for node in nodes if node.state in (NodeState.UP, NodeState.PAUSED)]
         for name in running:
             if name.casefold() not in reader.running_nodes:
                 reader.lanes.resume(Read(Part.HOST, name))
                 self._plan(*OF_EACH_NODE, node=name)
-        before, reader.running_nodes = reader.running_nodes, frozenset(map(str.casefold, running))
+        before = reader.running_nodes
+        reader.running_nodes = frozenset(map(str.casefold, running))
         reader.lanes.cancel_node_reads(before - reader.running_nodes)
         reader.status.keep_nodes(running)
         active = {node.name.casefold() for node in nodes if node.state is NodeState.UP}

@@ -15,7 +15,7 @@ from clustermgr.backends.windows.observing.node_choice import NodeChoice
 from clustermgr.backends.windows.observing.requests import Outcome, Requests
 from clustermgr.backends.windows.observing.source_status import SourceStatus
 from clustermgr.backends.windows.observing.timetable import lane_of
-from clustermgr.backends.windows.observing.timing import DEFAULT_LIMIT_S, LIMITS_S, Timing
+from clustermgr.backends.windows.observing.timing import DEFAULT_LIMIT_SECONDS, LIMITS_SECONDS, Timing
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, Unexpected
@@ -23,7 +23,7 @@ from clustermgr.backends.windows.remoting.pool import SessionPool
 from clusters.domain.messages import say
 
 MAX_GROUPS = 200  # for more roles, a complete read is faster
-MAX_RECONNECT_S = 10.0
+MAX_RECONNECT_SECONDS = 10.0
 CHANGES = "changes"  # the line of the session that reads changed roles
 REST_FACTORS = {Part.CLUSTER: 1, Part.STORAGE: 1, Part.MACHINES: 1, Part.ROLES: 10}
 """After a read, its lane rests so many times as long: a flood of notifications must not keep the node busy."""
@@ -103,7 +103,9 @@ class Reader:
             await self._read(read)
 
     async def _read_cluster(self) -> None:
-        read, order, began = Read(Part.CLUSTER), next(self._order), time.monotonic()
+        read = Read(Part.CLUSTER)
+        order = next(self._order)
+        began = time.monotonic()
         tables = await self.choice.read_cluster()
         if tables is not None and self.choice.current:
             self._accept(Reply(read, tables, order, datetime.now(UTC)), self.choice.current.name, began)
@@ -113,14 +115,15 @@ class Reader:
             elif self._node_changed_at is not None:
                 self.lanes.pause(CLUSTER, 0)
         else:
-            self.lanes.pause(CLUSTER, self._timing.retry_after_s(self._count_failure(read), MAX_RECONNECT_S))
+            self.lanes.pause(CLUSTER, self._timing.retry_after_s(self._count_failure(read), MAX_RECONNECT_SECONDS))
             self.lanes.plan(read)
         self._searched(began, order)
 
     async def _read_changed_groups(self) -> None:
         if self._node_changed_at is not None:
             return
-        names, self._groups = self._groups, set()
+        names = self._groups
+        self._groups = set()
         if len(names) > MAX_GROUPS:
             self.freshness.give_up_groups()
             self.lanes.plan(Read(Part.CLUSTER))
@@ -133,12 +136,13 @@ class Reader:
 
     async def _read(self, read: Read) -> None:
         address = self._settings.address(read.node) if read.node else self.choice.current
-        order, began = next(self._order), time.monotonic()
+        order = next(self._order)
+        began = time.monotonic()
         try:
             if address is None:
                 raise Lost(say("windows-node-without-address", node=read.node))
             line = CHANGES if read.part is Part.GROUPS else ""
-            tables = await self._pool.read(address, read, LIMITS_S.get(read.part, DEFAULT_LIMIT_S), line)
+            tables = await self._pool.read(address, read, LIMITS_SECONDS.get(read.part, DEFAULT_LIMIT_SECONDS), line)
         except RemotingError as error:
             self._fail(read, error)
             self.requests.answer(read, order, error)
@@ -153,14 +157,16 @@ class Reader:
             self._accept(Reply(read, tables, order, datetime.now(UTC)), address.name, began)
 
     def _accept(self, reply: Reply, node: str, began: float) -> None:
-        read, took_s = reply.read, time.monotonic() - began
+        read = reply.read
+        took_s = time.monotonic() - began
         self._interpreter.add(reply)
         self.requests.answer(read, reply.order, reply)
         self._failures.pop(_source(read), None)
         if not read.node:
             self.freshness.confirm(read.part, began)
         # The shorter of two times: a single read can be slow because of a new session or a node that hangs.
-        usual_s, self._took_s[_source(read)] = min(took_s, self._took_s.get(_source(read), 0.0)), took_s
+        usual_s = min(took_s, self._took_s.get(_source(read), 0.0))
+        self._took_s[_source(read)] = took_s
         if read.part in REST_FACTORS:
             self.lanes.pause(lane_of(read), usual_s * REST_FACTORS[read.part])
         if not read.log and (interval_s := self._timing.interval_s(read.part, usual_s)):

@@ -34,7 +34,8 @@ class SourceStatus:
         if name is None:
             return False
         errors = self._errors.setdefault(name, {})
-        before, errors[read.part, read.log] = errors.get((read.part, read.log), NOTHING), error
+        before = errors.get((read.part, read.log), NOTHING)
+        errors[read.part, read.log] = error
         return before != error
 
     def keep_nodes(self, nodes: Collection[str]) -> None:

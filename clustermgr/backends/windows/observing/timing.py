@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from clustermgr.backends.windows.reads import Part
 
-INTERVALS_S = {
+INTERVALS_SECONDS = {
     Part.CLUSTER: 120.0,  # corrects what notifications missed
     Part.STORAGE: 60.0,  # Windows does not announce that a volume gets full
     Part.MACHINES: 15.0,  # nor the load and the heartbeat of a machine
@@ -14,7 +14,7 @@ INTERVALS_S = {
     Part.LOAD: 60.0,
     Part.LOG: 600.0,
 }
-LIMITS_S = {
+LIMITS_SECONDS = {
     Part.GROUPS: 20.0,
     Part.MOVES: 20.0,
     Part.CLUSTER: 120.0,
@@ -22,8 +22,8 @@ LIMITS_S = {
     Part.HOST: 180.0,
     Part.FILES: 300.0,
 }
-DEFAULT_LIMIT_S = 60.0
-MAX_RETRY_S = 60.0
+DEFAULT_LIMIT_SECONDS = 60.0
+MAX_RETRY_SECONDS = 60.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,12 +45,12 @@ class Timing:
     check_s: float = 0.5  # between the first reads for the result of a call
     longest_check_s: float = 3.0  # and between later ones
     share_of_time: float = 0.05  # regular reads of one part keep a node busy for at most this share
-    intervals_s: Mapping[Part, float] = field(default_factory=INTERVALS_S.copy)
+    intervals_s: Mapping[Part, float] = field(default_factory=INTERVALS_SECONDS.copy)
 
     def interval_s(self, part: Part, took_s: float) -> float | None:
         """Return the pause until the next regular read; None if this part is only read when it is needed."""
         return max(self.intervals_s[part], took_s / self.share_of_time) if part in self.intervals_s else None
 
-    def retry_after_s(self, failures: int, longest_s: float = MAX_RETRY_S) -> float:
+    def retry_after_s(self, failures: int, longest_s: float = MAX_RETRY_SECONDS) -> float:
         """Return the pause after so many failures in a row."""
         return float(min(self.retry_s * 2 ** min(failures - 1, 10), longest_s))

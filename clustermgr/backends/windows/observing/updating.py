@@ -20,7 +20,8 @@ from clusters.domain.values.updating import HAS_ROLE, Updating
 
 RUN: Step = ("Get-CauRun", {})
 REPORT: Step = ("Get-CauReport", {"Last": True})  # the details are nested objects, which arrive only as texts
-IDLE_S, RUNNING_S = 60.0, 15.0
+IDLE_SECONDS = 60.0
+RUNNING_SECONDS = 15.0
 REPORT_VALID_FOR = timedelta(minutes=10)
 RUN_ASSUMED_FOR = timedelta(hours=1)
 """A run that was seen counts for so long while it cannot be read: it restarts the nodes that the console asks."""
@@ -33,12 +34,17 @@ class UpdatingReader:
     def __init__(
         self, pool: SessionPool, interpreter: Interpreter, timing: Timing, candidates: Callable[[], Sequence[Address]]
     ) -> None:
-        self._pool, self._interpreter, self._timing, self._candidates = pool, interpreter, timing, candidates
+        self._pool = pool
+        self._interpreter = interpreter
+        self._timing = timing
+        self._candidates = candidates
         self._loop = asyncio.get_running_loop()
-        self._due, self._reading = asyncio.Event(), asyncio.Lock()
+        self._due = asyncio.Event()
+        self._reading = asyncio.Lock()
         self._known: Updating | None = None
         self._report_read_at: datetime | None = None
-        self._had_role, self._followers = False, 0
+        self._had_role = False
+        self._followers = 0
 
     def request(self) -> None:
         """Begin a check. Any thread may call this."""
@@ -73,7 +79,8 @@ class UpdatingReader:
         """Read now, and return the result when the state contains it. A regular check that finds nothing new leaves
         the state as it is."""
         async with self._reading:
-            before, found = self._known, await self._read_run()
+            before = self._known
+            found = await self._read_run()
             if before:
                 found = replace(found, report=before.report, report_error=before.report_error)
             if is_requested or before is None or replace(found, checked_at=before.checked_at) != before:
@@ -92,8 +99,8 @@ class UpdatingReader:
         if self._followers:
             return self._timing.longest_check_s
         if self._known and self._known.is_running:
-            return RUNNING_S
-        return IDLE_S if self._has_role else None
+            return RUNNING_SECONDS
+        return IDLE_SECONDS if self._has_role else None
 
     def _publish(self, updating: Updating) -> None:
         self._known = updating

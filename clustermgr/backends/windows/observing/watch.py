@@ -40,7 +40,8 @@ class Watch:
                 failures += 1
                 await asyncio.sleep(self._timing.retry_after_s(failures))
         finally:
-            self.is_live, self._is_over = False, True
+            self.is_live = False
+            self._is_over = True
 
     async def _follow(self) -> None:
         heartbeat_s = self._timing.heartbeat_s

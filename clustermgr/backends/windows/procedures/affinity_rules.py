@@ -82,7 +82,8 @@ async def _plan(run: Run, command: AddAffinityRule | SetAffinityRule) -> Plan:
         refuse(not_in_version(view.state, complete) or affinity_changes.refusal(view.state, command))
     except ValueError as wrong:
         raise Failed(say("not-a-value", value=wrong)) from None
-    present, row = view.state.find(AffinityRule, command.rule), row_named(view, "rules", command.rule)
+    present = view.state.find(AffinityRule, command.rule)
+    row = row_named(view, "rules", command.rule)
     if present is None and row is not NO_RECORD:  # it is disabled, or has other capital letters
         raise Failed(say("rule-name-in-use", name=command.rule))
     names = {group.guid("Id"): group.raw("Name") for group in view.records("groups")}
@@ -98,7 +99,8 @@ def _member_changes(present: AffinityRule, wanted: AffinityRule) -> Iterator[Cha
     def members(row: Record) -> set[str]:
         return {name.casefold() for name in row.texts("Groups")}
 
-    before, after = set(present.members), set(wanted.members)
+    before = set(present.members)
+    after = set(wanted.members)
     if left := [name for name in present.members if name not in after]:
         call = Call(pipeline(Kind.AFFINITY_RULE, wanted.name, "Remove-ClusterGroupFromAffinityRule", Groups=left))
         yield Change("left", call, _of_rule(wanted.name, lambda row: members(row).isdisjoint(map(str.casefold, left))))

@@ -28,6 +28,7 @@ def _refusal(state: State, command: SetCluster) -> Message:
 
 def _value(name: str, text: str) -> int | str:
     """Return the value with the type that Windows has for it. The id of a node is a number."""
-    value, definition = known.normalized(name, text), known.PROPERTIES.get(name)
+    value = known.normalized(name, text)
+    definition = known.PROPERTIES.get(name)
     is_number = definition is None or definition.kind in (known.Kind.NUMBER, known.Kind.NODE)
     return int(value) if is_number and value.isascii() and value.isdecimal() else value

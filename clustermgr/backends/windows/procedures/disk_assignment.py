@@ -40,7 +40,8 @@ async def assign(run: Run, identity: str, role: str, gate: Gate) -> None:
         shown = run.original(Disk, identity)
         groups = tuple(filter(None, (group_of(run.state, shown), role)))
         view = await (read_dependencies(run, *groups) if shown.role else run.read(roles=groups))
-        disk, state = view.item(Disk, identity), view.state
+        disk = view.item(Disk, identity)
+        state = view.state
         refuse(disk_changes.assignment_refusal(state, disk) or disk_changes.target_refusal(state, disk, role))
         return disk, detached(state, disk.role, {disk.id}), bool(role) and starts_new_resources(state, role)
 

@@ -11,7 +11,7 @@ from clusters.domain.editing import disk_changes
 from clusters.domain.items import Disk
 from clusters.domain.unclustered_disks import UnclusteredDisk
 
-LIMIT_S = 300.0  # both cmdlets wait until the disk is online or offline
+LIMIT_SECONDS = 300.0  # both cmdlets wait until the disk is online or offline
 
 
 @handles(AddDisk)
@@ -28,7 +28,7 @@ async def add_disk(run: Run, command: AddDisk) -> None:
         return has_new_disk and view.state.find(UnclusteredDisk, command.unclustered) is None
 
     before = await run.step("plan", disks_before)
-    call = Call(pipeline(Kind.AVAILABLE_DISK, command.unclustered, "Add-ClusterDisk"), once=True, limit_s=LIMIT_S)
+    call = Call(pipeline(Kind.AVAILABLE_DISK, command.unclustered, "Add-ClusterDisk"), once=True, limit_s=LIMIT_SECONDS)
     await achieve(run, "disk", call, Check(is_added, reads=[CLUSTER, STORAGE]))
 
 
@@ -42,4 +42,4 @@ async def remove_disk(run: Run, command: RemoveDisk) -> None:
     await run.step("check", check)
     steps = pipeline(Kind.RESOURCE, command.disk, "Remove-ClusterResource", Force=True, Confirm=False)
     is_gone = Check(lambda view: view.state.find(Disk, command.disk) is None, reads=[CLUSTER, STORAGE])
-    await achieve_removal(run, "disk", Call(steps, once=True, limit_s=LIMIT_S, gate=gate), is_gone)
+    await achieve_removal(run, "disk", Call(steps, once=True, limit_s=LIMIT_SECONDS, gate=gate), is_gone)

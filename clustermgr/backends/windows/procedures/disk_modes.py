@@ -14,12 +14,13 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import DiskState, DiskUse
 
 COLUMNS = {"maintenance": "MaintenanceMode", "redirected": "RedirectedAccess"}
-LIMIT_S = 900.0  # the cmdlets wait until the machines on a volume are offline
+LIMIT_SECONDS = 900.0  # the cmdlets wait until the machines on a volume are offline
 
 
 @handles(SetDisk)
 async def set_disk(run: Run, command: SetDisk) -> None:
-    modes, gate = dict(command.values), stop_gate(run, command)
+    modes = dict(command.values)
+    gate = stop_gate(run, command)
     for mode, value in modes.items():
         if mode != "shared" and mode not in COLUMNS:
             raise Failed(say("no-such-property", name=mode))
@@ -47,7 +48,7 @@ async def _set_mode(run: Run, identity: str, mode: str, on: bool, gate: Gate) ->
         return view.item(Disk, identity), is_reached
 
     disk, is_reached = await run.step(f"{mode}: plan", plan)
-    call = Call(_steps(disk, mode, on), limit_s=LIMIT_S, gate=gate if mode == "maintenance" and on else None)
+    call = Call(_steps(disk, mode, on), limit_s=LIMIT_SECONDS, gate=gate if mode == "maintenance" and on else None)
     if mode == "maintenance" and disk.use is not DiskUse.SHARED_VOLUME:
         await run.send(mode, call)  # no table has the mode of other disks
     elif not is_reached:

@@ -39,7 +39,8 @@ async def move_disk(run: Run, command: MoveDisk) -> None:
             raise Failed(stayed if is_usable else say("windows-resource-not-started", name=disk.name))
         return False
 
-    standstill, gate = Standstill(), stop_gate(run, command)
+    standstill = Standstill()
+    gate = stop_gate(run, command)
     disk, target = await run.step("plan", plan)
     if target.id == disk.owner:
         return

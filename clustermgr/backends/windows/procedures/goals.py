@@ -13,7 +13,9 @@ from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.records import NO_RECORD, Record
 from clusters.domain.messages import Message, say, to_parameter
 
-CLUSTER, ROLES, STORAGE = Read(Part.CLUSTER), Read(Part.ROLES), Read(Part.STORAGE)
+CLUSTER = Read(Part.CLUSTER)
+ROLES = Read(Part.ROLES)
+STORAGE = Read(Part.STORAGE)
 NOT_FOUND = frozenset({"WsfcObjectNotFound", "ClusterObjectNotFound"})
 
 

@@ -87,7 +87,8 @@ def _inventory(run: Run, settings: Answer | None, states: Answer, asked_at: date
         return Inventory(asked_at)
     if not (settings and has_tables(settings, "machines", "hardware", "drives") and has_tables(states, "machines")):
         return None
-    hardware, machines = settings.records("hardware"), states.records("machines")
+    hardware = settings.records("hardware")
+    machines = states.records("machines")
     named = _ids(hardware, "Id") | _ids(machines, "Name")
     if "" in named or not named <= _ids(settings.records("machines"), "Name"):
         return None

@@ -57,7 +57,8 @@ async def add_resource(run: Run, command: AddResource) -> None:
 
 def planned(view: View, resources: Sequence[Resource]) -> tuple[Planned, ...]:
     """Return the plan for all but disks, from a complete read. Raises Failed."""
-    used, plan = {row.lookup("Name") for row in view.records("resources")}, []
+    used = {row.lookup("Name") for row in view.records("resources")}
+    plan = []
     for resource in (resource for resource in resources if resource.type in TYPES):
         names = (resource.name if number == 1 else f"{resource.name} ({number})" for number in count(1))
         name = next(name for name in names if name.casefold() not in used)
@@ -114,7 +115,8 @@ def _parameters(view: View, resource: Resource) -> dict[str, Any]:
         return {SETTINGS[resource.type]: resource.setting} if resource.type in SETTINGS else {}
     if (place := client_access.network_of(view.state, resource.setting)) is None:
         raise Failed(say("windows-no-ipv4-network"))
-    network, subnet = row_of(view, "networks", place[0].id).raw("Name"), place[1]
+    network = row_of(view, "networks", place[0].id).raw("Name")
+    subnet = place[1]
     if not resource.setting:
         return {"Network": network, "EnableDhcp": 1}
     return {"Address": resource.setting, "SubnetMask": str(subnet.netmask), "Network": network, "EnableDhcp": 0}

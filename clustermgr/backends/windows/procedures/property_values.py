@@ -80,7 +80,8 @@ def changed_properties(item: Role | Resource, values: Mapping[str, str]) -> dict
     A value that the item already shows is left out. Windows may have it more exactly, or take it from the type of the
     resource.
     """
-    known, changed = OF_ROLES if isinstance(item, Role) else OF_RESOURCES, {}
+    known = OF_ROLES if isinstance(item, Role) else OF_RESOURCES
+    changed = {}
     for name, text in values.items():
         if name not in known:
             raise Failed(say("no-such-property", name=name))

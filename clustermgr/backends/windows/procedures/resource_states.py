@@ -23,7 +23,9 @@ from clusters.domain.state import State
 from clusters.domain.states import DiskUse, ResourceState, RoleState, RoleType
 
 T = TypeVar("T")
-ONLINE, OFFLINE, FAILED = ResourceState.ONLINE, ResourceState.OFFLINE, ResourceState.FAILED
+ONLINE = ResourceState.ONLINE
+OFFLINE = ResourceState.OFFLINE
+FAILED = ResourceState.FAILED
 PENDING = (ResourceState.ONLINE_PENDING, ResourceState.OFFLINE_PENDING)
 HOLDERS = {DiskUse.AVAILABLE: RoleType.AVAILABLE_STORAGE, DiskUse.WITNESS: RoleType.CORE}
 

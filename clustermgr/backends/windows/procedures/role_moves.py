@@ -116,7 +116,8 @@ def has_left(before: Role) -> Check[bool]:
 
 
 async def wait_for_arrival(run: Run, before: Role, target: str, name: str = "move") -> None:
-    standstill, goals = Standstill(), ARRIVED.get(before.state, AT_REST)
+    standstill = Standstill()
+    goals = ARRIVED.get(before.state, AT_REST)
 
     def has_arrived(view: View) -> bool:
         role = view.item(Role, before.id)

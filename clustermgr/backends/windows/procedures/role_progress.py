@@ -30,7 +30,8 @@ class Standstill:
 
     def is_reached(self, view: View, *, is_working: bool) -> bool:
         if is_working:
-            self._has_begun, self._first_seen = True, None
+            self._has_begun = True
+            self._first_seen = None
         elif self._first_seen is None and (self._has_begun or view.is_late):
             self._first_seen = view.answers
         return self._first_seen is not None and self._first_seen is not view.answers

@@ -23,7 +23,8 @@ from clusters.domain.states import RoleState
 
 @handles(RemoveRole)
 async def remove_role(run: Run, command: RemoveRole) -> None:
-    role, gate = run.original(Role, command.role), stop_gate(run, command)
+    role = run.original(Role, command.role)
+    gate = stop_gate(run, command)
 
     async def plan() -> tuple[tuple[Disk, ...], tuple[Resource, ...]]:
         state = (await read_dependencies(run, role.id)).state

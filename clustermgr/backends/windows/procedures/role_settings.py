@@ -52,7 +52,8 @@ async def _plan(run: Run, shown: Role | Resource, values: dict[str, str]) -> Pla
     compares_owners = text is not None and _are_owners_read(run.state, shown)
     view = await run.read(*([ROLES] if compares_owners else []), roles=(_group_of(shown),))
     present = view.item(type(shown), shown.id)
-    changed, owners = changed_properties(present, values), None if text is None else _nodes(view.state, shown, text)
+    changed = changed_properties(present, values)
+    owners = None if text is None else _nodes(view.state, shown, text)
     if compares_owners:
         rows(view, "preferred" if isinstance(shown, Role) else "dependencies")
         # Owners are read rarely: the form may have shown an older list, or none yet.
@@ -86,7 +87,8 @@ async def _set_owners(run: Run, item: Role | Resource, owners: Collection[str]) 
 
 async def _set_properties(run: Run, item: Role | Resource, changed: Mapping[str, Any], *, has_others: bool) -> None:
     """The call itself reads the values again. The read after it is for the state, also if some were refused."""
-    step, group = f"properties of {item.id}", _group_of(item)
+    step = f"properties of {item.id}"
+    group = _group_of(item)
     name = await run.step(f"name of {group}", lambda: run.group_name(group))
     # With only one of its two names, a renamed role might seem to be deleted.
     names = (name, changed.get("Name", name)) if isinstance(item, Role) else (name,)

@@ -36,7 +36,8 @@ async def stop_group(run: Run, group: str, name: str = "stop") -> None:
 
 
 async def _change(run: Run, group: str, goal: RoleState, name: str) -> None:
-    before, standstill = run.original(Role, group), Standstill()
+    before = run.original(Role, group)
+    standstill = Standstill()
 
     def has_begun(view: View) -> bool:
         role = view.item(Role, group)

@@ -82,7 +82,8 @@ async def _plan(run: Run, command: AddStartSet | ChangeStartSet) -> Plan:
     if unknown := next((name for name, _ in command.values if name not in FIELDS), ""):
         raise Failed(say("no-such-property", name=unknown))
     view = await _checked(run, command)
-    present, row = view.state.find(GroupSet, command.start_set), row_named(view, "sets", command.start_set)
+    present = view.state.find(GroupSet, command.start_set)
+    row = row_named(view, "sets", command.start_set)
     if present is None and row is not NO_RECORD:  # with other capital letters
         raise Failed(say("rule-name-in-use", name=command.start_set))
     names = {group.guid("Id"): group.raw("Name") for group in view.records("groups")}

@@ -26,7 +26,8 @@ from clusters.domain.states import DiskUse, RoleState
 
 STOPPED = frozenset({3, 6, 32769})  # values of EnabledState: off, and saved in two spellings
 UNKNOWN_ROLE = "?"
-TURN, LEFT = "turn", "left"
+TURN = "turn"
+LEFT = "left"
 """Steps: the node may leave, and it has left. The end of the command also ends its turn."""
 UPDATING = "updating node"
 """The step of a command whose node can restart without asking, until the command has ended."""
@@ -127,7 +128,8 @@ def _machines(state: State, node: str, answer: Inventory, roles: Mapping[str, st
     """A machine or a shared volume whose paths are unknown may have to do with every other."""
     disks = [disk for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME or disk.owner == node]
     unplaced = {d.id for d in disks if d.use is DiskUse.SHARED_VOLUME and d.state in WORKING and not d.path}
-    folders, hardware = Folders(disks), {row.guid("Id"): row for row in answer.hardware}
+    folders = Folders(disks)
+    hardware = {row.guid("Id"): row for row in answer.hardware}
     paths = defaultdict(list, {uuid: [row.text("Path", MAX_PATH)] for uuid, row in hardware.items()})
     for row in answer.drives:
         paths[row.guid("VMId")].append(row.text("Path", MAX_PATH))

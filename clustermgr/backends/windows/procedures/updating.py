@@ -15,7 +15,8 @@ from clusters.domain.values.updating import HAS_ROLE
 
 # Not Invoke-CauRun: it would lead the run from the console's session, and reach all nodes as its account.
 START = Call((step("Set-CauClusterRole", UpdateNow=True, Force=True, Confirm=False), NO_OUTPUT), once=True, limit_s=300)
-BEGUN, UNREAD = say("updating-has-begun"), say("updating-begin-unread")
+BEGUN = say("updating-has-begun")
+UNREAD = say("updating-begin-unread")
 
 
 def without_role(state: State) -> Message:

@@ -20,13 +20,13 @@ CATEGORIES = ("Cluster Configuration", "Inventory", "Network", "System Configura
 OF_HYPER_V = "Hyper-V Configuration"
 SUFFIXES = (".htm", ".html", ".mht")  # the last until Windows Server 2012 R2
 MAX_MB = 50
-SILENCE_S = 4 * 3600  # Windows sends nothing until all tests have ended
+SILENCE_SECONDS = 4 * 3600  # Windows sends nothing until all tests have ended
 
 
 @handles(CreateWindowsReport)
 async def create_report(run: Run, command: CreateWindowsReport) -> Message:
     """A restart of the console ends the session with its tests, so they begin again."""
-    call = Call((step("Test-WsfcCluster", Category=categories(run.state)),), limit_s=SILENCE_S)
+    call = Call((step("Test-WsfcCluster", Category=categories(run.state)),), limit_s=SILENCE_SECONDS)
     report = _Report(run)
     run.report(say("report-tests-running"))
     receiving = asyncio.create_task(run.receive("validate", call, report.take))
@@ -69,6 +69,7 @@ class _Report:
         if part.size > MAX_MB * 2**20:
             raise Failed(say("report-too-large", most=MAX_MB))
         if not part.offset:
-            self.suffix, self.packed = suffix, []
+            self.suffix = suffix
+            self.packed = []
         self.packed.append(await asyncio.to_thread(gzip.compress, part.data))
         self._run.report(say("report-arriving"), (part.offset + len(part.data)) / max(part.size, 1))

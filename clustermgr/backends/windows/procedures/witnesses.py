@@ -16,7 +16,7 @@ from clusters.domain.items import Disk
 from clusters.domain.messages import say, to_parameter
 from clusters.domain.states import WitnessKind
 
-WITNESS_S = 300.0  # the cmdlet waits until the new witness is online
+WITNESS_SECONDS = 300.0  # the cmdlet waits until the new witness is online
 
 
 @handles(SetWitness)
@@ -36,7 +36,9 @@ async def set_witness(run: Run, command: SetWitness) -> None:
 async def _carry_out(run: Run, cluster: str, command: SetWitness, name: str) -> None:
     if name == WITNESS:
         steps = pipeline(Kind.CLUSTER, cluster, "Set-ClusterQuorum", **_witness(run, command))
-        await run.send(name, Call(steps, limit_s=WITNESS_S), Check(partial(_has_witness, command), reads=COMPLETE))
+        await run.send(
+            name, Call(steps, limit_s=WITNESS_SECONDS), Check(partial(_has_witness, command), reads=COMPLETE)
+        )
     elif name == DYNAMIC:
         await run.send(name, Call(properties(Kind.CLUSTER, cluster, DynamicQuorum=int(bool(command.dynamic)))))
     else:

@@ -44,7 +44,8 @@ class Account:
         if self.settings.authentication is Authentication.KERBEROS and not is_kerberos_installed():
             raise Lost(say("windows-kerberos-not-installed"))
         await self.store_refusal()
-        began, loop = time.monotonic(), asyncio.get_running_loop()
+        began = time.monotonic()
+        loop = asyncio.get_running_loop()
         password = await self._password()
         key = domain_account(self.settings.user), password
         logons = self._known.get(key)

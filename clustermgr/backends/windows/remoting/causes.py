@@ -30,7 +30,8 @@ KERBEROS_UNKNOWN_SERVICE = re.compile("-1765328377|2529638919|Server .*not found
 
 def refusal(record: Any, node: str, user: str) -> RemotingError:
     """Return the error for an error record of PowerShell."""
-    error_id, target = str(record.fq_error or "").split(",")[0], record.target_object
+    error_id = str(record.fq_error or "").split(",")[0]
+    target = record.target_object
     names = target if isinstance(target, list) else filter(None, [record.target_name])
     refused = CallRefused(NOTHING, error_id, node=node, text=str(record), targets=tuple(map(shortened, names)))
     return _with_code(refused, code_of(error_id, record.exception), user)
@@ -43,7 +44,8 @@ def with_code_texts(error: CallRefused, texts: Mapping[int, str], user: str) -> 
 
 
 def _with_code(error: CallRefused, win32: int, user: str) -> RemotingError:
-    node, reason = error.node, shortened(error.text)
+    node = error.node
+    reason = shortened(error.text)
     if error.error_id == "ClusterEndpointNotRegistered" or win32 == NO_CLUSTER_SERVICE:
         return ServiceStopped(say("windows-cluster-service-stopped", node=node))
     if win32 in ACCESS_DENIED or DENIED_ID.search(error.error_id):
@@ -52,7 +54,8 @@ def _with_code(error: CallRefused, win32: int, user: str) -> RemotingError:
         error.message = say("windows-command-missing", node=node, command=", ".join(error.targets))
     else:
         error.message = say("windows-call-refused", node=node, reason=reason)
-    error.win32, error.args = win32, (error.message.code,)
+    error.win32 = win32
+    error.args = (error.message.code,)
     return error
 
 
@@ -82,7 +85,9 @@ def shortened(text: object) -> str:
 
 
 def _network_cause(cause: BaseException, address: Address) -> Message:
-    node, host, port = address.name, address.host, address.port
+    node = address.name
+    host = address.host
+    port = address.port
     match cause:
         case socket.gaierror():
             return say("windows-name-unknown", node=node, host=host)

@@ -12,7 +12,7 @@ from cryptography import x509
 from clustermgr.backends.windows.options import Address
 from clusters.domain.messages import NOTHING, Message, say
 
-CONNECT_S = 5
+CONNECT_SECONDS = 5
 NOT_VALID_NOW = frozenset({9, 10})  # codes of OpenSSL: not yet valid, expired
 WRONG_NAME = frozenset({62, 64})
 
@@ -40,7 +40,8 @@ def verifying_context(authority: str) -> ssl.SSLContext:
 def unverified_context() -> ssl.SSLContext:
     """Return a context that accepts every certificate. The caller compares its fingerprint, or sends nothing."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
     return context
 
 
@@ -56,7 +57,8 @@ def verification_failure(error: ssl.SSLCertVerificationError, address: Address) 
 def read_certificate(address: Address, authority: str = "") -> Certificate:
     """Return the certificate that the node shows. Blocks, and raises OSError or ValueError."""
     try:
-        encoded, objection = _shown(address, verifying_context(authority)), NOTHING
+        encoded = _shown(address, verifying_context(authority))
+        objection = NOTHING
     except ssl.SSLCertVerificationError as error:
         encoded, objection = _shown(address, unverified_context()), verification_failure(error, address)
     certificate = x509.load_der_x509_certificate(encoded)
@@ -73,7 +75,7 @@ def read_certificate(address: Address, authority: str = "") -> Certificate:
 
 def _shown(address: Address, context: ssl.SSLContext) -> bytes:
     with (
-        socket.create_connection((address.host, address.port), timeout=CONNECT_S) as plain,
+        socket.create_connection((address.host, address.port), timeout=CONNECT_SECONDS) as plain,
         context.wrap_socket(plain, server_hostname=address.host) as secured,
     ):
         return secured.getpeercert(binary_form=True) or b""

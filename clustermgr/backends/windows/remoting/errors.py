@@ -44,6 +44,9 @@ class CallRefused(RemotingError):
         targets: tuple[str, ...] = (),
     ) -> None:
         super().__init__(message)
-        self.error_id, self.win32 = error_id, win32
-        self.node, self.text, self.targets = node, text, targets
+        self.error_id = error_id
+        self.win32 = win32
+        self.node = node
+        self.text = text
+        self.targets = targets
         self.code_texts: Mapping[int, str] = {}

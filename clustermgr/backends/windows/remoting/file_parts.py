@@ -18,7 +18,7 @@ from clustermgr.backends.windows.tables import Malformed, Row, parse_table
 from clusters.domain.messages import say
 
 PART_BYTES = 1024 * 1024
-SILENCE_S = 30 * 60  # nothing comes until Windows has written its files
+SILENCE_SECONDS = 30 * 60  # nothing comes until Windows has written its files
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +40,7 @@ async def receive_files(
     account: Account,
     step: Step,
     received: Callable[[FilePart], Awaitable[None]],
-    silence_s: float = SILENCE_S,
+    silence_s: float = SILENCE_SECONDS,
 ) -> None:
     """Run a function in a session of its own, and pass on its files: one after the other, each from its beginning.
 
@@ -65,7 +65,9 @@ class _Answer:
     """Checks that the parts fit together. Its methods raise Malformed."""
 
     def __init__(self) -> None:
-        self._name, self._size, self._offset = "", 0, 0
+        self._name = ""
+        self._size = 0
+        self._offset = 0
         self._has_end = False
 
     def parts_of(self, output: str) -> list[FilePart]:
@@ -81,12 +83,16 @@ class _Answer:
             raise Malformed("the output has no table 'end'")
 
     def _part(self, row: Row) -> FilePart:
-        name, size, data = str(row.get("Name")), row.get("Size"), _unpacked(row.get("Data"))
+        name = str(row.get("Name"))
+        size = row.get("Size")
+        data = _unpacked(row.get("Data"))
         if not isinstance(size, int):
             raise Malformed(f"{name!r} has no size")
         if (name, size) != (self._name, self._size):
             self._check_whole()
-            self._name, self._size, self._offset = name, size, 0
+            self._name = name
+            self._size = size
+            self._offset = 0
         part = FilePart(name, size, self._offset, data)
         self._offset += len(data)
         if self._offset > size:

@@ -9,9 +9,11 @@ from contextlib import contextmanager
 from clustermgr.backends.windows.remoting.errors import WrongPassword
 from clusters.domain.messages import say
 
-OVERDUE_S = 2.0  # a logon on a node that hangs does not hold up the others for longer
+OVERDUE_SECONDS = 2.0  # a logon on a node that hangs does not hold up the others for longer
 # With HTTPS, a logon includes its request, which may take seconds. A refusal comes much sooner.
-TRUSTED_S, TRUSTED_OVERDUE_S = 10, 0.5  # for so long after an accepted logon, the next one waits only this time
+# For so long after an accepted logon, the next one waits only this time.
+TRUSTED_SECONDS = 10
+TRUSTED_OVERDUE_SECONDS = 0.5
 MAX_LOGONS = 4  # at the same time, including overdue ones: fewer than the usual limit of 5 wrong passwords
 
 
@@ -59,8 +61,8 @@ class Logons:
     def _may_begin(self, cluster: object) -> bool:
         """While the password is known to be right, one cluster does not wait for the logons of others."""
         now = time.monotonic()
-        is_trusted = now - self._accepted_at < TRUSTED_S
+        is_trusted = now - self._accepted_at < TRUSTED_SECONDS
         begun = [began for other, began in self._begun if other is cluster or not is_trusted]
-        overdue_s = TRUSTED_OVERDUE_S if is_trusted else OVERDUE_S
+        overdue_s = TRUSTED_OVERDUE_SECONDS if is_trusted else OVERDUE_SECONDS
         limit = MAX_LOGONS if self._accepted_at > -math.inf else 2
         return len(begun) < limit and all(now - began > overdue_s for began in begun)

@@ -14,7 +14,7 @@ from clustermgr.backends.windows.remoting.errors import Lost, ServiceStopped, Un
 from clustermgr.backends.windows.remoting.session import Session, wait_until_closed
 from clustermgr.backends.windows.tables import Tables
 
-IDLE_S = 4.0  # longer than the pause between two reads of a machine that moves
+IDLE_SECONDS = 4.0  # longer than the pause between two reads of a machine that moves
 MAX_IDLE = 4  # apart from those on the kept node
 
 
@@ -80,13 +80,13 @@ class SessionPool:
             self._busy.remove(session)
             self._idle[session] = Use(line, time.monotonic())
             self.end_unused()
-            asyncio.get_running_loop().call_later(IDLE_S + 0.1, self.end_unused)
+            asyncio.get_running_loop().call_later(IDLE_SECONDS + 0.1, self.end_unused)
 
     def end_unused(self) -> None:
         """End the sessions that are lost, or not needed soon."""
         newest = {use.line: session for session, use in self._idle.items() if session.address == self.kept}
         usable = [session for session in self._idle if not session.is_lost]
-        oldest = time.monotonic() - IDLE_S
+        oldest = time.monotonic() - IDLE_SECONDS
         recent = [
             session for session in usable if session not in newest.values() and self._idle[session].since > oldest
         ]
@@ -99,7 +99,8 @@ class SessionPool:
     async def close(self) -> None:
         """End all sessions. Their calls must be cancelled before."""
         ending = [*self._ending, *(session.end() for session in self._idle)]
-        self._idle, self._ending = {}, []
+        self._idle = {}
+        self._ending = []
         await self._account.store_refusal()
         await wait_until_closed(ending)
 

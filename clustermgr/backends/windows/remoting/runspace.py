@@ -23,9 +23,9 @@ MODULE = Path(__file__).parent.parent / "powershell" / "WsfcConsole.psm1"
 LOADER = """param([string]$Text) (New-Module WsfcConsole ([scriptblock]::Create($Text)) |
 Import-Module -Force -Global -PassThru).ExportedFunctions.Count"""
 """The only script that the console sends. It loads the module where no endpoint is installed."""
-LOAD_S = 60
+LOAD_SECONDS = 60
 MIN_POWERSHELL = (5, 1)
-ABANDONED_S = 300  # Windows ends a session that the console could not close after this time
+ABANDONED_SECONDS = 300  # Windows ends a session that the console could not close after this time
 
 Received = Callable[[Any], object]
 
@@ -42,7 +42,7 @@ class Runspace:
         self._polled_at = 0.0
         self._settings = settings
         endpoint = settings.endpoint or "Microsoft.PowerShell"
-        self._pool = RunspacePool(self.transport, configuration_name=endpoint, idle_timeout=ABANDONED_S)
+        self._pool = RunspacePool(self.transport, configuration_name=endpoint, idle_timeout=ABANDONED_SECONDS)
 
     def open(self) -> None:
         self._pool.open()
@@ -58,7 +58,8 @@ class Runspace:
         pipeline = PowerShell(self._pool)
         for name, parameters in steps:
             (pipeline.add_script if name is LOADER else pipeline.add_cmdlet)(name).add_parameters(sendable(parameters))
-        end, self._streaming = time.monotonic() + limit_s, pipeline if received else None
+        end = time.monotonic() + limit_s
+        self._streaming = pipeline if received else None
         pipeline.begin_invoke(remote_stream_options=0)  # otherwise each warning carries the text of its function
         while pipeline.state == PSInvocationState.RUNNING and not self.is_closing and time.monotonic() < end:
             self._poll(pipeline)
@@ -96,7 +97,7 @@ class Runspace:
 
     def _load_module(self) -> None:
         try:
-            functions = self.run([(LOADER, {"Text": _module_text()})], LOAD_S)
+            functions = self.run([(LOADER, {"Text": _module_text()})], LOAD_SECONDS)
         except CallRefused as error:
             raise Lost(say("windows-module-refused", node=self._node, reason=shortened(error.error_id))) from error
         if not any(functions):

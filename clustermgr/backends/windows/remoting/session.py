@@ -17,16 +17,16 @@ from clustermgr.backends.windows.remoting.causes import failure, shortened, with
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, ServiceStopped, Unexpected
 from clustermgr.backends.windows.remoting.logons import Logons
 from clustermgr.backends.windows.remoting.runspace import Received, Runspace
-from clustermgr.backends.windows.remoting.transport import POLL_S, RESPONSE_S
+from clustermgr.backends.windows.remoting.transport import POLL_SECONDS, RESPONSE_SECONDS
 from clustermgr.backends.windows.remoting.win32_codes import LIST_TEXTS, may_have_text_of_code
 from clustermgr.backends.windows.tables import Malformed, Tables, parse_tables, rows_of
 from clusters.domain.messages import say
 
 MODULE_VERSION = 1  # the oldest version of WsfcConsole.psm1 that the console can use
 SIGN_OF_LIFE: Step = ("Measure-Object", {"InputObject": 0})  # exists in every endpoint, and does nothing
-IDLE_S = 60  # Windows closes a connection that is idle for 120 seconds
-OPEN_S = 90
-CLOSE_S = 3  # the thread continues after this time, but the caller does not wait for it
+IDLE_SECONDS = 60  # Windows closes a connection that is idle for 120 seconds
+OPEN_SECONDS = 90
+CLOSE_SECONDS = 3  # the thread continues after this time, but the caller does not wait for it
 
 Job = tuple[Callable[[], Any], Future[Any]]
 
@@ -66,7 +66,7 @@ class Session:
         return self._runspace.transport.took_s
 
     async def open(self) -> None:
-        await self._do(self._runspace.open, OPEN_S)
+        await self._do(self._runspace.open, OPEN_SECONDS)
 
     async def call(self, *steps: Step, limit_s: float = 60) -> list[Any]:
         """Run a pipeline, and return its output."""
@@ -92,17 +92,19 @@ class Session:
 
         The session ends if `received` fails, or if this call is cancelled.
         """
-        loop, taken, outputs = asyncio.get_running_loop(), threading.Semaphore(0), asyncio.Queue[list[Any]]()
+        loop = asyncio.get_running_loop()
+        taken = threading.Semaphore(0)
+        outputs = asyncio.Queue[list[Any]]()
 
         def forward(output: Any) -> None:
             loop.call_soon_threadsafe(outputs.put_nowait, [output])
             while not self.is_lost and not taken.acquire(timeout=0.1):
-                self._runspace.keep_open(IDLE_S)
+                self._runspace.keep_open(IDLE_SECONDS)
 
         running = asyncio.create_task(self._request(partial(self._runspace.run, steps, silence_s, forward), None))
         running.add_done_callback(lambda _: outputs.put_nowait([]))
         try:
-            while output := await self._in_time(outputs.get(), silence_s + 2 * POLL_S):
+            while output := await self._in_time(outputs.get(), silence_s + 2 * POLL_SECONDS):
                 await received(output[0])
                 taken.release()
         except BaseException:
@@ -123,7 +125,7 @@ class Session:
 
     async def _request(self, work: Callable[[], Any], limit_s: float | None) -> Any:
         try:
-            return await self._do(work, None if limit_s is None else limit_s + 2 * POLL_S)
+            return await self._do(work, None if limit_s is None else limit_s + 2 * POLL_SECONDS)
         except CallRefused as error:
             if error.win32 or not may_have_text_of_code(error.error_id):
                 raise
@@ -133,7 +135,9 @@ class Session:
         """Return none if the node does not list them: the refusal is certain nevertheless."""
         if not self._code_texts:
             with suppress(RemotingError, Malformed):
-                output = await self._do(partial(self._runspace.run, [LIST_TEXTS], RESPONSE_S), RESPONSE_S + 2 * POLL_S)
+                output = await self._do(
+                    partial(self._runspace.run, [LIST_TEXTS], RESPONSE_SECONDS), RESPONSE_SECONDS + 2 * POLL_SECONDS
+                )
                 rows = rows_of(parse_tables(output, "texts"), "texts")
                 self._code_texts = {row["Code"]: str(row.get("Text") or "") for row in rows if row.get("Code")}
         return self._code_texts
@@ -175,9 +179,9 @@ class Session:
 
     def _next_job(self) -> Job | None:
         try:
-            return self._jobs.get(timeout=IDLE_S)
+            return self._jobs.get(timeout=IDLE_SECONDS)
         except queue.Empty:
-            return partial(self._runspace.run, [SIGN_OF_LIFE], RESPONSE_S), Future()
+            return partial(self._runspace.run, [SIGN_OF_LIFE], RESPONSE_SECONDS), Future()
 
     def _complete(self, future: Future[Any], work: Callable[[], Any]) -> None:
         try:
@@ -211,6 +215,6 @@ async def short_session(address: Address, account: Account) -> AsyncIterator[Ses
 async def wait_until_closed(sessions: list[Future[None]]) -> None:
     """Wait for the results of `Session.end`, but not for nodes that hang."""
     if sessions:
-        _, late = await asyncio.wait([asyncio.wrap_future(closed) for closed in sessions], timeout=CLOSE_S)
+        _, late = await asyncio.wait([asyncio.wrap_future(closed) for closed in sessions], timeout=CLOSE_SECONDS)
         for closed in late:
             closed.cancel()

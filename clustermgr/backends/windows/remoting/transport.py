@@ -14,13 +14,13 @@ from urllib3 import HTTPSConnectionPool
 from clustermgr.backends.windows.options import Address, Authentication, Settings
 from clustermgr.backends.windows.remoting.account import kerberos_name
 from clustermgr.backends.windows.remoting.causes import is_kerberos_refusal
-from clustermgr.backends.windows.remoting.certificates import CONNECT_S, unverified_context, verifying_context
+from clustermgr.backends.windows.remoting.certificates import CONNECT_SECONDS, unverified_context, verifying_context
 from clustermgr.backends.windows.remoting.errors import Lost
 from clustermgr.backends.windows.remoting.logons import Logons
 from clusters.domain.messages import say
 
-RESPONSE_S = 20  # for one request; a command that cannot be interrupted has this time to stop
-POLL_S = 1  # a node responds to a request for output after this time, also without output
+RESPONSE_SECONDS = 20  # for one request; a command that cannot be interrupted has this time to stop
+POLL_SECONDS = 1  # a node responds to a request for output after this time, also without output
 DEFAULTS = WSMan("localhost")
 """Never connects. The constructor of WSMan removes and adds the XML namespaces of the whole process, so a request that
 another thread writes at that moment is invalid. It therefore runs only once, and each transport is a copy."""
@@ -33,7 +33,7 @@ class Transport(WSMan):
         vars(self).update(vars(DEFAULTS), session_id=str(uuid4()))
         self.transport = _TransportHTTP(
             address.host, port=address.port, ssl=settings.is_https, auth=settings.authentication.value,
-            connection_timeout=CONNECT_S, read_timeout=RESPONSE_S + 2,
+            connection_timeout=CONNECT_SECONDS, read_timeout=RESPONSE_SECONDS + 2,
         )  # fmt: skip
         self.max_payload_size = self._calc_envelope_size(self.max_envelope_size)
         self.is_open = False
@@ -43,8 +43,9 @@ class Transport(WSMan):
 
     def invoke(self, action: str, *arguments: Any, retries_on_read_timeout: int = 0, **options: Any) -> Any:
         """Send a request once. pypsrp would repeat those for output: five minutes for a node without power."""
-        is_poll, began = action == WSManAction.RECEIVE, time.monotonic()
-        self.operation_timeout = POLL_S if is_poll and self.is_open else RESPONSE_S
+        is_poll = action == WSManAction.RECEIVE
+        began = time.monotonic()
+        self.operation_timeout = POLL_SECONDS if is_poll and self.is_open else RESPONSE_SECONDS
         self.owed_since = began if self.is_open or not is_poll else math.inf  # a new session loads its modules
         try:
             return super().invoke(action, *arguments, **options)
@@ -111,7 +112,8 @@ class CheckedTls(HTTPAdapter):
 def _http_session(address: Address, settings: Settings, logons: Logons) -> requests.Session:
     session = requests.Session()
     # No proxy from the environment and no redirection: the password is only for this address.
-    session.trust_env, session.max_redirects = False, 0
+    session.trust_env = False
+    session.max_redirects = 0
     session.headers.update({"User-Agent": "Python PSRP Client", "Accept-Encoding": "identity"})
     session.auth = GuardedLogon(address, settings, logons)
     if settings.is_https:

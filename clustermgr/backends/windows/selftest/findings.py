@@ -57,7 +57,8 @@ def _members(measurements: Measurements) -> Finding:
         return Finding(
             "members", Verdict.WARNING, say("self-test-members-missing", names=shortened(", ".join(missing)))
         )
-    groups, machines = len(measurements.rows("groups")), len(measurements.machine_resources())
+    groups = len(measurements.rows("groups"))
+    machines = len(measurements.machine_resources())
     return Finding("members", Verdict.WELL, say("self-test-size", count=len(names), groups=groups, machines=machines))
 
 
@@ -74,7 +75,9 @@ def _notifications(measurements: Measurements, node: str) -> Iterator[Finding]:
     if missed := measurements.unannounced_roles():
         yield Finding("delivery", Verdict.FAILED, say("self-test-changes-missed", count=len(missed)))
     elif subscription.count:
-        count, others, seconds = subscription.count, subscription.of_other_nodes, subscription.listened_s
+        count = subscription.count
+        others = subscription.of_other_nodes
+        seconds = subscription.listened_s
         yield Finding("delivery", Verdict.WELL, say("self-test-delivered", count=count, others=others, seconds=seconds))
     else:
         yield Finding("delivery", Verdict.SKIPPED, say("self-test-no-notification", seconds=subscription.listened_s))

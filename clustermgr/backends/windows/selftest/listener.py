@@ -16,7 +16,7 @@ from clustermgr.backends.windows.tables import Malformed, Table, parse_table
 from clusters.domain.messages import say
 
 WATCH: Step = ("Watch-WsfcCluster", {"HeartbeatSeconds": 1})
-SILENCE_S = 60  # also for the first beat, which WMI can hold up for ever
+SILENCE_SECONDS = 60  # also for the first beat, which WMI can hold up for ever
 MAX_KEPT = 2000  # notifications
 
 
@@ -49,7 +49,7 @@ class Listener:
         try:
             async with short_session(self._address, account) as session:
                 self._began = time.monotonic()
-                await session.follow(WATCH, received=self._receive, silence_s=SILENCE_S)
+                await session.follow(WATCH, received=self._receive, silence_s=SILENCE_SECONDS)
             self.subscription.error = Unexpected(say("self-test-subscription-ended", node=self._address.name))
         except RemotingError as error:
             self.subscription.error = error
@@ -74,7 +74,8 @@ class Listener:
             self._beat.set()
 
     def _count(self, events: Table) -> None:
-        subscription, own = self.subscription, self._address.name.casefold()
+        subscription = self.subscription
+        own = self._address.name.casefold()
         if subscription.count < MAX_KEPT:
             subscription.tables.append(events)
         for event in events.rows():

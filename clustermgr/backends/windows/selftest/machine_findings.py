@@ -13,7 +13,8 @@ VARYING = frozenset({"ProcessorLoad", "Heartbeat", "ApplicationHealth", "GuestOp
 
 def machine_list_finding(measurements: Measurements, main: Visit) -> Finding:
     """Compare root/HyperVCluster/v2 of one node with the cluster, and with what each node says about its machines."""
-    call, check = main.call(Part.MACHINES), "machine-list"
+    call = main.call(Part.MACHINES)
+    check = "machine-list"
     expected = {plain_id(row["VmID"]) for row in measurements.rows("parameters") if row.get("VmID")}
     if not expected:
         return Finding(check, Verdict.SKIPPED, say("self-test-no-machines"))
@@ -40,7 +41,8 @@ def machine_list_finding(measurements: Measurements, main: Visit) -> Finding:
 
 def migration_finding(measurements: Measurements) -> Finding:
     """Return whether the resources of machines have the number that says what Windows does with them."""
-    resources, check = measurements.machine_resources(), "migration-status"
+    resources = measurements.machine_resources()
+    check = "migration-status"
     if not resources:
         return Finding(check, Verdict.SKIPPED, say("self-test-no-machines"))
     if not any(str(row.get("ResourceSpecificData1")).isdecimal() for row in resources):

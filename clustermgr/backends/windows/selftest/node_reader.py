@@ -13,7 +13,7 @@ from clustermgr.backends.windows.remoting.errors import RemotingError
 from clustermgr.backends.windows.remoting.session import Session, short_session
 from clustermgr.backends.windows.selftest.measurements import Call, Visit
 
-LIMIT_S = 300  # longer than the console waits, so that the time of a slow read is known
+LIMIT_SECONDS = 300  # longer than the console waits, so that the time of a slow read is known
 MAX_LOG_ROWS = 100  # of each log of each node, the newest
 
 
@@ -52,7 +52,7 @@ class NodeReader:
             return None
         began = time.monotonic()
         try:
-            tables = await session.read(read, LIMIT_S)
+            tables = await session.read(read, LIMIT_SECONDS)
         except RemotingError as error:
             return Call(read, datetime.now(UTC), time.monotonic() - began, error=error)
         return _with_short_log(Call(read, datetime.now(UTC), time.monotonic() - began, tables))

@@ -18,7 +18,8 @@ MAX_ATTEMPTS = 3  # nodes on which the read of the cluster may fail: each failur
 MAX_SESSIONS = 4  # on different nodes at the same time
 SAMPLE_ROLES = 3
 MAX_MIGRATION_READS = 30
-AFTER_CLUSTER, AFTER_NODES = 20, 80  # percent
+AFTER_CLUSTER = 20  # percent
+AFTER_NODES = 80  # percent
 
 
 class Procedure:
@@ -56,7 +57,8 @@ class Procedure:
 
     async def _continue_on(self, reader: NodeReader, listener: Listener) -> None:
         measurements = self._measurements
-        measurements.main, measurements.subscription = reader.visit, listener.subscription
+        measurements.main = reader.visit
+        measurements.subscription = listener.subscription
         await reader.read([*map(Read, CLUSTER_PARTS), Read(Part.GROUPS, groups=self._sample_roles())])
         self._progress(AFTER_CLUSTER)
         await self._read_nodes()
@@ -68,10 +70,13 @@ class Procedure:
 
     async def _listen(self, reader: NodeReader, listener: Listener) -> None:
         """Wait for notifications. Look for migrations at first and after each of them, and follow those found."""
-        handled, is_due, reads = 0, True, 0
+        handled = 0
+        is_due = True
+        reads = 0
         while True:
             if is_due and reads < MAX_MIGRATION_READS:
-                handled, reads = listener.subscription.count, reads + 1
+                handled = listener.subscription.count
+                reads = reads + 1
                 call = await reader.measure(Read(Part.MOVES))
                 is_due = bool(call and rows_of(call.tables, "moves"))
                 self._measurements.migrations += [call] if call and is_due else []

@@ -11,14 +11,15 @@ from clusters.contract.access_checks import Finding, Verdict
 from clusters.domain.messages import say
 
 FRAME = frozenset({"begin", "problems", "end"})
-SLOW_S = {Part.GROUPS: 1.5, Part.MOVES: 2.0, Part.JOBS: 2.0, Part.LOAD: 5.0, Part.ROLES: 30.0}
-DEFAULT_SLOW_S = 10.0
+SLOW_SECONDS = {Part.GROUPS: 1.5, Part.MOVES: 2.0, Part.JOBS: 2.0, Part.LOAD: 5.0, Part.ROLES: 30.0}
+DEFAULT_SLOW_SECONDS = 10.0
 HYPER_V_PARTS = frozenset({Part.MACHINES, Part.HOST, Part.LOCAL_MACHINES, Part.JOBS, Part.LOAD})
 
 
 def read_finding(call: Call, has_machines: bool) -> Finding:
     """Return the result of a read. A cluster without virtual machines does not need Hyper-V."""
-    read, problems = call.read, incomplete_tables(call.tables)
+    read = call.read
+    problems = incomplete_tables(call.tables)
     check = LOGS[read.log] if read.log else f"read-{read.part.name.lower().replace('_', '-')}"
     needs_hyper_v = read.part in HYPER_V_PARTS or "Hyper-V" in read.log
     if needs_hyper_v and not has_machines and (problems or isinstance(call.error, CallRefused)):
@@ -26,11 +27,12 @@ def read_finding(call: Call, has_machines: bool) -> Finding:
     if call.error:
         return Finding(check, Verdict.FAILED, call.error.message)
     if problems:
-        tables, reason = shortened(", ".join(problems)), shortened(next(iter(problems.values())))
+        tables = shortened(", ".join(problems))
+        reason = shortened(next(iter(problems.values())))
         message = say("self-test-incomplete", seconds=call.seconds, tables=tables, reason=reason)
         return Finding(check, Verdict.WARNING, message)
     count = call.omitted + sum(len(table.values or ()) for name, table in call.tables.items() if name not in FRAME)
-    if call.seconds > SLOW_S.get(read.part, DEFAULT_SLOW_S):
+    if call.seconds > SLOW_SECONDS.get(read.part, DEFAULT_SLOW_SECONDS):
         return Finding(check, Verdict.WARNING, say("self-test-read-slow", count=count, seconds=call.seconds))
     return Finding(check, Verdict.WELL, say("self-test-read", count=count, seconds=call.seconds))
 

@@ -18,7 +18,8 @@ Json = Mapping[str, Any]
 
 def recording(measurements: Measurements, sections: Iterable[Section], anonymiser: Anonymiser) -> str:
     """Return the text of the file. Messages appear only with their codes, because their parameters contain names."""
-    settings, name = measurements.settings, anonymiser.pseudonyms.name
+    settings = measurements.settings
+    name = anonymiser.pseudonyms.name
     content = {
         "format": FORMAT,
         "connection": {

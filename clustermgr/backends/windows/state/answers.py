@@ -26,7 +26,9 @@ class Answer:
     """The tables of a reply. Raises Malformed if it cannot be used at all."""
 
     def __init__(self, reply: Reply) -> None:
-        self.read, self.order, self.at = reply.read, reply.order, reply.at
+        self.read = reply.read
+        self.order = reply.order
+        self.at = reply.at
         self._tables = reply.tables
         self._incomplete = incomplete_tables(reply.tables)
         self._records: dict[str, list[Record]] = {}
@@ -83,5 +85,6 @@ def node_id(row: Record) -> str:
 
 def _host(begin: Record, read: Read) -> str:
     """Return the node that has answered. Windows shortens its name in `begin` to 15 characters."""
-    answered, asked = host_name(begin.text("Node")), host_name(read.node)
+    answered = host_name(begin.text("Node"))
+    asked = host_name(read.node)
     return asked if not answered or asked[:NETBIOS_LENGTH] == answered else answered

@@ -36,17 +36,16 @@ DISK_ONLY = 2
 SITE = 1000  # other fault domains are racks, chassis and nodes
 MAX_ADDRESS = 64
 SHOWN_ELSEWHERE = frozenset({"Name", "Id", "FixQuorum"})
-HOST_MIGRATIONS, MOVE_THRESHOLD = "MaximumVirtualMachineMigrations", "MoveTypeThreshold"
+HOST_MIGRATIONS = "MaximumVirtualMachineMigrations"
+MOVE_THRESHOLD = "MoveTypeThreshold"
 
 
 def update_cluster(facts: Facts, core: Group | None, began: datetime) -> None:
     """Update the witness and the cluster's own item. `began` is the time of the read."""
     if "quorum" in facts.tables:
         _update_witness(facts, began)
-    old, witness = (
-        facts.draft.find(ClusterInfo, "self") or ClusterInfo("self", ""),
-        facts.draft.find(Witness, "witness"),
-    )
+    old = facts.draft.find(ClusterInfo, "self") or ClusterInfo("self", "")
+    witness = facts.draft.find(Witness, "witness")
     nodes = facts.draft.all(Node)
     builds = {build for row in facts.nodes.values() if (build := row.number("BuildNumber"))}
     profile, unknown_version = version_of_build(min(builds, default=None))
@@ -73,7 +72,8 @@ def _was_disk_only(info: ClusterInfo) -> bool:
 
 
 def _update_witness(facts: Facts, began: datetime) -> None:
-    identity, old = facts.first("quorum").guid("ResourceId"), facts.draft.find(Witness, "witness")
+    identity = facts.first("quorum").guid("ResourceId")
+    old = facts.draft.find(Witness, "witness")
     holder = facts.groups.holder_of(identity)
     member = next((member for member in holder.members if member.id == identity), None) if holder else None
     if not identity:

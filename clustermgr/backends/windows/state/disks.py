@@ -49,7 +49,8 @@ class Disks:
 
     def note(self, identity: str) -> bool:
         """Note that a group has changed, and return whether it has or had disks."""
-        group, had_disks = self._facts.groups.by_id.get(identity), identity in self._groups
+        group = self._facts.groups.by_id.get(identity)
+        had_disks = identity in self._groups
         self._groups.pop(identity, None)
         if group is not None and any(group.of_type(DISK_TYPE)):
             self._groups[identity] = None
@@ -57,8 +58,10 @@ class Disks:
 
     def update(self, *, is_complete: bool) -> None:
         """Update all disks. One that has left its group may be in another one: only a complete read removes it."""
-        facts, draft = self._facts, self._facts.draft
-        disks, accesses = {}, []
+        facts = self._facts
+        draft = self._facts.draft
+        disks = {}
+        accesses = []
         for group, member in self._members():
             disk, reached = _disk(facts, group, member)
             old = draft.find(Disk, disk.id)
@@ -92,7 +95,8 @@ class Disks:
 def _disk(facts: Facts, group: Group | None, member: Member) -> tuple[Disk, list[VolumeAccess]]:
     """Return a disk, and how each node reaches it if it is shared."""
     old = facts.draft.find(Disk, member.id) or Disk(member.id, member.id, capacity_mb=None, used_mb=None)
-    use, state = use_of(facts, group, member), STATES.get(member.row.code("State"), DiskState.UNKNOWN)
+    use = use_of(facts, group, member)
+    state = STATES.get(member.row.code("State"), DiskState.UNKNOWN)
     disk = updated(
         old, name=member.row.text("Name") or old.name, state=state, use=use,
         role=group.id if group and use is DiskUse.ROLE else "", owner=facts.node_id(member.row.text("OwnerNode")),
@@ -132,7 +136,8 @@ def _with_partitions(disk: Disk, rows: list[Record]) -> Disk:
 
 
 def _with_volume(disk: Disk, row: Record) -> Disk:
-    total, free = row.megabytes("Size", MAX_DISK_MB), row.megabytes("FreeSpace", MAX_DISK_MB)
+    total = row.megabytes("Size", MAX_DISK_MB)
+    free = row.megabytes("FreeSpace", MAX_DISK_MB)
     if total:
         disk = updated(disk, capacity_mb=total, used_mb=None if free is None else max(total - free, 0))
     file_system = row.text("FileSystem", MAX_FILE_SYSTEM)

@@ -113,11 +113,13 @@ class Facts:
         nodes = {identity: row for row in rows.records if (identity := node_id(row))}
         for identity, old in self.nodes.items():
             # After an eviction, Windows gives the id to another node.
-            before, now = old.guid("NodeInstanceID"), nodes.get(identity, NO_RECORD).guid("NodeInstanceID")
+            before = old.guid("NodeInstanceID")
+            now = nodes.get(identity, NO_RECORD).guid("NodeInstanceID")
             if identity not in nodes or (before and now and before != now):
                 self.hosts.pop(self.host_of(identity), None)
                 self.draft.remove(Node, identity)
         ids = {host_name(row.text("Name")): identity for identity, row in nodes.items() if row.text("Name")}
         if self.nodes and ids != self._node_ids:
             self.nodes_named = rows.order
-        self.nodes, self._node_ids = nodes, ids
+        self.nodes = nodes
+        self._node_ids = ids

@@ -7,7 +7,10 @@ from clustermgr.backends.windows.state.answers import Answer
 from clustermgr.backends.windows.state.plans import Plans
 from clustermgr.backends.windows.state.records import NO_RECORD, Record
 
-CORE, AVAILABLE_STORAGE, UPDATING = 1, 2, 117  # the last is Cluster-Aware Updating
+# The last is Cluster-Aware Updating.
+CORE = 1
+AVAILABLE_STORAGE = 2
+UPDATING = 117
 POOL = 5
 NO_ROLES = frozenset({3, 4, POOL})  # temporary groups, shared volumes and storage pools
 DISK_TYPE = "physical disk"

@@ -11,7 +11,7 @@ from clustermgr.backends.windows.state.facts import TABLES, Facts
 from clustermgr.backends.windows.state.groups import CORE, POOL, UPDATING, Differences, Group
 from clustermgr.backends.windows.state.networks import update_networks
 from clustermgr.backends.windows.state.nodes import Usage, node_of, with_usage
-from clustermgr.backends.windows.state.plans import SOON_S
+from clustermgr.backends.windows.state.plans import SOON_SECONDS
 from clustermgr.backends.windows.state.pools import update_pools
 from clustermgr.backends.windows.state.resources import has_other_intervals, resources_of
 from clustermgr.backends.windows.state.roles import NO_GUEST, Guest, role_of
@@ -22,9 +22,9 @@ from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 
-SETTLE_S = 5.0
+SETTLE_SECONDS = 5.0
 """Reads that take long wait for further changes."""
-RETRY_S = 60.0
+RETRY_SECONDS = 60.0
 
 
 class ClusterMirror:
@@ -46,13 +46,17 @@ class ClusterMirror:
         self._was_stopped = last_seen.cluster.has_quorum is False
 
     def take(self, reply: Reply) -> Sequence[Planned]:
-        answer, facts = Answer(reply), self.facts
+        answer = Answer(reply)
+        facts = self.facts
         if answer.read.part is Part.CLUSTER and answer.order < facts.groups.complete_order:
             return ()
-        is_first, context, tables = not facts.has_cluster, self._context(), dict(facts.tables)
+        is_first = not facts.has_cluster
+        context = self._context()
+        tables = dict(facts.tables)
         folders = self.folders
         facts.take(answer)
-        differences, of_machines = self._take_groups(answer), self.take_machines(answer)
+        differences = self._take_groups(answer)
+        of_machines = self.take_machines(answer)
         if facts.has_cluster:
             outdated = {*differences, *self._update_others(answer, differences, is_first=is_first)}
             if self._context() != context:
@@ -72,9 +76,9 @@ class ClusterMirror:
 
     def miss(self, read: Read) -> Sequence[Planned]:
         if read.part is Part.GROUPS:
-            self.facts.plans.add(Read(Part.CLUSTER), SOON_S)
+            self.facts.plans.add(Read(Part.CLUSTER), SOON_SECONDS)
         elif read.part is Part.HOST and self.facts.has_cluster:
-            self.facts.plan_on(self.facts.node_id(read.node), Part.HOST, RETRY_S)
+            self.facts.plan_on(self.facts.node_id(read.node), Part.HOST, RETRY_SECONDS)
         return self.facts.plans.pop()
 
     def details(self, role: str) -> Sequence[Read]:
@@ -119,7 +123,8 @@ class ClusterMirror:
 
     def _update_others(self, answer: Answer, differences: Differences, *, is_first: bool) -> set[str]:
         """Update all that is not a role, and return the ids of the roles that depend on what has changed."""
-        facts, part = self.facts, answer.read.part
+        facts = self.facts
+        part = answer.read.part
         changed = self._update_nodes(answer, is_first=is_first) if part in (Part.CLUSTER, Part.HOST) else set()
         noted = [self._disks.note(identity) for identity in (facts.groups.by_id if is_first else differences)]
         if any(noted) or part in (Part.CLUSTER, Part.STORAGE):
@@ -153,7 +158,8 @@ class ClusterMirror:
 
     def _concerned_by_roles(self, before: dict[str, Rows]) -> set[str]:
         """Return the roles that a read of ROLES may change. `before` are the tables until then."""
-        facts, tables = self.facts, [name for name in TABLES[Part.ROLES] if name in self.facts.tables]
+        facts = self.facts
+        tables = [name for name in TABLES[Part.ROLES] if name in self.facts.tables]
         if any(name not in before or before[name].records != facts.rows(name) for name in tables):
             return {group.id for group in facts.groups.by_id.values() if group.is_role and self._may_differ(group)}
         oldest = min((before[name].order for name in tables), default=0)
@@ -161,7 +167,8 @@ class ClusterMirror:
 
     def _may_differ(self, group: Group) -> bool:
         """Return whether the tables of ROLES may say something new. For most machines, they say nothing."""
-        facts, role = self.facts, self.facts.draft.find(Role, group.id)
+        facts = self.facts
+        role = self.facts.draft.find(Role, group.id)
         if role is None or role.type is not RoleType.VIRTUAL_MACHINE or role.preferred_owners:
             return True
         is_listed = facts.rows_with("preferred", "Group", group.name)
@@ -186,10 +193,11 @@ class ClusterMirror:
         for node in sorted(serving - served):
             facts.plan_on(node, Part.HOST)
         if is_renamed:
-            facts.plans.add(Read(Part.ROLES), SETTLE_S)
+            facts.plans.add(Read(Part.ROLES), SETTLE_SECONDS)
 
     def _update_roles(self, outdated: set[str], differences: Differences, *, is_first: bool) -> None:
-        facts, draft = self.facts, self.facts.draft
+        facts = self.facts
+        draft = self.facts.draft
         if is_first:
             outdated |= {role.id for role in draft.all(Role)}
         former = {member.id for group in differences.values() if group for member in group.members}
@@ -232,7 +240,7 @@ class ClusterMirror:
         if any(member.type in NAMES for member in group.members):
             self._with_names.add(group.id)
         if is_different and group.named == group.order:
-            facts.plans.add(Read(Part.ROLES), SETTLE_S)
+            facts.plans.add(Read(Part.ROLES), SETTLE_SECONDS)
         if is_different and role.type is RoleType.FILE_SERVER and role.state in (RoleState.ONLINE, RoleState.PARTIAL):
             facts.plan_on(role.owner, Part.HOST)  # only the owner lists the shares
         return [resource.id for resource in resources]

@@ -53,7 +53,8 @@ def _subnet(row: Record) -> str:
 
 def _ranks(settings: Record, networks: list[Network]) -> dict[str, int]:
     """Return the place of each network that carries live migrations. Those that are not listed follow by metric."""
-    listed, excluded = _ids(settings, "Order"), _ids(settings, "Excluded")
+    listed = _ids(settings, "Order")
+    excluded = _ids(settings, "Excluded")
     if not listed and not excluded:
         return {}  # nothing was chosen, so the cluster uses all its networks
     used = [
@@ -72,7 +73,9 @@ def _ids(settings: Record, column: str) -> dict[str, int]:
 
 def _interfaces(facts: Facts, networks: dict[str, str]) -> Iterator[Interface]:
     for row in facts.rows("interfaces"):
-        identity, node, network = row.guid("Id"), facts.node_id(row.text("Node")), networks.get(row.lookup("Network"))
+        identity = row.guid("Id")
+        node = facts.node_id(row.text("Node"))
+        network = networks.get(row.lookup("Network"))
         if network is None:
             facts.plans.add_unknown("network", row.lookup("Network"))
         elif identity and node:

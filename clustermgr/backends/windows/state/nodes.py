@@ -13,8 +13,12 @@ from clusters.domain.values.item_copies import updated
 
 STATES = {0: NodeState.UP, 1: NodeState.DOWN, 2: NodeState.PAUSED, 3: NodeState.JOINING}
 DRAINS = {0: DrainState.NONE, 1: DrainState.DRAINING, 2: DrainState.DRAINED, 3: DrainState.FAILED}
-ISOLATED, QUARANTINED, DRAIN_FAILED, AVOID_PLACEMENT = 1, 2, 16, 32
-RETURNING, RETURN_FAILED = 1, 3
+ISOLATED = 1
+QUARANTINED = 2
+DRAIN_FAILED = 16
+AVOID_PLACEMENT = 32
+RETURNING = 1
+RETURN_FAILED = 3
 SITE = "site:"
 
 
@@ -43,7 +47,8 @@ class Usage:
 def node_of(facts: Facts, identity: str, usage: Usage) -> Node:
     """Return the node. `usage` is that before the roles of the same reply, which a drain may have moved already."""
     row = facts.nodes[identity]
-    name, state = row.text("Name") or identity, _state(row)
+    name = row.text("Name") or identity
+    state = _state(row)
     old = facts.draft.find(Node, identity)
     if old is None or old.name.casefold() != name.casefold():
         old = Node(identity, name, cpus=None, memory_mb=None, memory_used_mb=None)
@@ -110,10 +115,12 @@ def _remarks(row: Record) -> Iterator[Message]:
 
 def _with_hardware(facts: Facts, node: Node) -> Node:
     for host in (facts.of_host(node.id, "host") or ())[:1]:
-        cpus, memory_mb = host.number("LogicalProcessorCount"), host.megabytes("MemoryCapacity")
+        cpus = host.number("LogicalProcessorCount")
+        memory_mb = host.megabytes("MemoryCapacity")
         node = updated(node, cpus=cpus or node.cpus, memory_mb=memory_mb or node.memory_mb)
     for computer in (facts.of_host(node.id, "computer") or ())[:1]:
-        maker, model = computer.text("Manufacturer").strip(), computer.text("Model").strip()
+        maker = computer.text("Manufacturer").strip()
+        model = computer.text("Model").strip()
         hardware = model if model.startswith(maker) else f"{maker} {model}".strip()
         node = updated(node, hardware=hardware[:MAX_TEXT] or node.hardware)
     return node

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 
 from clustermgr.backends.windows.reads import Part, Planned, Read
 
-SOON_S = 1.0
+SOON_SECONDS = 1.0
 CALM = timedelta(seconds=30)
 """After a read for unknown names, the next one waits so long."""
 REMEMBERED = timedelta(minutes=10)
@@ -38,9 +38,10 @@ class Plans:
             self._asked = {}
         self._asked |= dict.fromkeys(new, at)
         is_frequent = self._last_asked is not None and abs(at - self._last_asked) < 2 * CALM
-        self.add(Read(Part.CLUSTER), CALM.total_seconds() if is_frequent else SOON_S)
+        self.add(Read(Part.CLUSTER), CALM.total_seconds() if is_frequent else SOON_SECONDS)
         self._last_asked = at
 
     def pop(self) -> list[Planned]:
-        planned, self._after_s = self._after_s, {}
+        planned = self._after_s
+        self._after_s = {}
         return [Planned(read, after_s) for read, after_s in planned.items()]

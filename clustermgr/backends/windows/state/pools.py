@@ -15,5 +15,6 @@ def update_pools(facts: Facts) -> None:
 
 
 def _pool(facts: Facts, group: Group, member: Member) -> StoragePool:
-    state, owner = state_of(member), facts.node_id(group.row.text("OwnerNode"))
+    state = state_of(member)
+    owner = facts.node_id(group.row.text("OwnerNode"))
     return StoragePool(member.id, member.row.text("Name") or member.id, state, owner, error_of(member.row, state))

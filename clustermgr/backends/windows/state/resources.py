@@ -15,7 +15,8 @@ STATES = {
     2: ResourceState.ONLINE, 3: ResourceState.OFFLINE, 4: ResourceState.FAILED, 130: ResourceState.OFFLINE_PENDING,
     **dict.fromkeys((1, 128, 129), ResourceState.ONLINE_PENDING),
 }  # fmt: skip
-MACHINE, CONFIGURATION = "virtual machine", "virtual machine configuration"
+MACHINE = "virtual machine"
+CONFIGURATION = "virtual machine configuration"
 TYPES = {
     name: name.replace(" ", "-")
     for name in (
@@ -49,7 +50,9 @@ def resources_of(facts: Facts, group: Group) -> list[Resource]:
 
 
 def _resource(facts: Facts, group: Group, member: Member) -> Resource:
-    row, state, old = member.row, state_of(member), facts.draft.find(Resource, member.id) or DEFAULTS
+    row = member.row
+    state = state_of(member)
+    old = facts.draft.find(Resource, member.id) or DEFAULTS
     retry_ms = row.number_or("RetryPeriodOnFailure", (old.retry_period_s or 0) * 1000 or UNLIMITED, UNLIMITED)
     return Resource(
         member.id, row.text("Name") or member.id, group.id, TYPES.get(member.type) or row.text("Type", MAX_TYPE), state,

@@ -25,8 +25,16 @@ TYPES = {
     122: RoleType.INFRASTRUCTURE_FILE_SERVER, 123: RoleType.SDDC_MANAGEMENT, 124: RoleType.USER_MANAGER,
 }  # fmt: skip
 STATES = {0: RoleState.ONLINE, 1: RoleState.OFFLINE, 2: RoleState.FAILED, 3: RoleState.PARTIAL, 4: RoleState.PENDING}
-LOCKED, PREEMPTED, QUEUED, LACKS_RESOURCES, WAITS_TO_START, FAILURE_INSIDE = 1, 2, 4, 8, 16, 32
-CONFLICT, NETWORK_FAILURE, UNMONITORED, WAITS_FOR_PROVIDERS = 64, 128, 256, 4096
+LOCKED = 1
+PREEMPTED = 2
+QUEUED = 4
+LACKS_RESOURCES = 8
+WAITS_TO_START = 16
+FAILURE_INSIDE = 32
+CONFLICT = 64
+NETWORK_FAILURE = 128
+UNMONITORED = 256
+WAITS_FOR_PROVIDERS = 4096
 CANNOT_START = PREEMPTED | LACKS_RESOURCES | WAITS_TO_START | CONFLICT | WAITS_FOR_PROVIDERS
 REASONS = {
     WAITS_FOR_PROVIDERS: say("waits-for-providers"),
@@ -58,8 +66,10 @@ NO_GUEST = Guest()
 
 
 def role_of(facts: Facts, group: Group, resources: Sequence[Resource], guest: Guest) -> Role:
-    row, old = group.row, facts.draft.find(Role, group.id) or DEFAULTS
-    owner, state = facts.node_id(row.text("OwnerNode")), guest.state or STATES.get(row.code("State"), RoleState.UNKNOWN)
+    row = group.row
+    old = facts.draft.find(Role, group.id) or DEFAULTS
+    owner = facts.node_id(row.text("OwnerNode"))
+    state = guest.state or STATES.get(row.code("State"), RoleState.UNKNOWN)
     flags = row.flags("StatusInformation")
     if state not in (RoleState.OFFLINE, RoleState.UNKNOWN) and not facts.is_in_service(owner):
         flags |= UNMONITORED

@@ -10,7 +10,7 @@ from clusters.domain.values.item_copies import updated
 
 RULE_TYPES = {1: RuleType.SAME_SITE, 2: RuleType.SAME_NODE, 3: RuleType.DIFFERENT_SITES, 4: RuleType.DIFFERENT_NODES}
 WHEN_ONLINE = 2
-DEFAULT_DELAY_S = 20
+DEFAULT_DELAY_SECONDS = 20
 
 
 def update_rules(facts: Facts) -> None:
@@ -38,13 +38,14 @@ def _sets(facts: Facts) -> Iterator[GroupSet]:
             yield GroupSet(
                 name, name, facts.role_ids(row.texts("GroupNames")), tuple(dict.fromkeys(filter(None, providers))),
                 "online" if row.code("StartupDelayTrigger") == WHEN_ONLINE else "delay",
-                row.number_or("StartupDelay", DEFAULT_DELAY_S), row.number("StartupCount", UNLIMITED - 1),
+                row.number_or("StartupDelay", DEFAULT_DELAY_SECONDS), row.number("StartupCount", UNLIMITED - 1),
             )  # fmt: skip
 
 
 def _rules(facts: Facts) -> Iterator[AffinityRule]:
     for row in facts.rows("rules"):
-        name, rule_type = row.text("Name"), RULE_TYPES.get(row.code("RuleType"))
+        name = row.text("Name")
+        rule_type = RULE_TYPES.get(row.code("RuleType"))
         if name and rule_type and row.is_on("Enabled"):
             strength = Strength.PREFERRED if row.is_on("SoftAntiAffinity") else Strength.ENFORCED
             yield AffinityRule(name, name, rule_type, strength, facts.role_ids(row.texts("Groups")))

@@ -11,7 +11,9 @@ from clusters.domain.state import State
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.updating import AT_WORK, Updating, UpdatingReport
 
-NO_RUN, RUN = "RunNotInProgress", "RunInProgress"  # names of an enumeration, the same in every language
+# Names of an enumeration, the same in every language.
+NO_RUN = "RunNotInProgress"
+RUN = "RunInProgress"
 MAX_STATUS = 40
 
 

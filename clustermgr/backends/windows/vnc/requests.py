@@ -84,7 +84,8 @@ async def read_request(reader: StreamReader) -> Request | None:
 
 
 def _pixel_format(bits: int, is_big_endian: int, is_true_colour: int, *colours: int) -> PixelFormat:
-    maxima, shifts = colours[:3], colours[3:]
+    maxima = colours[:3]
+    shifts = colours[3:]
     if bits != 32 or not is_true_colour or set(maxima) != {255} or len({0, 8, 16, 24} & set(shifts)) != 3:
         raise NotUnderstood
     return PixelFormat(*(3 - shift // 8 if is_big_endian else shift // 8 for shift in shifts))

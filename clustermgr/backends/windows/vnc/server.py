@@ -26,10 +26,12 @@ class VncServer:
     def __init__(self, first: Picture) -> None:
         self.events: deque[requests.Event] = deque()
         self.is_ended = False
-        self._picture, self._is_new = first, True
+        self._picture = first
+        self._is_new = True
         self._updates = Updates(first.size)
         self._is_requested = self._is_whole = False
-        self._greeting, self._reason = VERSION, NOTHING
+        self._greeting = VERSION
+        self._reason = NOTHING
         self._received = asyncio.StreamReader()
         self._changed = asyncio.Event()
         self._listening = asyncio.create_task(self._listen())
@@ -46,7 +48,8 @@ class VncServer:
     def show(self, picture: Picture) -> bool:
         """Return whether the picture differs from the last one."""
         if is_different := picture != self._picture:
-            self._picture, self._is_new = picture, True
+            self._picture = picture
+            self._is_new = True
             self._notify()
         return is_different
 
@@ -67,7 +70,8 @@ class VncServer:
                 raise Refused(self._reason)
             if self.is_ended:
                 return b""
-            data, self._greeting = self._greeting, b""
+            data = self._greeting
+            self._greeting = b""
             if data := data or await self._update():
                 return data
 
@@ -82,7 +86,8 @@ class VncServer:
     def close(self, reason: Message = NOTHING) -> None:
         """End the connection. The first reason counts."""
         if not self.is_ended:
-            self.is_ended, self._reason = True, reason
+            self.is_ended = True
+            self._reason = reason
             self._listening.cancel()
             self._notify()
 
@@ -90,7 +95,10 @@ class VncServer:
         if self._picture.size != self.size and DESKTOP_SIZE not in self._updates.encodings:
             self.close()  # such a viewer learns the size only when it connects
             return b""
-        is_whole, self._is_whole, self._is_new, self._is_requested = self._is_whole, False, False, False
+        is_whole = self._is_whole
+        self._is_whole = False
+        self._is_new = False
+        self._is_requested = False
         data = await asyncio.to_thread(self._updates.to, self._picture, is_whole)
         self._is_requested |= not data
         self._notify()
@@ -131,5 +139,6 @@ class VncServer:
         self._notify()
 
     def _notify(self) -> None:
-        changed, self._changed = self._changed, asyncio.Event()
+        changed = self._changed
+        self._changed = asyncio.Event()
         changed.set()

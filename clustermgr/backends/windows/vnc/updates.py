@@ -8,7 +8,11 @@ from itertools import groupby
 
 from clustermgr.backends.windows.vnc.requests import PixelFormat
 
-RAW, ZLIB, DESKTOP_SIZE, CURSOR, SCAN_CODES = 0, 6, -223, -239, -258
+RAW = 0
+ZLIB = 6
+DESKTOP_SIZE = -223
+CURSOR = -239
+SCAN_CODES = -258
 BAND_ROWS = 16
 # The parts of each colour in the high and the low byte of a pixel, stretched to eight bits.
 RED = bytes(high & 0xF8 | high >> 5 for high in range(256))
@@ -50,7 +54,8 @@ class Updates:
         """Return the message after which the viewer shows the picture, or no bytes if it does already."""
         parts = [*self._announcements()]
         if picture.size != self.size:
-            self.size, is_whole = picture.size, True
+            self.size = picture.size
+            is_whole = True
             parts.append(_header(0, *picture.size, DESKTOP_SIZE))
         changed = _changed_rows(None if is_whole else self._shown, picture)
         parts += [self._rectangle(picture, top, bottom) for top, bottom in changed]
@@ -91,7 +96,8 @@ def _changed_rows(old: Picture | None, new: Picture) -> Iterator[tuple[int, int]
 
 def _converted(pixels: bytes, wanted: PixelFormat) -> bytes:
     """Work on whole colours, because a loop over the pixels of a screen would take a second."""
-    low, high = pixels[0::2], pixels[1::2]
+    low = pixels[0::2]
+    high = pixels[1::2]
     green = int.from_bytes(high.translate(GREEN_HIGH)) | int.from_bytes(low.translate(GREEN_LOW))
     result = bytearray(4 * len(low))
     result[wanted.red :: 4] = high.translate(RED)

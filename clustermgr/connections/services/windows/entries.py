@@ -51,7 +51,8 @@ def parse_place(text: str) -> Place:
 
 def format_place(node: Mapping[str, Any], usual_port: int | None = None) -> str:
     """Return the address of a node as a user enters it."""
-    host, port = str(node.get("host", "")), node.get("port", usual_port)
+    host = str(node.get("host", ""))
+    port = node.get("port", usual_port)
     if not host or port == usual_port:
         return host
     return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"

@@ -24,8 +24,8 @@ from clusters.models import WrongTries
 
 KIND = "logon"
 MAX_ATTEMPT = timedelta(minutes=3)  # longer than all tests: the process of an older attempt has ended
-MAX_WAIT_S = 30.0
-POLL_S = 0.2
+MAX_WAIT_SECONDS = 30.0
+POLL_SECONDS = 0.2
 
 
 @contextmanager
@@ -53,9 +53,10 @@ def allow_again(account: str, password: Password, number: int | None) -> None:
 
 def _claim(account: str, password: Password) -> int:
     """Record an attempt as soon as no other is in progress, and return its number. Raises Refused."""
-    deadline = time.monotonic() + MAX_WAIT_S
+    deadline = time.monotonic() + MAX_WAIT_SECONDS
     while True:
-        now, ours = timezone.now(), WrongTries.objects.filter(kind=KIND)
+        now = timezone.now()
+        ours = WrongTries.objects.filter(kind=KIND)
         ours.filter(last_at__lt=now - KEEP_FOR).delete()
         ours.filter(tries=0, last_at__lt=now - MAX_ATTEMPT).delete()
         row, is_new = ours.get_or_create(kind=KIND, digest=_digest(account, password), defaults={"last_at": now})
@@ -65,7 +66,7 @@ def _claim(account: str, password: Password) -> int:
             raise Refused(say("password-refused-before", user=account))
         if time.monotonic() >= deadline:
             raise Refused(say("logon-in-progress", user=account))
-        time.sleep(POLL_S)
+        time.sleep(POLL_SECONDS)
 
 
 def _refusals(account: str, password: Password) -> QuerySet[WrongTries]:

@@ -53,7 +53,9 @@ def without_password(draft: Draft) -> Draft:
 @contextmanager
 def logging_on(draft: Draft) -> Iterator[Secrets]:
     """Provide the password for logons, and stop its use if they raise PasswordRefused. Raises Refused."""
-    account, password, cluster = str(draft.options.get("user", "")), password_of(draft), draft.cluster()
+    account = str(draft.options.get("user", ""))
+    password = password_of(draft)
+    cluster = draft.cluster()
     if PASSWORD not in draft.sealed:  # a stored password has its own mark, which saving it removes
         logons.allow_again(account, password, logons.refusal(account, password))
     with logons.attempt(account, password):

@@ -24,7 +24,8 @@ from clusters.presenters.words.durations import duration
 from clusters.presenters.words.moments import short_time
 from clusters.presenters.words.states import StateMark
 
-BEFORE, AFTER = 4, 2
+BEFORE = 4
+AFTER = 2
 """The changes that the tab shows."""
 MAX_PARTS = 8
 STATES = {"role": states.ROLE, "node": states.NODE, "disk": states.DISK, "network": states.NETWORK}
@@ -55,7 +56,8 @@ def around(subject: Subject) -> Around:
     assert moment
     seq = moment.snapshot.seq
     before, after = steps_around(subject.cluster.pk, seq, list(_parts(subject))[:MAX_PARTS], 2 * BEFORE)
-    earlier, later = _by_change(before), _by_change(after)
+    earlier = _by_change(before)
+    later = _by_change(after)
     # A setting explains more than the third change of state in one failover.
     settings = [steps for steps in earlier[:-BEFORE] if not all(map(_is_routine, steps))]
     earlier = [settings[-1], *earlier[1 - BEFORE :]] if settings else earlier[-BEFORE:]
@@ -89,8 +91,11 @@ def _is_routine(step: Step) -> bool:
 
 
 def _happening(subject: Subject, steps: list[Step], moment: datetime) -> Happening:
-    cluster, wording, first = subject.cluster, Wording(subject.state), steps[0]
-    mark, texts = None, []
+    cluster = subject.cluster
+    wording = Wording(subject.state)
+    first = steps[0]
+    mark = None
+    texts = []
     for difference in (step.difference for step in steps):
         before, after = wording.texts(difference)
         if difference.field in ("status", "state"):

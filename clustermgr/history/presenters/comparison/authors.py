@@ -63,7 +63,8 @@ def _incidents(cluster: Cluster, origins: Mapping[Difference, Origin]) -> defaul
     by_object = defaultdict(list)
     if changed := {difference.key: origin.at for difference, origin in origins.items() if difference.field == "state"}:
         rows = Incident.objects.filter(cluster=cluster, kind__in={key.kind for key in changed})
-        first, last = min(changed.values()) - NEAR, max(changed.values()) + NEAR
+        first = min(changed.values()) - NEAR
+        last = max(changed.values()) + NEAR
         rows = rows.filter(began_at__lte=last).exclude(ended_at__lt=first)
         for row in rows.defer("roles", "earlier"):
             by_object[Key(row.kind, row.key)].append(row)

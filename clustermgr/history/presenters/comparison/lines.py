@@ -49,8 +49,10 @@ class Comparison:
     """The differences by topic: those that make the cluster weaker first, then by name."""
 
     def __init__(self, cluster: Cluster, moments: Moments) -> None:
-        self.cluster, self.moments = cluster, moments
-        old, new = moments.old.state, moments.new.state
+        self.cluster = cluster
+        self.moments = moments
+        old = moments.old.state
+        new = moments.new.state
         self.span = Span(cluster.pk, moments.old.seq, moments.new.seq)
         self.wording = Wording(old, new)
         ended = ended_between(cluster.pk, self.span.first, self.span.last)
@@ -64,7 +66,8 @@ class Comparison:
 
     def name(self, difference: Difference) -> str:
         """Return the name of the object under which the difference is listed."""
-        subject, item = difference.subject, difference.item
+        subject = difference.subject
+        item = difference.item
         return item.name if subject.kind == item.kind else self.wording.name(subject.kind, subject.id)
 
     def shown(self, show: str) -> dict[Topic, list[Difference]]:
@@ -75,7 +78,8 @@ class Comparison:
 
     def matching(self, show: str, query: str) -> list[Line]:
         """Return all lines that contain the words of the query."""
-        lines, words = self.lines([one for found in self.shown(show).values() for one in found]), words_of(query)
+        lines = self.lines([one for found in self.shown(show).values() for one in found])
+        words = words_of(query)
         return [line for line in lines if has(line.searched.casefold(), words)] if words else lines
 
     def lines(self, listed: Sequence[Difference]) -> list[Line]:
@@ -97,6 +101,7 @@ def comparison_sheet(lines: Iterable[Line]) -> Iterator[sheets.Line]:
     yield HEADER
     topics = {topic: str(label) for topic, label in TOPICS.items()}
     for line in lines:
-        weaker, at = "yes" if line.is_weaker else "no", sheets.moment(line.at) if line.at else ""
+        weaker = "yes" if line.is_weaker else "no"
+        at = sheets.moment(line.at) if line.at else ""
         author = line.author.name, line.author.detail
         yield topics[line.topic], line.name, line.what, line.before, line.after, weaker, at, *author

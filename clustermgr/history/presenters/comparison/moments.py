@@ -37,7 +37,8 @@ class Moments:
 
 def read_moments(cluster: Cluster, since_text: str, until_text: str) -> Moments:
     """Return both moments in their order, within the history. Raises NotComparable."""
-    first, now = past.first_moment(cluster.pk), past.present_moment(cluster.pk)
+    first = past.first_moment(cluster.pk)
+    now = past.present_moment(cluster.pk)
     if first is None or now is None:
         raise NotComparable(_("The console has not read this cluster yet, so it has no history."))
     until = _moment(cluster, until_text, now, now)
@@ -58,9 +59,11 @@ def _moment(cluster: Cluster, text: str, end: datetime, now: datetime) -> dateti
         case name if name in NOW:
             return now
         case "patching":
-            at, problem = before_patching(cluster), _("The history contains no patching run.")
+            at = before_patching(cluster)
+            problem = _("The history contains no patching run.")
         case "incident":
-            at, problem = before_incident(cluster), _("The history contains no incident.")
+            at = before_incident(cluster)
+            problem = _("The history contains no incident.")
         case _:
             at = read_moment(text, end, ZoneInfo(cluster.time_zone))
             problem = _("“%(text)s” is not a date and time. Write it as 2026-12-18 17:00.") % {"text": text[:60]}

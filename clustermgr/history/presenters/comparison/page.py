@@ -37,7 +37,9 @@ class Choice:
     @classmethod
     def of(cls, given: Mapping[str, Any]) -> "Choice":
         """Read the parameters. An earlier page passes its moment as `at`."""
-        since, until, show = given.get("from", ""), given.get("to", ""), given.get("show", "")
+        since = given.get("from", "")
+        until = given.get("to", "")
+        show = given.get("show", "")
         since, until = (since, given.get("to", given.get("at", ""))) if since else (given.get("at", ""), until)
         return cls(since, until, show if show in (*Topic, WEAKER) else "", given.get("q", "").strip()[:MAX_QUERY])
 
@@ -109,7 +111,8 @@ def presets(cluster: Cluster, choice: Choice) -> Iterator[Link]:
 
 def present_comparison(cluster: Cluster, moments: Moments, choice: Choice) -> ComparisonPage:
     """Return the page."""
-    comparison, is_now = Comparison(cluster, moments), moments.is_until_now
+    comparison = Comparison(cluster, moments)
+    is_now = moments.is_until_now
     choice = replace(choice, since=write_moment(moments.since), until="" if is_now else write_moment(moments.until))
     return ComparisonPage(
         choice=choice,
@@ -160,7 +163,8 @@ def _groups(comparison: Comparison, choice: Choice) -> Iterator[Group]:
 
 
 def _row(comparison: Comparison, line: Line) -> Row:
-    cluster, moments = comparison.cluster, comparison.moments
+    cluster = comparison.cluster
+    moments = comparison.moments
     page = subject_href(cluster, line.subject)
     exists = line.subject in moments.new.state
     href = with_moment(page, (None if moments.is_until_now else moments.until) if exists else moments.since)

@@ -15,7 +15,8 @@ MAX_NAMES = 3
 
 def headline(comparison: Comparison) -> str:
     """Return how many differences there are, and in which period."""
-    moments, count = comparison.moments, comparison.count
+    moments = comparison.moments
+    count = comparison.count
     since, until = (time_text(comparison.cluster, at) for at in (moments.since, moments.until))
     if not count:
         text = (

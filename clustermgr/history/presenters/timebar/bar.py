@@ -32,7 +32,8 @@ LENGTH_NAMES: dict[str, Promise] = {
     "1h": lazy("1 hour"), "10m": lazy("10 min"), "1m": lazy("1 min"),
 }  # fmt: skip
 EDGE = 0.08  # of the bar: there the time is beside the line, not around it
-FRIDAY, END_OF_WORK = 4, 17
+FRIDAY = 4
+END_OF_WORK = 17
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,13 +99,16 @@ class Bar:
 def present_bar(cluster: Cluster, moment: past.Moment, address: str) -> Bar:
     """Return the bar of the page with this address, which is a path with its query."""
     at = moment.at
-    first, now = past.first_moment(cluster.pk) or at, past.present_moment(cluster.pk) or at
+    first = past.first_moment(cluster.pk) or at
+    now = past.present_moment(cluster.pk) or at
     scene = scene_of(address, at, first, now, ZoneInfo(cluster.time_zone))
-    window, known = scene.window, (moment.snapshot.state, snapshots.current(cluster.pk).state)
+    window = scene.window
+    known = (moment.snapshot.state, snapshots.current(cluster.pk).state)
     counts, stops = changes.read_changes(cluster, window, known)
     incidents = episodes.incidents(cluster, window, scene.now)
     work = [*episodes.operations(cluster, window, scene.now, names_of(known[1])), *episodes.moves(counts, window)]
-    whole, missing = window_around(LONGEST, at, scene.now), gaps(cluster, moment.snapshot, window, scene.now)
+    whole = window_around(LONGEST, at, scene.now)
+    missing = gaps(cluster, moment.snapshot, window, scene.now)
     stops += [_without_data(gap, scene) for gap in missing]
     present = next((gap for gap in missing if gap.began < at and moment.end <= gap.ended), None)
     content = Content(
@@ -173,7 +177,8 @@ def entries(scene: Scene, stops: Iterable[Stop], incidents: Iterable[Episode], w
 
 def bar_of(scene: Scene, content: Content) -> Bar:
     """Return the bar that shows this content."""
-    window, at = scene.window, scene.at
+    window = scene.window
+    at = scene.at
     whole = window_around(LONGEST, at, scene.now)
     times = {"at": at, "start": window.start, "end": window.end, "first": scene.first, "now": scene.now}
     times |= {"all_start": whole.start, "all_end": whole.end}

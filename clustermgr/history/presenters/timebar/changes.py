@@ -117,7 +117,8 @@ def _count_text(count: int) -> str:
 
 
 def _stop(commits: Sequence[Commit], known: Sequence[State]) -> Stop:
-    at, count = whole_second(max(commit.at for commit in commits)), sum(commit.count for commit in commits)
+    at = whole_second(max(commit.at for commit in commits))
+    count = sum(commit.count for commit in commits)
     outcome = most_telling(commits)
     if outcome is None:
         text = _("%(name)s changed") % {"name": _name(commits[0].key, known)} if count == 1 else _count_text(count)
@@ -128,7 +129,8 @@ def _stop(commits: Sequence[Commit], known: Sequence[State]) -> Stop:
 
 
 def _mark(outcome: Outcome, known: Sequence[State]) -> StateMark:
-    kind, name = outcome.key.kind, _name(outcome.key, known)
+    kind = outcome.key.kind
+    name = _name(outcome.key, known)
     if kind == "cluster":
         if outcome.weight:
             return StateMark("crit", "crit", _("%(name)s has lost its quorum") % {"name": name})

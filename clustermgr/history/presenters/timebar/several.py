@@ -51,7 +51,8 @@ def present_clusters(clusters: Sequence[Cluster], text: str, address: str) -> Cl
         return None
     zones = {cluster.time_zone for cluster in periods}
     zone = ZoneInfo(zones.pop() if len(zones) == 1 else "UTC")
-    first, now = min(period[0] for period in periods.values()), max(period[1] for period in periods.values())
+    first = min(period[0] for period in periods.values())
+    now = max(period[1] for period in periods.values())
     scene = bar.scene_of(address, max(first, min(parse_moment(text, zone) or now, now)), first, now, zone)
     incidents = {cluster: _incidents(cluster, scene, periods[cluster][1]) for cluster in periods}
     ranked = sorted(periods, key=lambda cluster: -max((one.weight for one in incidents[cluster]), default=0))
@@ -82,7 +83,8 @@ def _address(cluster: Cluster, scene: Scene) -> str:
 
 def _content(incidents: dict[Cluster, list[Episode]], scene: Scene) -> bar.Content:
     clusters = list(incidents)
-    own, others = clusters[:MAX_LANES], clusters[MAX_LANES:]
+    own = clusters[:MAX_LANES]
+    others = clusters[MAX_LANES:]
     lanes = [
         replace(drawing.lane(one.name, incidents[one], scene, episodes.incidents_name), href=_address(one, scene))
         for one in own

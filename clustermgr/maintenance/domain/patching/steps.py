@@ -144,7 +144,8 @@ def _continue(run: Run, work: NodeWork, state: State, results: Results, now: dat
         has_ended = work.stage in ENDED
         return work if has_ended else _failed(run, work, say("patching-node-removed", node=work.node), now)
     token = next((request.token for request in _needed_requests(run) if request.node == work.node), "")
-    result, is_up = results.get(token), node.state in IN_SERVICE
+    result = results.get(token)
+    is_up = node.state in IN_SERVICE
     match work.stage:
         case Stage.DRAINING if not work.needs_person and not run.is_held:
             return _drain(run, work, node, state, result, now)
@@ -221,7 +222,8 @@ def _return(run: Run, work: NodeWork, node: Node, result: Result | None, now: da
 
 
 def _restart(run: Run, work: NodeWork, node: Node, result: Result | None, now: datetime) -> NodeWork:
-    waited, is_up = now - (work.since or now), node.state in IN_SERVICE
+    waited = now - (work.since or now)
+    is_up = node.state in IN_SERVICE
     if work.needs_person and not work.has_left:
         return work
     if run.restarts and not result and not work.has_left and not node.paused:
@@ -253,7 +255,8 @@ def _failed(run: Run, work: NodeWork, message: Message, now: datetime) -> NodeWo
 
 
 def _begin_next(run: Run, state: State, now: datetime) -> Run:
-    in_work, bookings = sum(work.stage in IN_WORK for work in run.nodes), None
+    in_work = sum(work.stage in IN_WORK for work in run.nodes)
+    bookings = None
     for work in run.nodes:
         if work.stage is not Stage.WAITING:
             continue
@@ -265,10 +268,12 @@ def _begin_next(run: Run, state: State, now: datetime) -> Run:
             continue
         if held := held_back(run, work, state, now):
             return held
-        node, first = state.find(Node, work.node), Stage.DRAINING
+        node = state.find(Node, work.node)
+        first = Stage.DRAINING
         if node and (_is_drained(node) or is_emptied(state, node)):  # since before the run
             first = run.after_drain
-        run, in_work = run.with_node(work.at(first, now)), in_work + 1
+        run = run.with_node(work.at(first, now))
+        in_work = in_work + 1
     return run
 
 

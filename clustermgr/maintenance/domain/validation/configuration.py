@@ -23,7 +23,8 @@ from clusters.domain.versions.profiles import PROFILES, number
 from clusters.domain.versions.windows_versions import windows_version
 
 HEARTBEATS = "SameSubnetDelay", "SameSubnetThreshold"
-LEVEL, DRAIN = "ClusterFunctionalLevel", "DrainOnShutdown"
+LEVEL = "ClusterFunctionalLevel"
+DRAIN = "DrainOnShutdown"
 
 
 def core_online(state: State, at: datetime) -> Findings:
@@ -68,7 +69,8 @@ def options_allow_roles(state: State, at: datetime) -> Findings:
 
 def patient_heartbeats(state: State, at: datetime) -> Findings:
     """Compare the time after which a node counts as failed with the default of the version."""
-    version, properties = windows_version(state.cluster), state.cluster.properties
+    version = windows_version(state.cluster)
+    properties = state.cluster.properties
     if version is None:
         return
     # A simulated cluster uses the default of a missing property.

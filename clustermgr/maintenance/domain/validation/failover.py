@@ -84,7 +84,9 @@ def movable_disks(state: State) -> tuple[Disk, ...]:
     """Return the disks that can be tested, by name."""
     if not is_windows(state.cluster):
         return ()
-    context, check, refusals = ActionContext(state), ACTIONS["move-disk"].check, Refusals(state)
+    context = ActionContext(state)
+    check = ACTIONS["move-disk"].check
+    refusals = Refusals(state)
     keys = {disk: Key(Disk.kind, disk.id) for disk in state.all(Disk)}
     disks = (disk for disk, key in keys.items() if not (check(context, key) or refusals.reason(MoveDisk, key)))
     return tuple(sorted(disks, key=lambda disk: disk.name))

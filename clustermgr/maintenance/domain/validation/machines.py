@@ -100,7 +100,8 @@ def unique_macs(state: State, at: datetime) -> Findings:
 
 def enough_processors(state: State, at: datetime) -> Findings:
     """Find machines with more processors than a node has. Hyper-V does not start them there."""
-    nodes, machines = in_service(full_nodes(state)), state.all(VirtualMachine)
+    nodes = in_service(full_nodes(state))
+    machines = state.all(VirtualMachine)
     for cpus in sorted({node.cpus for node in nodes if node.cpus}):
         if found := [machine for machine in machines if (machine.cpus or 0) > cpus]:
             small = [node for node in nodes if node.cpus == cpus]
@@ -113,7 +114,8 @@ def enough_processors(state: State, at: datetime) -> Findings:
 
 def witness_outside(state: State, at: datetime) -> Findings:
     """Find a file share witness in a virtual machine of the cluster itself."""
-    server, machines = witness_server(state), state.all(VirtualMachine)
+    server = witness_server(state)
+    machines = state.all(VirtualMachine)
     if found := [machine for machine in machines if server in _names_in_network(machine)]:
         yield warning(say("found-witness-inside", server=listed(found)), _roles(state, found))
     else:
@@ -162,7 +164,9 @@ def need_no_repair(state: State, at: datetime) -> Findings:
 def files_shared(state: State, at: datetime) -> Findings:
     """Find machines with files that are on no disk of the cluster."""
     paths = tuple(disk.path.casefold() for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME and disk.path)
-    machines, is_local, has_paths = state.all(VirtualMachine), _local_files(state), paths or on_real_windows(state)
+    machines = state.all(VirtualMachine)
+    is_local = _local_files(state)
+    has_paths = paths or on_real_windows(state)
     files = [(vm, disk.path) for vm in machines for disk in vm.disks if disk.path and not disk.volume]
     media = [(vm, vm.dvd) for vm in machines if vm.dvd and has_paths and not vm.dvd.casefold().startswith(paths)]
     if found := list({vm.id: vm for vm, path in files if is_local(path)}.values()):

@@ -44,7 +44,8 @@ def two_networks(state: State, at: datetime) -> Findings:
 
 def all_connected(state: State, at: datetime) -> Findings:
     """Find nodes without an adapter on a cluster network."""
-    networks, adapters = _of_cluster(state), state.all(Interface)
+    networks = _of_cluster(state)
+    adapters = state.all(Interface)
     if not networks or not adapters:
         yield unknown(say("found-no-adapters"))
         return
@@ -53,7 +54,8 @@ def all_connected(state: State, at: datetime) -> Findings:
         far = subnets.elsewhere(state, network)
         expected = (node for node in in_service(full_nodes(state)) if node.id not in far)
         if missing := [node for node in expected if (node.id, network.id) not in connected]:
-            nodes, count = listed(missing), len(missing)
+            nodes = listed(missing)
+            count = len(missing)
             yield warning(say("found-nodes-not-connected", nodes=nodes, count=count, name=network.name), missing)
 
 
@@ -66,7 +68,8 @@ def all_working(state: State, at: datetime) -> Findings:
         yield failed(say("found-networks-broken", networks=listed(broken), count=len(broken)), broken)
     if unclear := [network for network in networks if network.state is NetworkState.UNKNOWN]:
         yield unknown(say("found-networks-unknown", networks=listed(unclear)), unclear)
-    members, names = {node.id for node in in_service(full_nodes(state))}, {network.id for network in broken}
+    members = {node.id for node in in_service(full_nodes(state))}
+    names = {network.id for network in broken}
     adapters = (adapter for adapter in state.all(Interface) if adapter.state in BROKEN and adapter.node in members)
     single = [adapter for adapter in adapters if adapter.network not in names]
     if single:
@@ -157,7 +160,8 @@ def _of_cluster(state: State) -> list[Network]:
 def _lies_in(address: str, subnet: str) -> bool:
     """Return whether the address is in the subnet. Unknown ones are reported by other tests."""
     try:
-        own, network = ip_address(address), ip_network(subnet, strict=False)
+        own = ip_address(address)
+        network = ip_network(subnet, strict=False)
     except ValueError:
         return True
     return own.version != network.version or own in network

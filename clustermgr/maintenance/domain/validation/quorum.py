@@ -38,7 +38,8 @@ def has_quorum(state: State, at: datetime) -> Findings:
 
 def fitting_witness(state: State, at: datetime) -> Findings:
     """Compare the witness with the number of nodes that vote."""
-    cluster, witness = state.cluster, _witness(state)
+    cluster = state.cluster
+    witness = _witness(state)
     voters = sum(bool(node.assigned_vote) for node in state.nodes())
     if UNREAD in state.cluster.remarks:
         yield unknown(UNREAD)

@@ -53,7 +53,8 @@ def _only_spares_offline(state: State, role: Role) -> bool:
 
 def enough_possible_owners(state: State, at: datetime) -> Findings:
     """Find roles that only one node may run."""
-    nodes, possible = {node.id for node in state.nodes()}, Bookings.of(state).possible
+    nodes = {node.id for node in state.nodes()}
+    possible = Bookings.of(state).possible
     found = [role for role in _roles(state) if len(possible.get(role.id, nodes) & nodes) < LEAST_OWNERS]
     if found:
         yield failed(say("found-single-owner", roles=listed(found), count=len(found)), found)
@@ -63,7 +64,8 @@ def enough_possible_owners(state: State, at: datetime) -> Findings:
 
 def existing_preferred_owners(state: State, at: datetime) -> Findings:
     """Find preferred owners that were evicted, or that may not run the role."""
-    nodes, possible = {node.id for node in state.nodes()}, Bookings.of(state).possible
+    nodes = {node.id for node in state.nodes()}
+    possible = Bookings.of(state).possible
     roles = [role for role in _roles(state) if role.preferred_owners]
     if gone := [role for role in roles if set(role.preferred_owners) - nodes]:
         yield warning(say("found-preferred-owner-gone", roles=listed(gone), count=len(gone)), gone)

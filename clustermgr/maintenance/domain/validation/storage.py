@@ -65,7 +65,8 @@ def reached_by_all(state: State, at: datetime) -> Findings:
 
 def reached_directly(state: State, at: datetime) -> Findings:
     """Find nodes that write to a volume through another node, and volumes whose access is paused."""
-    redirected, paused = _accesses(state, REDIRECTED), _accesses(state, {AccessState.PAUSED})
+    redirected = _accesses(state, REDIRECTED)
+    paused = _accesses(state, {AccessState.PAUSED})
     for volume in _volumes(state):
         if nodes := redirected.get(volume.id):
             message = say("found-access-redirected", disk=volume.name, nodes=listed(nodes), count=len(nodes))
@@ -102,7 +103,8 @@ def enough_space(state: State, at: datetime) -> Findings:
     if full := by_message["full"]:
         yield failed(say("found-volumes-full", disks=listed(full), count=len(full)), full)
     if almost := by_message["almost"]:
-        disks, percent = listed(almost), ALMOST_FULL_PERCENT
+        disks = listed(almost)
+        percent = ALMOST_FULL_PERCENT
         yield warning(say("found-volumes-almost-full", disks=disks, count=len(almost), percent=percent), almost)
     if unclear := by_message["unknown"]:
         yield unknown(say("found-space-unknown", disks=listed(unclear)), unclear)

@@ -26,7 +26,8 @@ def elsewhere(state: State, network: Network) -> set[str]:
         return set()
     networks = cluster_networks_of(state)
     connected = [node for node in state.nodes() if network.id in networks[node.id]]
-    sites, near = {node.site for node in connected}, {other for node in connected for other in networks[node.id]}
+    sites = {node.site for node in connected}
+    near = {other for node in connected for other in networks[node.id]}
 
     def is_elsewhere(node: Node) -> bool:
         is_at_other_site = node.site and not sites & {"", node.site}

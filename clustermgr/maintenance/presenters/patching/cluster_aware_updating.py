@@ -55,7 +55,9 @@ class UpdatingPanel:
 def present_updating(cluster: Cluster) -> UpdatingPanel | None:
     """Return the panel; None if there is neither the role, nor a run, nor an error."""
     state = state_of(cluster)
-    found, has_role, names = state.cluster.updating, HAS_ROLE in state.cluster.remarks, names_of(state)
+    found = state.cluster.updating
+    has_role = HAS_ROLE in state.cluster.remarks
+    names = names_of(state)
     is_noteworthy = found is not None and (found.is_running or bool(found.error))
     if Trait.WINDOWS not in state.cluster.traits or not (has_role or is_noteworthy):
         return None

@@ -87,9 +87,12 @@ class RunDetails:
 
 def present_run(cluster: Cluster, row: PatchingRun) -> RunDetails:
     """Return the page of a run. It is a report when the run has ended."""
-    run, state = run_of(row), state_of(cluster)
-    names, patched = names_of(state), sum(work.was_patched for work in run.nodes)
-    buttons, has_ended = Buttons(reverse("patching-decide", args=[cluster.slug, row.pk]), names), bool(row.ended_at)
+    run = run_of(row)
+    state = state_of(cluster)
+    names = names_of(state)
+    patched = sum(work.was_patched for work in run.nodes)
+    buttons = Buttons(reverse("patching-decide", args=[cluster.slug, row.pk]), names)
+    has_ended = bool(row.ended_at)
     asking = () if has_ended else tuple(work for work in run.nodes if work.waits_for_person)
     return RunDetails(
         title=_("%(done)s of %(total)s nodes are patched") % {"done": patched, "total": len(run.nodes)},
@@ -194,7 +197,8 @@ def _node_button(run: Run, work: NodeWork, buttons: Buttons) -> Button | None:
 
 def _remaining(work: NodeWork, state: State, names: Names) -> str:
     """Return what is still to do after the run."""
-    name, node = names.get(work.node, work.node), state.find(Node, work.node)
+    name = names.get(work.node, work.node)
+    node = state.find(Node, work.node)
     if work.stage is not Stage.FAILED:
         return _("Patch %(node)s with a new run.") % {"node": name}
     if node and node.paused and node.state in IN_SERVICE:

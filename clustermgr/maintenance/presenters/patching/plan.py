@@ -85,7 +85,8 @@ def present_plan(cluster: Cluster, state: State, selected: Collection[str]) -> P
         nodes.sort(key=lambda node: node.id not in selected)
     bookings = Bookings.of(state)
     why_no_command = against_command(state, [node.id for node in nodes])
-    rows, before = PatchingRun.objects.filter(cluster=cluster)[:MAX_EARLIER], earlier_patching(cluster)
+    rows = PatchingRun.objects.filter(cluster=cluster)[:MAX_EARLIER]
+    before = earlier_patching(cluster)
     planned = tuple(_planned(state, node, names, bookings, selected, before.patched_at.get(node.id)) for node in nodes)
     return Plan(
         planned,
@@ -115,7 +116,8 @@ def usual_return_minutes(state: State) -> int:
 
 def can_restart(state: State) -> bool:
     """Return whether the console can restart a node."""
-    context, check = ActionContext(state), ACTIONS["restart-node"].check
+    context = ActionContext(state)
+    check = ACTIONS["restart-node"].check
     return any(check(context, Key("node", node.id)) == NOTHING for node in state.nodes())
 
 

@@ -86,7 +86,8 @@ def _install(work: NodeWork, node: Node | None, state: State, buttons: Buttons) 
     )
     mark = StateMark("good", "calm", _("Safe to restart"))
     if node and (reason := against_restart_now(state, node)):
-        text, mark = sentence(reason, buttons.names), StateMark("warn", "warn", _("Do not restart yet"))
+        text = sentence(reason, buttons.names)
+        mark = StateMark("warn", "warn", _("Do not restart yet"))
     title = _("Install the updates on %(node)s and restart it") % {"node": buttons.names.get(work.node, work.node)}
     choices = buttons.button("confirm", work.node, is_primary=True), buttons.button("skip", work.node)
     return Question(title, text, mark, choices)

@@ -34,7 +34,8 @@ def figures(cluster: Cluster, run: Run) -> Iterator[Figure]:
     moments = [reached.at for work in run.nodes for reached in work.reached]
     if moments:
         yield Figure(duration(max(moments) - min(moments)), _("duration"))
-    patched, failed = sum(work.was_patched for work in run.nodes), sum(work.has_failed for work in run.nodes)
+    patched = sum(work.was_patched for work in run.nodes)
+    failed = sum(work.has_failed for work in run.nodes)
     yield Figure(str(patched), ngettext("node patched", "nodes patched", patched))
     yield Figure(str(failed), ngettext("node failed", "nodes failed", failed), "crit" if failed else "")
     moves = Transition.objects.filter(_moves(run), cluster=cluster, kind="role", what="owner").count()

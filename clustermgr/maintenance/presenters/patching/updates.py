@@ -53,7 +53,8 @@ def update_lines(work: NodeWork) -> tuple[UpdateLine, ...]:
 def summary(work: NodeWork) -> str:
     """Return how many updates were installed and failed, and how often the node restarted for them."""
     installed = sum(update.outcome in INSTALLED for update in work.updates)
-    failed, restarts = sum(update.outcome in FAILED for update in work.updates), len(work.restarts)
+    failed = sum(update.outcome in FAILED for update in work.updates)
+    restarts = len(work.restarts)
     counts = (
         (installed, ngettext("%(count)s update installed", "%(count)s updates installed", installed)),
         (failed, ngettext("%(count)s update failed", "%(count)s updates failed", failed)),

@@ -67,7 +67,8 @@ class ValidationPlan:
 
 def present_plan(cluster: Cluster, state: State, selected: Collection[str] | None) -> ValidationPlan:
     """Return the tests for this cluster. Without a selection, all that interrupt nothing are selected."""
-    tests, disks = applicable(state), tuple(_disks(state))
+    tests = applicable(state)
+    disks = tuple(_disks(state))
     groups = tuple(
         _group(category, in_category, selected, disks if category is failover.CATEGORY else ())
         for category in Category

@@ -100,10 +100,12 @@ class Report:
 
 def present_report(cluster: Cluster, row: ValidationRun) -> Report:
     """Return the report as far as it is known. It shows the state of its time, with the names of that time."""
-    run, slug = run_of(row), cluster.slug
+    run = run_of(row)
+    slug = cluster.slug
     previous = _previous(row)
     before = _problems(run_of(previous)) if previous else {}
-    now, names = _problems(run), {outcome.test for outcome in run.tested}
+    now = _problems(run)
+    names = {outcome.test for outcome in run.tested}
     solved = [message for problem, message in before.items() if problem not in now and problem[0] in names]
     is_open = row.ended_at is None
     answer, advice = _answer(run, is_open)

@@ -30,7 +30,8 @@ class Archive:
         self._output = _Output()
         self._zip = ZipFile(cast(IO[bytes], self._output), "w")
         self._file: IO[bytes] | None = None
-        self._beginning, self._length = b"", 0
+        self._beginning = b""
+        self._length = 0
         self._writing = threading.Lock()
 
     def begin_file(self, path: str, size: int | None) -> None:
@@ -39,7 +40,8 @@ class Archive:
         info.compress_type, info.external_attr = ZIP_DEFLATED, 0o100644 << 16
         info._compresslevel = LEVEL  # type: ignore[attr-defined]  # public only since Python 3.13
         self._file = self._zip.open(info, "w", force_zip64=size is None or size > LARGE_BYTES)
-        self._beginning, self._length = b"", 0
+        self._beginning = b""
+        self._length = 0
 
     def write(self, data: bytes) -> None:
         with self._writing:
@@ -49,7 +51,8 @@ class Archive:
 
     def append_line(self, text: str) -> None:
         """Add a line to the open file, in its encoding: Windows writes cluster logs in UTF-16."""
-        line, is_wide = f"\r\n{text}\r\n", self._beginning == codecs.BOM_UTF16_LE
+        line = f"\r\n{text}\r\n"
+        is_wide = self._beginning == codecs.BOM_UTF16_LE
         self.write(bytes(self._length % 2) + line.encode("utf-16-le") if is_wide else line.encode())
 
     def add_text(self, path: str, text: str) -> None:
@@ -60,7 +63,8 @@ class Archive:
 
     def take(self) -> bytes:
         """Return the bytes that were written since the last call."""
-        data, self._output.data = self._output.data, bytearray()
+        data = self._output.data
+        self._output.data = bytearray()
         return bytes(data)
 
     def close(self) -> None:
@@ -70,6 +74,7 @@ class Archive:
 
     def _end_file(self) -> None:
         with self._writing:
-            file, self._file = self._file, None
+            file = self._file
+            self._file = None
             if file:
                 file.close()

@@ -20,7 +20,10 @@ from clusters.domain.messages import NOTHING, Message, say
 log = logging.getLogger(__name__)
 
 MAX_NODES = 8  # at the same time: Windows needs minutes to write a log, and a node that waits keeps one part in memory
-ABOUT, SUMMARY, INCOMPLETE, MISSING = "README.txt", "SUMMARY.txt", "INCOMPLETE.txt", "MISSING.txt"
+ABOUT = "README.txt"
+SUMMARY = "SUMMARY.txt"
+INCOMPLETE = "INCOMPLETE.txt"
+MISSING = "MISSING.txt"
 
 
 @dataclass
@@ -40,9 +43,12 @@ class Collector:
         self, cluster: str, download: LogDownload, source: LogSource, send: Callable[[bytes], Awaitable[None]]
     ) -> None:
         self.download = download
-        self._cluster, self._source, self._send = cluster, source, send
+        self._cluster = cluster
+        self._source = source
+        self._send = send
         self._archive = Archive(download.began_at.astimezone(UTC))
-        self._slots, self._turn = asyncio.Semaphore(MAX_NODES), asyncio.Lock()
+        self._slots = asyncio.Semaphore(MAX_NODES)
+        self._turn = asyncio.Lock()
         self._writer: _Folder | None = None  # has the turn
         self._began = time.monotonic()
 

@@ -136,7 +136,8 @@ def _download_in(blob: Blob | None, now: datetime) -> LogDownload | None:
             NodeLogs(node, Stage(stage), sent, size, from_parameter(reason)[0])
             for node, stage, sent, size, reason in values["nodes"]
         )
-        began_at, failure = datetime.fromisoformat(values["began_at"]), from_parameter(values["failure"])[0]
+        began_at = datetime.fromisoformat(values["began_at"])
+        failure = from_parameter(values["failure"])[0]
         download = LogDownload(**values | {"began_at": began_at, "failure": failure, "nodes": nodes})
     except (KeyError, TypeError, ValueError):  # another version of the console has stored it
         return None

@@ -19,9 +19,10 @@ from clusters.models import Cluster
 
 log = logging.getLogger(__name__)
 
-REPORT_S = 1.0
-STALLED_S = 600.0  # the nodes keep their sessions and temporary files while the browser does not read
-SILENCE_S, RESERVE_BYTES = 20.0, 128
+REPORT_SECONDS = 1.0
+STALLED_SECONDS = 600.0  # the nodes keep their sessions and temporary files while the browser does not read
+SILENCE_SECONDS = 20.0
+RESERVE_BYTES = 128
 """Proxies end a response that is silent for a minute, and Windows needs longer to write a log. So the last bytes are
 held back, and one of them is sent after each silence."""
 
@@ -64,7 +65,9 @@ class _Transfer:
 
     def __init__(self, cluster: Cluster, download: LogDownload, language: str) -> None:
         self.outbox = asyncio.Queue[bytes | None]()
-        self._cluster, self._download, self._language = cluster, download, language
+        self._cluster = cluster
+        self._download = download
+        self._language = language
         self._reserve = b""
         self._taken = asyncio.Event()
         self._read_at = time.monotonic()
@@ -75,15 +78,17 @@ class _Transfer:
         """Return None at the end."""
         self._is_reading = True
         try:
-            async with asyncio.timeout(SILENCE_S):
+            async with asyncio.timeout(SILENCE_SECONDS):
                 return await self.outbox.get()
         except TimeoutError:
             if not self.outbox.empty():
                 return self.outbox.get_nowait()
-            first, self._reserve = self._reserve[:1], self._reserve[1:]
+            first = self._reserve[:1]
+            self._reserve = self._reserve[1:]
             return first
         finally:
-            self._is_reading, self._read_at = False, time.monotonic()
+            self._is_reading = False
+            self._read_at = time.monotonic()
 
     def confirm(self) -> None:
         """Note that the last chunk is sent."""
@@ -118,21 +123,22 @@ class _Transfer:
 
     async def _watch(self, collector: Collector, collecting: asyncio.Task[None]) -> Message:
         while True:
-            await asyncio.wait([collecting, self._stopped], timeout=REPORT_S, return_when=asyncio.FIRST_COMPLETED)
+            await asyncio.wait([collecting, self._stopped], timeout=REPORT_SECONDS, return_when=asyncio.FIRST_COMPLETED)
             if collecting.done():
                 collecting.result()
                 return NOTHING
             if self._stopped.done():
                 return say("logs-browser-gone")
-            if not self._is_reading and time.monotonic() - self._read_at > STALLED_S:
-                return say("logs-browser-stalled", seconds=STALLED_S)
+            if not self._is_reading and time.monotonic() - self._read_at > STALLED_SECONDS:
+                return say("logs-browser-stalled", seconds=STALLED_SECONDS)
             if failure := await self._report(collector.download):
                 return failure
 
     async def _send_all(self, collector: Collector) -> None:
         with translation.override(self._language):
             await collector.run()
-        rest, self._reserve = self._reserve, b""
+        rest = self._reserve
+        self._reserve = b""
         await self._hand_over(rest)
 
     async def _send(self, data: bytes) -> None:

@@ -27,8 +27,10 @@ class SimulatedLogs:
 
     def __init__(self, cluster: Cluster, language: str) -> None:
         snapshot = snapshot_of(cluster)
-        self._cluster, self._language = cluster, language
-        self._now, self._names = snapshot.at or timezone.now(), names_of(snapshot.state)
+        self._cluster = cluster
+        self._language = language
+        self._now = snapshot.at or timezone.now()
+        self._names = names_of(snapshot.state)
         self._running = {node.name: node.id for node in snapshot.state.all(Node) if node.state is not NodeState.DOWN}
 
     async def read(self, node: str, minutes: int, received: Received) -> None:
@@ -52,6 +54,7 @@ class SimulatedLogs:
         return data, entries[-1].pk if len(entries) == ENTRIES_PER_PART else None
 
     def _line(self, entry: LogEntry) -> str:
-        at, text = entry.at.astimezone(UTC), " ".join(event_text(entry, self._names).split())
+        at = entry.at.astimezone(UTC)
+        text = " ".join(event_text(entry, self._names).split())
         level = LEVELS.get(entry.level, "INFO")
         return f"{at:%Y/%m/%d-%H:%M:%S}.{at.microsecond // 1000:03} {level:5} [{entry.code}] {text}\r\n"

@@ -99,11 +99,13 @@ def _differences(step: int, old: Ending, new: Ending, ids: Mapping[str, str]) ->
 
 def _roles_by_change(old: Ending, new: Ending, ids: Mapping[str, str]) -> dict[tuple[Change, Message], list[str]]:
     earlier = {ids.get(role.id, role.id): role for role in old.after.all(Role)}
-    old_effects, new_effects = effects(old.before, old.after), effects(new.before, new.after)
+    old_effects = effects(old.before, old.after)
+    new_effects = effects(new.before, new.after)
     groups = defaultdict(list)
     for role in new.after.all(Role):
         former = earlier.get(role.id)
-        then, now = old_effects.get(former.id) if former else None, new_effects.get(role.id)
+        then = old_effects.get(former.id) if former else None
+        now = new_effects.get(role.id)
         if change := _change(former, then, role, now, ids):
             groups[change, role.information if change in WORSE else NOTHING].append(role.name)
     return groups

@@ -10,7 +10,9 @@ from clustermgr.server.upgrades import refusals, registry
 from clustermgr.server.upgrades.stored_format import difference, own_format
 from clustermgr.server.upgrades.version import version_number
 
-MUST_STOP, DATABASE_IS_NEWER = 3, 4  # exit codes; 1 and 2 are other errors
+# Exit codes; 1 and 2 are other errors.
+MUST_STOP = 3
+DATABASE_IS_NEWER = 4
 
 
 class Command(BaseCommand):
@@ -22,7 +24,8 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         """Print the running processes and the answer."""
         try:
-            found, lines = difference(), refusals.process_lines(registry.running())
+            found = difference()
+            lines = refusals.process_lines(registry.running())
         except Error as error:
             raise CommandError(f"The database cannot be read: {error}") from error
         self.stdout.write(f"This is version {version_number()}, with the stored format {own_format()}.")

@@ -35,7 +35,8 @@ class Command(BaseCommand):
         """Check and restore the backup, and print what to do next."""
         with exclusive_use(), kept_log() as audit_log:
             before = self._restore(options["file"], audit_log)
-            is_continued, ends_all = False, options["end_access"]
+            is_continued = False
+            ends_all = options["end_access"]
             try:
                 is_continued = audit_log.continue_restored(options["file"].name)
             finally:  # the work of the backup must not continue in any case

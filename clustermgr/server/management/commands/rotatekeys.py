@@ -41,7 +41,8 @@ class Command(BaseCommand):
         except keyring.KeysInEnvironment:
             fixed = True
         results = [store.encrypt_again() for store in STORES]
-        done, lost = sum(count for count, _lost in results), [one for _count, some in results for one in some]
+        done = sum(count for count, _lost in results)
+        lost = [one for _count, some in results for one in some]
         record(AuditEvent.KEYS_ROTATED, None, count=done, unreadable=len(lost), keeps_old_keys=keep_old or fixed)
         self.stdout.write(_("Credentials encrypted with the new key: %(count)s") % {"count": done})
         for stored, reason in lost:

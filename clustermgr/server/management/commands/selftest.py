@@ -14,14 +14,14 @@ from django.utils.translation import gettext as _
 from clustermgr.connections.presenters.self_test import result_lines
 from clustermgr.connections.services import self_tests
 from clusters.contract.backend import BackendError
-from clusters.contract.self_tests import LISTEN_S
+from clusters.contract.self_tests import LISTEN_SECONDS
 from clusters.domain.messages import say
 from clusters.models import Cluster
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import sentence
 
 NOT_RUN = 2
-MAX_LISTEN_S = 3600
+MAX_LISTEN_SECONDS = 3600
 
 
 class Command(BaseCommand):
@@ -35,14 +35,16 @@ class Command(BaseCommand):
         parser.add_argument(
             "--listen",
             type=int,
-            default=LISTEN_S,
+            default=LISTEN_SECONDS,
             metavar="SECONDS",
             help="time to wait for notifications (%(default)s)",
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        cluster, path, listen_s = _cluster(options["cluster"]), _path(options["output"]), options["listen"]
-        if not 0 <= listen_s <= MAX_LISTEN_S:
+        cluster = _cluster(options["cluster"])
+        path = _path(options["output"])
+        listen_s = options["listen"]
+        if not 0 <= listen_s <= MAX_LISTEN_SECONDS:
             raise CommandError(_("--listen must be between 0 and 3600 seconds."), returncode=NOT_RUN)
         note = _("The test takes at least %(time)s. To test notifications, move an unimportant role meanwhile.")
         self.stdout.write(note % {"time": duration(listen_s)} + "\n\n")

@@ -57,7 +57,8 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        host, port = options["host"], options["port"]
+        host = options["host"]
+        port = options["port"]
         if not 0 <= port <= MAX_PORT:
             raise CommandError(f"{port} is not a valid port. Use a port from 0 to {MAX_PORT}.")
         settings.ALLOWED_HOSTS += browser_names(host)

@@ -64,5 +64,16 @@ def describe_interface(interface: Interface, others: References) -> Description:
 
 
 STATES = frozenset(NetworkState)
-add_kind(Kind(Network, "networks", "network", NetworkData, describe_network, ("state",), STATES, "network"))
+add_kind(
+    Kind(
+        item=Network,
+        address="networks",
+        singular="network",
+        shape=NetworkData,
+        describe=describe_network,
+        filters=("state",),
+        states=STATES,
+        page_kind="network",
+    )
+)
 add_kind(Kind(Interface, "interfaces", "interface", InterfaceData, describe_interface, ("state", "node"), STATES))

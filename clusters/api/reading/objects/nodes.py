@@ -58,4 +58,15 @@ def describe_node(node: Node, others: References) -> Description:
     }
 
 
-add_kind(Kind(Node, "nodes", "node", NodeData, describe_node, ("state",), {*NodeState, *states.NODE}, "node"))
+add_kind(
+    Kind(
+        item=Node,
+        address="nodes",
+        singular="node",
+        shape=NodeData,
+        describe=describe_node,
+        filters=("state",),
+        states={*NodeState, *states.NODE},
+        page_kind="node",
+    )
+)

@@ -42,7 +42,8 @@ class ResourceData(Identity):
 
 def describe_resource(resource: Resource, others: References) -> Description:
     role = others.item(Role, resource.role)
-    owner, possible = resource.owner or (role.owner if role else ""), resource.possible_owners
+    owner = resource.owner or (role.owner if role else "")
+    possible = resource.possible_owners
     return {
         "id": resource.id,
         "name": resource.name,

@@ -107,4 +107,15 @@ def describe_role(role: Role, others: References) -> Description:
     }
 
 
-add_kind(Kind(Role, "roles", "role", RoleData, describe_role, ("state", "node", "tag", "type"), ROLE_STATES, "role"))
+add_kind(
+    Kind(
+        item=Role,
+        address="roles",
+        singular="role",
+        shape=RoleData,
+        describe=describe_role,
+        filters=("state", "node", "tag", "type"),
+        states=ROLE_STATES,
+        page_kind="role",
+    )
+)

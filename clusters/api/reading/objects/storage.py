@@ -116,7 +116,18 @@ def describe_unclustered(disk: UnclusteredDisk, others: References) -> Descripti
 
 
 FILTERS = ("state", "node")
-add_kind(Kind(Disk, "disks", "disk", DiskData, describe_disk, (*FILTERS, "role"), set(DiskState), "disk"))
+add_kind(
+    Kind(
+        item=Disk,
+        address="disks",
+        singular="disk",
+        shape=DiskData,
+        describe=describe_disk,
+        filters=(*FILTERS, "role"),
+        states=set(DiskState),
+        page_kind="disk",
+    )
+)
 add_kind(
     Kind(VolumeAccess, "volume-access", "volume access", VolumeAccessData, describe_access, FILTERS, set(AccessState))
 )

@@ -87,7 +87,8 @@ def of_change(change: Change) -> Iterator[Difference]:
         if item := change.after or change.before:
             yield Difference(item, EXISTENCE, change.before is not None, change.after is not None)
         return
-    before, after = values_of(change.before), values_of(change.after)
+    before = values_of(change.before)
+    after = values_of(change.after)
     for field in before | after:
         if before.get(field) != after.get(field):
             yield Difference(change.after, field, before.get(field), after.get(field))

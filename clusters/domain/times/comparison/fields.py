@@ -61,7 +61,8 @@ COMPARED: dict[str, dict[str, Topic]] = {
 }  # fmt: skip
 """By kind and field. `vms` adds its own."""
 
-ADDED, REMOVED = "added", "removed"
+ADDED = "added"
+REMOVED = "removed"
 EFFECTS: dict[str, dict[str, tuple[str, ...]]] = {
     "create-role": {ADDED: ()}, "remove-role": {REMOVED: ()}, "add-resource": {ADDED: ()},
     "remove-resource": {REMOVED: ()},

@@ -4,13 +4,15 @@ from datetime import UTC, datetime, time, timedelta, tzinfo
 
 from clusters.domain.times.moments import parse_moment
 
-FRIDAY, END_OF_WORK = 4, time(17)
+FRIDAY = 4
+END_OF_WORK = time(17)
 DAYS_BEFORE = {"yesterday": 1, "-1d": 1, "week": 7, "-7d": 7}
 
 
 def read_moment(text: str, end: datetime, zone: tzinfo) -> datetime | None:
     """Return the moment, or None. A name such as "friday" counts back from `end`. Times are in `zone`."""
-    name, local = text.strip().casefold(), end.astimezone(zone)
+    name = text.strip().casefold()
+    local = end.astimezone(zone)
     if name in DAYS_BEFORE:
         return (local - timedelta(days=DAYS_BEFORE[name])).astimezone(UTC)
     if name == "friday":

@@ -42,7 +42,8 @@ def weaknesses(old: State, new: State, found: Sequence[Difference]) -> dict[Diff
 
 
 def _by_itself(difference: Difference, old: State, new: State) -> Weakness | None:
-    before, after = difference.before, difference.after
+    before = difference.before
+    after = difference.after
     match difference.item.kind, difference.field:
         case "resource", "possible_owners" if _owners(new, after) <= 1 < _owners(old, before):
             return Weakness.ONE_NODE
@@ -109,7 +110,8 @@ def _taking_room(old: State, new: State, found: Sequence[Difference], explained:
 def _suspects(found: Iterable[Difference]) -> dict[str, list[Difference]]:
     suspects = defaultdict(list)
     for difference in found:
-        kind, field = difference.item.kind, difference.field
+        kind = difference.item.kind
+        field = difference.field
         if kind == "rule" or field in RULES:
             suspects["rules"].append(difference)
         elif kind == Node.kind and field in (EXISTENCE, "state", "paused", "memory_mb"):
@@ -132,7 +134,8 @@ def _without(old: State, new: State, taken_back: Iterable[Difference]) -> State:
     restored: dict[Key, Item | None] = {}
     unlimited = set()
     for difference in taken_back:
-        key, field = difference.subject, difference.field
+        key = difference.subject
+        field = difference.field
         if field == "possible_owners":
             unlimited.add(key.id)
         elif key.kind == Role.kind and field != EXISTENCE:

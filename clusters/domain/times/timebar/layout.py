@@ -13,9 +13,13 @@ from math import log2
 from clusters.domain.times.timebar.counts import Tally, Weight
 from clusters.domain.times.timebar.windows import Window
 
-MIN_HEIGHT, MAX_HEIGHT = 4, 22
-MIN_MARK, MIN_DISTANCE = 6, 24
-LETTER, AROUND_NAME = 6.5, 30  # pixels; around a name are its shape and some space
+MIN_HEIGHT = 4
+MAX_HEIGHT = 22
+MIN_MARK = 6
+MIN_DISTANCE = 24
+# pixels; around a name are its shape and some space.
+LETTER = 6.5
+AROUND_NAME = 30
 LAST_FIFTH = 0.8
 
 
@@ -27,7 +31,8 @@ class Screen:
     joined: int
 
 
-WIDE, PHONE = Screen(1200, 1), Screen(360, 3)
+WIDE = Screen(1200, 1)
+PHONE = Screen(360, 3)
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +58,8 @@ def columns(counts: Iterable[Tally], window: Window, screen: Screen) -> list[Col
         if tally.slot in slots:
             place = (tally.slot - slots.start) // screen.joined
             joined[place] = joined[place].plus(tally) if place in joined else tally
-    highest, width = max((tally.count for tally in joined.values()), default=1), screen.joined / len(slots)
+    highest = max((tally.count for tally in joined.values()), default=1)
+    width = screen.joined / len(slots)
     return [
         Column(place * width, width, height(tally.count, highest), tally.weight)
         for place, tally in sorted(joined.items())
@@ -120,14 +126,17 @@ def marks(episodes: Sequence[Episode], window: Window, screen: Screen) -> list[M
     """Return the place of each episode and of its name. The episodes are those of `grouped`, with names."""
     least = MIN_MARK / screen.pixels
     lefts = [min(window.share(episode.began), 1 - least) for episode in episodes]
-    found, taken = [], 0.0
+    found = []
+    taken = 0.0
     for episode, left, limit in zip(episodes, lefts, [*lefts[1:], 1.0], strict=False):
         right = max(window.share(episode.ended), left + least)
         room = (len(episode.name) * LETTER + AROUND_NAME) / screen.pixels
         if left + room <= min(right, limit):
-            side, end = Side.INSIDE, left + room
+            side = Side.INSIDE
+            end = left + room
         elif left < LAST_FIFTH and right + room <= limit:
-            side, end = Side.RIGHT, right + room
+            side = Side.RIGHT
+            end = right + room
         else:
             side = Side.LEFT if limit >= LAST_FIFTH and left - room >= taken else Side.NOWHERE
             end = min(right, limit)

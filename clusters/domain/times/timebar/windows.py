@@ -5,7 +5,9 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta, tzinfo
 from math import floor
 
-MINUTE, HOUR, DAY = 60, 3600, 86400
+MINUTE = 60
+HOUR = 3600
+DAY = 86400
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +28,8 @@ LENGTHS = (
     Length("10m", 10 * MINUTE, 5, MINUTE),
     Length("1m", MINUTE, 0.5, 5),
 )
-LONGEST, USUAL = LENGTHS[0], LENGTHS[4]
+LONGEST = LENGTHS[0]
+USUAL = LENGTHS[4]
 
 
 def length_named(name: str) -> Length:
@@ -66,7 +69,8 @@ def window_around(length: Length, at: datetime, now: datetime, share: float = 0.
     The longest one ends with the present, unless the moment is older than that.
     """
     step = max(length.column, 1)
-    own, present = floor(at.timestamp() / step), floor(max(at, now).timestamp() / step)
+    own = floor(at.timestamp() / step)
+    present = floor(max(at, now).timestamp() / step)
     steps = round(length.seconds / step)
     before = 0 if length is LONGEST else min(round(share * steps), steps - 1)
     first = min(own - before, present + 1 - steps)

@@ -52,8 +52,8 @@ async def observe_quickly(backend: Pacemaker) -> Observation:
 
 @pytest.fixture(autouse=True)
 def short_timeouts(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "PATIENCE_S", 0.05)
-    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
+    monkeypatch.setattr(module, "PATIENCE_SECONDS", 0.05)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_SECONDS", 0.0)
 
 
 def cluster_with_finished_moves() -> tuple[Pacemaker, HangingNode]:

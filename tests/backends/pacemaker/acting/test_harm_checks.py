@@ -246,7 +246,7 @@ async def drained(tmp_path, hosts):
     ids=["a role", "a machine outside the cluster", "no answer"],
 )
 async def test_standby_needs_the_word_of_the_hypervisor(tmp_path, monkeypatch, hosts, code):
-    monkeypatch.setattr(stalls, "MIN_STALL_S", 0)
+    monkeypatch.setattr(stalls, "MIN_STALL_SECONDS", 0)
     monkeypatch.setattr(stalls, "START_GRACE", stalls.START_GRACE * 0)
     cluster = await drained(tmp_path, hosts)
     for _ in range(stalls.MIN_OBSERVATIONS + 1):

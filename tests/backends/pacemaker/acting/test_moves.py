@@ -234,7 +234,7 @@ async def test_the_constraint_of_a_move_is_removed_some_time_after_its_end(monke
     backend, nodes = cluster("move-arrived")
     assert (await backend.observe("")).tasks[KEY].phase is Phase.SUCCEEDED
     assert change_programs(nodes) == []
-    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_SECONDS", 0.0)
     backend, nodes = cluster("move-arrived")
     await backend.observe("")
     assert (await backend.observe("")).tasks[KEY].phase is Phase.SUCCEEDED
@@ -245,7 +245,7 @@ async def test_the_constraint_of_a_move_is_removed_some_time_after_its_end(monke
 async def test_constraints_of_another_console_are_never_removed(
     monkeypatch: pytest.MonkeyPatch, own: str, removed: bool
 ) -> None:
-    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_SECONDS", 0.0)
     _, nodes = cluster("move-arrived")
     backend = Pacemaker(nodes, own=own)
     for _ in range(2):
@@ -265,7 +265,7 @@ async def test_a_role_that_another_console_moves_cannot_be_moved() -> None:
 
 
 async def test_no_constraint_is_removed_during_a_migration(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_SECONDS", 0.0)
     backend, nodes = cluster("move-arrived")
     other = 'id="vm2" resource_agent="ocf:lab:VirtualMachine" role='
     for node in nodes:

@@ -8,7 +8,7 @@ import pytest
 
 from clustermgr.backends.pacemaker.acting.commands import HANDLERS, refusal
 from clustermgr.backends.pacemaker.acting.operation_tracker import CANNOT_BE_CANCELLED
-from clustermgr.backends.pacemaker.acting.stalls import MIN_OBSERVATIONS, MIN_STALL_S, Stalled, Stalls
+from clustermgr.backends.pacemaker.acting.stalls import MIN_OBSERVATIONS, MIN_STALL_SECONDS, Stalled, Stalls
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clusters.domain.commands import BringOnline, Command, StartRole, StopRole
 from clusters.domain.keys import Key
@@ -205,7 +205,7 @@ def test_progress_restarts_the_time_limit() -> None:
     stalls = Stalls(lambda: now)
     for _ in range(MIN_OBSERVATIONS):
         stalls.with_stall("k", STALLED)
-    now = 2 * MIN_STALL_S
+    now = 2 * MIN_STALL_SECONDS
     stalls.with_stall("k", Task(Phase.RUNNING))
     assert stalls.with_stall("k", STALLED) == Task(Phase.RUNNING)
 
@@ -219,10 +219,10 @@ async def test_a_failed_operation_contains_the_reasons(tmp_path: Path) -> None:
     await backend.submit("k", StartRole("web"))
     for clock[0] in range(MIN_OBSERVATIONS):
         assert (await backend.observe("")).tasks["k"] == Task(Phase.RUNNING, against_cancelling=CANNOT_BE_CANCELLED)
-    clock[0] = MIN_STALL_S - 1
+    clock[0] = MIN_STALL_SECONDS - 1
     assert (await backend.observe("")).tasks["k"].phase is Phase.RUNNING
     assert backend._operations.in_progress()["k"].message.code == "start-held"
-    clock[0] = MIN_STALL_S
+    clock[0] = MIN_STALL_SECONDS
     task = (await backend.observe("")).tasks["k"]
     assert (task.phase, reason_codes(task)) == (Phase.FAILED, [f"why-node-forbidden {node}" for node in NODES])
 

@@ -17,7 +17,7 @@ from tests.backends.pacemaker.ssh_node import Node, ssh_node
 
 CHANGED = "Nov 23 04:53:23 node1 pacemaker-based [63] (cib_perform_op) info: Diff: +++ 0.9.1 (null)"
 PINGED = "Nov 23 04:53:29 node1 pacemaker-based [63] (cib_process_ping) info: Reporting our current digest"
-TIMEOUT_S = 120  # only failing tests wait that long, and tests on a very busy computer
+TIMEOUT_SECONDS = 120  # only failing tests wait that long, and tests on a very busy computer
 
 
 class Triggered(asyncio.Event):
@@ -26,15 +26,15 @@ class Triggered(asyncio.Event):
     async def happens(self) -> bool:
         """Return whether that happens in time."""
         with suppress(TimeoutError):
-            async with asyncio.timeout(TIMEOUT_S):
+            async with asyncio.timeout(TIMEOUT_SECONDS):
                 await self.wait()
         return self.is_set()
 
 
 @pytest.fixture
 def short_retries(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "MIN_RETRY_S", 0.01)
-    monkeypatch.setattr(module, "MAX_RETRY_S", 0.02)
+    monkeypatch.setattr(module, "MIN_RETRY_SECONDS", 0.01)
+    monkeypatch.setattr(module, "MAX_RETRY_SECONDS", 0.02)
 
 
 def test_only_a_new_version_of_the_configuration_is_a_change() -> None:
@@ -104,7 +104,7 @@ async def test_notifications_are_started_again_after_an_error(short_retries: Non
 async def test_notifications_are_complete_once_they_have_run_for_some_time(
     short_retries: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(module, "STARTED_AFTER_S", 0.0)
+    monkeypatch.setattr(module, "STARTED_AFTER_SECONDS", 0.0)
     notifications = Notifications([RecordedNode(node) for node in NODES], ("tail",), reports_change, 2)
     notifications.begin(lambda: None)
     for _ in range(3):

@@ -24,7 +24,7 @@ from tests.backends.pacemaker.ssh_node import NO_EXIT_CODE, Node, ssh_node
 OPTIONS = {"patch_command": "sudo /usr/local/sbin/patch-node 'monthly updates'"}
 LINE = "sudo /usr/local/sbin/patch-node 'monthly updates'"
 DRAINED = "standby"  # in this recording, node1 is drained
-WITHIN_S = 20
+WITHIN_SECONDS = 20
 
 
 class Site:
@@ -52,13 +52,13 @@ class Site:
 
     async def end(self) -> Task:
         """Observe until the command has ended."""
-        async with asyncio.timeout(WITHIN_S):
+        async with asyncio.timeout(WITHIN_SECONDS):
             while (task := (await self.backend.observe("")).tasks["k"]).phase is Phase.RUNNING:
                 pass
         return task
 
     async def until_started(self) -> None:
-        async with asyncio.timeout(WITHIN_S):
+        async with asyncio.timeout(WITHIN_SECONDS):
             while LINE not in self.node.commands:
                 await self.backend.observe("")
 
@@ -110,7 +110,7 @@ async def test_a_node_that_restarts_during_the_command_has_carried_it_out(site: 
 async def test_the_result_is_unknown_if_only_the_connection_is_lost(
     site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(module, "LEAVES_WITHIN_S", 0.0)
+    monkeypatch.setattr(module, "LEAVES_WITHIN_SECONDS", 0.0)
     site.node.answers[LINE] = None
     await site.begin()
     await site.until_started()
@@ -120,7 +120,7 @@ async def test_the_result_is_unknown_if_only_the_connection_is_lost(
 
 
 async def test_a_command_that_takes_too_long_is_reported(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "TIME_LIMIT_S", 0.5)
+    monkeypatch.setattr(module, "TIME_LIMIT_SECONDS", 0.5)
     site.node.answers[LINE] = None
     await site.begin()
     assert (await site.end()).message.code == "patch-command-too-long"

@@ -28,7 +28,7 @@ from clusters.contract.ssh.transport import Finished, Ssh
 from clusters.domain.messages import say
 from tests.backends.pacemaker.ssh_node import HOST, USER, Node, pin, ssh_node
 
-DEADLINE_S = 10.0
+DEADLINE_SECONDS = 10.0
 
 
 def create_folder(folder: Path) -> Path:
@@ -71,13 +71,13 @@ def connect(node: Node, **options: object) -> Ssh:
 
 async def test_a_stored_key_signs_in(node: Node) -> None:
     ssh = connect(node)
-    assert (await ssh.run(["true"], DEADLINE_S)).code == 0
+    assert (await ssh.run(["true"], DEADLINE_SECONDS)).code == 0
     await ssh.close()
 
 
 async def test_a_stored_key_that_cannot_be_decrypted_is_an_error(node: Node) -> None:
     with pytest.raises(CredentialError) as caught:
-        await connect(node, credential="other").run(["true"], DEADLINE_S)
+        await connect(node, credential="other").run(["true"], DEADLINE_SECONDS)
     assert caught.value.message == say("credential-key-lost", key="abc")
     assert node.logins == 0
 
@@ -86,9 +86,9 @@ async def test_an_unauthorized_key_is_not_tried_again(node: Node) -> None:
     (node.folder / "id").write_text(asyncssh.generate_private_key("ssh-ed25519").export_private_key().decode())
     ssh = connect(node)
     with pytest.raises(KeyRefused) as first:
-        await ssh.run(["true"], DEADLINE_S)
+        await ssh.run(["true"], DEADLINE_SECONDS)
     with pytest.raises(KeyRefused) as second:
-        await ssh.run(["true"], DEADLINE_S)
+        await ssh.run(["true"], DEADLINE_SECONDS)
     assert first.value is second.value
 
 
@@ -97,7 +97,7 @@ async def test_a_changed_host_key_is_an_error_with_both_fingerprints(node: Node)
     other = asyncssh.generate_private_key("ssh-ed25519")
     pin(node, other)
     with pytest.raises(HostKeyChanged) as caught:
-        await connect(node).run(["true"], DEADLINE_S)
+        await connect(node).run(["true"], DEADLINE_SECONDS)
     assert dict(caught.value.message.params) == {"node": "node1", "old": other.get_fingerprint(), "new": shown}
     assert node.logins == 0
 
@@ -105,7 +105,7 @@ async def test_a_changed_host_key_is_an_error_with_both_fingerprints(node: Node)
 async def test_a_host_key_of_another_type_is_an_error(node: Node) -> None:
     pin(node, asyncssh.generate_private_key("ecdsa-sha2-nistp256"))
     with pytest.raises(HostKeyChanged):
-        await connect(node).run(["true"], DEADLINE_S)
+        await connect(node).run(["true"], DEADLINE_SECONDS)
     assert node.logins == 0
 
 
@@ -113,7 +113,7 @@ async def test_a_host_key_of_another_type_is_an_error(node: Node) -> None:
 async def test_a_node_without_a_confirmed_host_key_is_not_used(node: Node, pinned: str) -> None:
     ssh = connect(node, nodes={"node1": {**node.options, "host_key": pinned}})
     with pytest.raises(HostKeyNotConfirmed):
-        await ssh.run(["true"], DEADLINE_S)
+        await ssh.run(["true"], DEADLINE_SECONDS)
     assert node.logins == 0
 
 
@@ -133,11 +133,11 @@ async def test_a_jump_host_can_have_its_own_key(node: Node, jump_host: Node) -> 
     options = {"user": USER, "credential": "key", "jump": {**jump_host.options, "credential": "gate"}}
     one, other = transports({**options, "nodes": {"node1": node.options, "node2": node.options}}, secrets)
     for server in (one, other):
-        assert (await server.run(["true"], DEADLINE_S)).code == 0
+        assert (await server.run(["true"], DEADLINE_SECONDS)).code == 0
     assert jump_host.forwarded == [(HOST, node.port)] * 2
     assert jump_host.logins == 1
     await one.close()
-    assert (await other.run(["true"], DEADLINE_S)).code == 0
+    assert (await other.run(["true"], DEADLINE_SECONDS)).code == 0
     assert jump_host.logins == 1
     await other.close()
 
@@ -146,7 +146,7 @@ async def test_a_jump_host_with_a_changed_host_key_is_not_used(node: Node, jump_
     pin(jump_host, asyncssh.generate_private_key("ssh-ed25519"))
     ssh = connect(node, jump=jump_host.options)
     with pytest.raises(HostKeyChanged) as caught:
-        await ssh.run(["true"], DEADLINE_S)
+        await ssh.run(["true"], DEADLINE_SECONDS)
     assert dict(caught.value.message.params)["node"] == HOST
     assert jump_host.forwarded == []
 
@@ -166,7 +166,7 @@ async def test_a_node_that_the_jump_host_does_not_reach_is_unreachable(node: Nod
     options = {"user": USER, "credential": "key", "jump": jump_host.options}
     (ssh,) = transports({**options, "nodes": {"node1": {**node.options, "port": 1}}}, secrets)
     with pytest.raises(NotReached) as caught:
-        await ssh.run(["true"], DEADLINE_S)
+        await ssh.run(["true"], DEADLINE_SECONDS)
     assert dict(caught.value.message.params)["node"] == "node1"
     await ssh.close()
 
@@ -174,7 +174,7 @@ async def test_a_node_that_the_jump_host_does_not_reach_is_unreachable(node: Nod
 async def test_signing_in_with_the_agent_fails_without_an_agent(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv(AGENT_VARIABLE, raising=False)
     with pytest.raises(AgentError):
-        await connect(node, credential="", agent=True).run(["true"], DEADLINE_S)
+        await connect(node, credential="", agent=True).run(["true"], DEADLINE_SECONDS)
 
 
 @pytest.mark.skipif(not shutil.which("ssh-agent"), reason="there is no ssh-agent here")
@@ -191,10 +191,10 @@ async def test_a_key_of_the_agent_signs_in(node: Node, tmp_path: Path, monkeypat
         monkeypatch.setenv(AGENT_VARIABLE, str(socket))
         ssh = connect(node, credential="", agent=True)
         with pytest.raises(AgentError):
-            await ssh.run(["true"], DEADLINE_S)
+            await ssh.run(["true"], DEADLINE_SECONDS)
         async with asyncssh.connect_agent(str(socket)) as client:
             await client.add_keys([str(node.folder / "id")])
-        assert (await ssh.run(["true"], DEADLINE_S)).code == 0
+        assert (await ssh.run(["true"], DEADLINE_SECONDS)).code == 0
         await ssh.close()
 
 
@@ -206,7 +206,7 @@ def test_connection_errors_have_the_message_of_the_system() -> None:
 async def test_no_representation_contains_the_key(node: Node) -> None:
     text = (node.folder / "id").read_text()
     ssh = connect(node)
-    await ssh.run(["true"], DEADLINE_S)
+    await ssh.run(["true"], DEADLINE_SECONDS)
     shown = f"{ssh!r} {ssh.address!r} {vars(ssh)!r} {vars(ssh._connection)!r}"
     assert not any(line in shown for line in text.splitlines()[1:-1])
     await ssh.close()

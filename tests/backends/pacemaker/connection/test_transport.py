@@ -31,7 +31,7 @@ from clusters.contract.ssh.transport import Finished, Local
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.ssh_node import NO_EXIT_CODE, Node, pin, ssh_node
 
-DEADLINE_S = 60.0  # only failing tests wait that long, and tests on a very busy computer
+DEADLINE_SECONDS = 60.0  # only failing tests wait that long, and tests on a very busy computer
 
 
 @pytest_asyncio.fixture
@@ -43,7 +43,7 @@ async def node(tmp_path: Path) -> AsyncIterator[Node]:
 async def test_a_program_returns_its_output_and_exit_code(node: Node) -> None:
     node.answers["true"] = Finished(3, "out", "err")
     ssh = node.transport()
-    assert await ssh.run(["true"], DEADLINE_S) == Finished(3, "out", "err")
+    assert await ssh.run(["true"], DEADLINE_SECONDS) == Finished(3, "out", "err")
     await ssh.close()
 
 
@@ -51,7 +51,7 @@ async def test_many_calls_share_one_connection(node: Node) -> None:
     node.answers["true"] = Finished(0, "", "")
     ssh = node.transport()
     for _ in range(5):
-        await ssh.run(["true"], DEADLINE_S)
+        await ssh.run(["true"], DEADLINE_SECONDS)
     assert node.logins == 1
     await ssh.close()
 
@@ -59,9 +59,9 @@ async def test_many_calls_share_one_connection(node: Node) -> None:
 async def test_a_lost_connection_is_opened_again(node: Node) -> None:
     node.answers["true"] = Finished(0, "", "")
     ssh = node.transport()
-    await ssh.run(["true"], DEADLINE_S)
+    await ssh.run(["true"], DEADLINE_SECONDS)
     await ssh.close()
-    await ssh.run(["true"], DEADLINE_S)
+    await ssh.run(["true"], DEADLINE_SECONDS)
     assert node.logins == 2
     await ssh.close()
 
@@ -70,7 +70,7 @@ async def test_arguments_reach_the_program_unchanged(node: Node) -> None:
     hostile = ["echo", "$(reboot)", "a b", "'; rm -rf /", "`id`", "--", "\n", "*"]
     ssh = node.transport()
     with pytest.raises(ProgramMissing):
-        await ssh.run(hostile, DEADLINE_S)
+        await ssh.run(hostile, DEADLINE_SECONDS)
     assert node.commands == ["echo '$(reboot)' 'a b' ''\"'\"'; rm -rf /' '`id`' -- '\n' '*'"]
     await ssh.close()
 
@@ -78,7 +78,7 @@ async def test_arguments_reach_the_program_unchanged(node: Node) -> None:
 async def test_a_wrong_host_key_is_refused_before_signing_in(node: Node) -> None:
     pin(node, asyncssh.generate_private_key("ssh-ed25519"))
     with pytest.raises(WrongHostKey) as caught:
-        await node.transport().run(["true"], DEADLINE_S)
+        await node.transport().run(["true"], DEADLINE_SECONDS)
     assert node.logins == 0
     assert dict(caught.value.message.params)["file"] == str(node.folder / "known_hosts")
 
@@ -86,7 +86,7 @@ async def test_a_wrong_host_key_is_refused_before_signing_in(node: Node) -> None
 async def test_an_unknown_host_is_refused(node: Node) -> None:
     (node.folder / "known_hosts").write_text("")
     with pytest.raises(WrongHostKey):
-        await node.transport().run(["true"], DEADLINE_S)
+        await node.transport().run(["true"], DEADLINE_SECONDS)
 
 
 async def test_a_key_that_is_not_authorized_is_refused_once_and_not_tried_again(node: Node) -> None:
@@ -94,9 +94,9 @@ async def test_a_key_that_is_not_authorized_is_refused_once_and_not_tried_again(
     asyncssh.generate_private_key("ssh-ed25519").write_private_key(stranger)
     ssh = node.transport(key_file=stranger)
     with pytest.raises(AuthenticationRefused) as first:
-        await ssh.run(["true"], DEADLINE_S)
+        await ssh.run(["true"], DEADLINE_SECONDS)
     with pytest.raises(AuthenticationRefused) as second:
-        await ssh.run(["true"], DEADLINE_S)
+        await ssh.run(["true"], DEADLINE_SECONDS)
     assert first.value is second.value
 
 
@@ -104,19 +104,19 @@ async def test_a_key_that_is_not_authorized_is_refused_once_and_not_tried_again(
 async def test_a_missing_file_is_named(node: Node, option: str) -> None:
     missing = node.folder / "missing"
     with pytest.raises(KeyFileError) as caught:
-        await node.transport(**{option: missing}).run(["true"], DEADLINE_S)
+        await node.transport(**{option: missing}).run(["true"], DEADLINE_SECONDS)
     assert dict(caught.value.message.params)["file"] == str(missing)
 
 
 async def test_a_file_that_is_no_key_is_named(node: Node) -> None:
     (node.folder / "id").write_text("-----BEGIN OPENSSH PRIVATE KEY-----\nnonsense\n")
     with pytest.raises(KeyFileError):
-        await node.transport().run(["true"], DEADLINE_S)
+        await node.transport().run(["true"], DEADLINE_SECONDS)
 
 
 async def test_a_node_without_an_ssh_server_is_unreachable(node: Node) -> None:
     with pytest.raises(NotReached):
-        await node.transport(port=1).run(["true"], DEADLINE_S)
+        await node.transport(port=1).run(["true"], DEADLINE_SECONDS)
 
 
 async def test_a_program_that_is_not_installed_is_named(node: Node) -> None:
@@ -131,7 +131,7 @@ async def test_a_program_that_may_not_be_run_is_named(node: Node) -> None:
     node.answers["crm_mon"] = Finished(126, "", "Permission denied")
     ssh = node.transport()
     with pytest.raises(ProgramForbidden):
-        await ssh.run(["crm_mon"], DEADLINE_S)
+        await ssh.run(["crm_mon"], DEADLINE_SECONDS)
     await ssh.close()
 
 
@@ -140,7 +140,7 @@ async def test_a_program_that_was_ended_before_it_reported_its_result_is_no_refu
     node.answers["cibadmin"] = Finished(code, "", "")
     ssh = node.transport()
     with pytest.raises(ProgramCutOff):
-        await ssh.run(["cibadmin"], DEADLINE_S)
+        await ssh.run(["cibadmin"], DEADLINE_SECONDS)
     executor = Executor({"node1": ssh})
     with pytest.raises(Unreachable) as caught:  # the operation ends with an unknown result
         await executor.change_or_raise(["cibadmin"], on_node="node1")
@@ -150,7 +150,7 @@ async def test_a_program_that_was_ended_before_it_reported_its_result_is_no_refu
 
 async def test_a_program_here_that_a_signal_ended_is_no_refusal() -> None:
     with pytest.raises(ProgramCutOff):
-        await Local("node1").run(["sh", "-c", "kill -KILL $$"], DEADLINE_S)
+        await Local("node1").run(["sh", "-c", "kill -KILL $$"], DEADLINE_SECONDS)
 
 
 async def test_a_program_that_never_ends_is_stopped_at_its_deadline(node: Node) -> None:
@@ -167,7 +167,7 @@ async def test_endless_output_is_cut_off(node: Node, monkeypatch: pytest.MonkeyP
     node.answers["yes"] = Finished(0, "y" * 200_000, "")
     ssh = node.transport()
     with pytest.raises(TooMuchOutput):
-        await ssh.run(["yes"], DEADLINE_S)
+        await ssh.run(["yes"], DEADLINE_SECONDS)
     await ssh.close()
 
 
@@ -213,9 +213,9 @@ async def test_a_node_is_read_without_votes(node: Node) -> None:
 
 
 async def test_a_local_program_gets_its_input() -> None:
-    finished = await Local("here").run(["cat"], DEADLINE_S, stdin="words")
+    finished = await Local("here").run(["cat"], DEADLINE_SECONDS, stdin="words")
     assert finished == Finished(0, "words", "")
-    assert "LC_ALL=C" in (await Local("here").run(["env"], DEADLINE_S)).out
+    assert "LC_ALL=C" in (await Local("here").run(["env"], DEADLINE_SECONDS)).out
 
 
 async def test_a_local_program_and_its_children_end_at_the_deadline(tmp_path: Path) -> None:
@@ -228,11 +228,11 @@ async def test_a_local_program_and_its_children_end_at_the_deadline(tmp_path: Pa
         child = os.pidfd_open(int(pid_file.read_text()))
     except ProcessLookupError:
         return
-    ended, _, _ = select.select([child], [], [], DEADLINE_S)
+    ended, _, _ = select.select([child], [], [], DEADLINE_SECONDS)
     os.close(child)
     assert ended
 
 
 async def test_a_local_program_that_is_missing_is_named() -> None:
     with pytest.raises(ProgramMissing):
-        await Local("here").run(["no-such-program"], DEADLINE_S)
+        await Local("here").run(["no-such-program"], DEADLINE_SECONDS)

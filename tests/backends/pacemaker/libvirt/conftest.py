@@ -8,4 +8,4 @@ from clustermgr.backends.pacemaker.libvirt.acting import copying, moving_storage
 @pytest.fixture(autouse=True)
 def short_pauses(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in (copying, moving_storage):
-        monkeypatch.setattr(module, "POLL_S", 0.02)
+        monkeypatch.setattr(module, "POLL_SECONDS", 0.02)

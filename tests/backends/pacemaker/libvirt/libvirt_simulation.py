@@ -37,7 +37,7 @@ from tests.backends.pacemaker.recordings import recorded_view
 from vms.domain.commands import CreateMachine
 from vms.domain.items import VirtualMachine
 
-MAX_WAIT_S = 120  # only failing tests wait that long, and tests on a very busy computer
+MAX_WAIT_SECONDS = 120  # only failing tests wait that long, and tests on a very busy computer
 DONE = Task(Phase.SUCCEEDED, 1.0)
 QEMU_IMG = """#!/bin/sh
 # Images are text files: their size in MiB, then the content.
@@ -190,7 +190,7 @@ class LibvirtSimulation:
     async def do(self, command: Command, key: str = "op-1") -> Task:
         """Carry out a command as the console does, and return its result."""
         self.jobs.begin(key, lambda job: WORK[type(command)](command, self.cluster, job))
-        async with asyncio.timeout(MAX_WAIT_S):
+        async with asyncio.timeout(MAX_WAIT_SECONDS):
             await until(lambda: self.jobs.with_tasks(self.tasks)[key].phase is not Phase.RUNNING)
         return self.jobs.with_tasks(self.tasks)[key]
 

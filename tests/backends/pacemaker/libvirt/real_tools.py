@@ -11,7 +11,7 @@ import pytest
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
 from clustermgr.backends.pacemaker.libvirt.offers import NodeOffer
 from clusters.contract.ssh.transport import Finished
-from tests.backends.pacemaker.libvirt.libvirt_simulation import MAX_WAIT_S, LibvirtSimulation
+from tests.backends.pacemaker.libvirt.libvirt_simulation import MAX_WAIT_SECONDS, LibvirtSimulation
 from vms.domain.items import VirtualMachine
 
 needs_tools = pytest.mark.skipif(not all(map(shutil.which, ("virsh", "qemu-img"))), reason="needs virsh and qemu-img")
@@ -22,7 +22,7 @@ def image(path, *options):
     """Create a disk image, and return its path."""
     Path(path).parent.mkdir(parents=True, exist_ok=True)
     argv = ["qemu-img", "create", "-q", "-f", "qcow2", *map(str, options), str(path), "8M"]
-    subprocess.run(argv, check=True, timeout=MAX_WAIT_S)
+    subprocess.run(argv, check=True, timeout=MAX_WAIT_SECONDS)
     return str(path)
 
 

@@ -114,7 +114,7 @@ async def test_an_error_of_the_host_is_reported_and_the_definition_does_not_chan
 async def test_a_device_that_the_guest_still_uses_stays_in_the_definition(
     running: LibvirtSimulation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(configuring, "RELEASE_CHECK_S", 0)
+    monkeypatch.setattr(configuring, "RELEASE_CHECK_SECONDS", 0)
     running.releases_devices = False
     running.answers["dumpxml"] = Finished(0, read(running.volumes["one"] / "web/web.xml"), "")
     command = SetMachine("web", new_disks=(NewDisk("data", 300),), removed_adapters=("net0",))

@@ -14,7 +14,7 @@ from clusters.contract.ssh.transport import Finished
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.libvirt.definition_parts import random_definition
-from tests.backends.pacemaker.libvirt.libvirt_simulation import MAX_WAIT_S, read
+from tests.backends.pacemaker.libvirt.libvirt_simulation import MAX_WAIT_SECONDS, read
 from tests.backends.pacemaker.libvirt.real_tools import CASES, RealTools, image, needs_tools
 from vms.domain import commands
 from vms.domain.commands import SetMachine
@@ -45,7 +45,7 @@ def tools(tmp_path):
 def as_libvirt_reads(file):
     """Return the definition after libvirt has checked it, also against its schema."""
     argv = ["virsh", "--quiet", "--connect", "test:///default", f"define --validate {file}; dumpxml db"]
-    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=MAX_WAIT_S)
+    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=MAX_WAIT_SECONDS)
     assert not done.stderr, f"{done.stderr}{read(file)}"
     return done.stdout
 

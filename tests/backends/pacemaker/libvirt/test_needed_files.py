@@ -18,7 +18,7 @@ from clusters.contract.ssh.transport import Finished
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Phase
 from clusters.domain.requests import harm_gate
-from tests.backends.pacemaker.libvirt.libvirt_simulation import MAX_WAIT_S, read, until
+from tests.backends.pacemaker.libvirt.libvirt_simulation import MAX_WAIT_SECONDS, read, until
 from tests.backends.pacemaker.libvirt.real_tools import CASES, RealTools, disk, domain, image, needs_tools, overlay
 from vms.domain.commands import (
     ApplyCheckpoint,
@@ -227,7 +227,7 @@ async def test_the_disk_of_an_incomplete_machine_stays_if_it_is_a_base(tools):
 
 def qemu_io(command, path):
     argv = ["qemu-io", "-c", command, str(path)]
-    return subprocess.run(argv, capture_output=True, check=False, timeout=MAX_WAIT_S).returncode == 0
+    return subprocess.run(argv, capture_output=True, check=False, timeout=MAX_WAIT_SECONDS).returncode == 0
 
 
 def has_later_data(path):

@@ -154,7 +154,7 @@ async def test_the_source_host_aborts_the_migration_once_it_is_marked() -> None:
 
 @pytest.mark.usefixtures("idle_clock")
 async def test_a_hypervisor_that_hangs_while_cancelling_delays_no_observation(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(background, "PATIENCE_S", 0.05)
+    monkeypatch.setattr(background, "PATIENCE_SECONDS", 0.05)
     _, recorded = libvirt("move-under-way", with_cancelled_move)
     host: dict[tuple[str, ...], Finished] = {
         argv: Finished(0, text(f"move-under-way.{argv[4]}.txt"), "") for argv in (DOMSTATS, JOB)

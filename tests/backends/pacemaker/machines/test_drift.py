@@ -15,7 +15,7 @@ from vms.domain.items import Power
 
 XML = text("vm2.dumpxml.xml")
 DEFINITION = read_domain(XML)
-TIMEOUT_S = 120  # only failing tests wait that long, and tests on a very busy computer
+TIMEOUT_SECONDS = 120  # only failing tests wait that long, and tests on a very busy computer
 SECOND = "<disk device='disk'><source dev='/dev/sdb'/><target dev='vdb'/></disk>"
 
 
@@ -91,7 +91,7 @@ async def test_a_changed_machine_is_read_again_at_the_next_observation() -> None
     node.lines = ("event 'device-added' for domain 'vm2': net1",)
     triggered = asyncio.Event()
     backend.watch(triggered.set)
-    async with asyncio.timeout(TIMEOUT_S):
+    async with asyncio.timeout(TIMEOUT_SECONDS):
         await triggered.wait()
     assert machine(await backend.observe(""), "vm2").drift == (("network", "other"),)
     await backend.close()

@@ -17,7 +17,7 @@ RECORDING = "host-crashed-fenced"  # vm2 was started on node3
 
 async def cluster_after_restart(monkeypatch: pytest.MonkeyPatch, *keys: str) -> tuple[Pacemaker, list[RecordedNode]]:
     """Return the recorded cluster after one observation, with constraints that migrate vm2 to node3."""
-    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_S", 0.0)
+    monkeypatch.setattr("clustermgr.backends.pacemaker.backend.KEEP_ENDED_SECONDS", 0.0)
     nodes = [RecordedNode(node, script(RECORDING)) for node in NODES]
     at = recorded_view(RECORDING).monitor.at
     assert at

@@ -23,7 +23,7 @@ NOON = datetime(2026, 11, 22, 12, tzinfo=UTC)
 FOLDER = "/srv/ClusterStorage/Volume1"
 XML = text("vm2.dumpxml.xml")
 SAVED = f"{FOLDER}/vm1/vm1.state"
-SHORT_TIMEOUT_S = 0.05  # how long observations wait for a host that hangs
+SHORT_TIMEOUT_SECONDS = 0.05  # how long observations wait for a host that hangs
 ONE, TWO = "/srv/one.xml", "/srv/two.xml"
 
 
@@ -83,8 +83,8 @@ class StorageHosts:
 
 @pytest.fixture
 def cluster(monkeypatch: pytest.MonkeyPatch) -> StorageHosts:
-    monkeypatch.setattr(module, "WAIT_S", SHORT_TIMEOUT_S)
-    monkeypatch.setattr(module, "SHORT_WAIT_S", SHORT_TIMEOUT_S)
+    monkeypatch.setattr(module, "WAIT_SECONDS", SHORT_TIMEOUT_SECONDS)
+    monkeypatch.setattr(module, "SHORT_WAIT_SECONDS", SHORT_TIMEOUT_SECONDS)
     return StorageHosts()
 
 

@@ -45,9 +45,9 @@ def always_large(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def no_timeouts(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let an observer wait for the real programs, also on a busy computer."""
-    for name in ("VIEW_TIMEOUT_S", "FIRST_FALLBACK_AFTER_S", "ANSWER_TIMEOUT_S"):
+    for name in ("VIEW_TIMEOUT_SECONDS", "FIRST_FALLBACK_AFTER_SECONDS", "ANSWER_TIMEOUT_SECONDS"):
         monkeypatch.setattr(f"{Observer.__module__}.{name}", 900.0)
-    monkeypatch.setattr(fan_out, "ANSWER_TIMEOUT_S", 900.0)
+    monkeypatch.setattr(fan_out, "ANSWER_TIMEOUT_SECONDS", 900.0)
 
 
 @pytest.fixture
@@ -161,8 +161,8 @@ async def test_crm_mon_runs_again_for_the_same_version_only_after_some_time(
     node: FileNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     large, stamp = LargeCluster(NODES), read_stamp((await node.run(STAMP, 1)).out)
-    monkeypatch.setattr(large_clusters, "MONITOR_VALID_S", math.inf)
-    monkeypatch.setattr(large_clusters, "VALID_S", math.inf)
+    monkeypatch.setattr(large_clusters, "MONITOR_VALID_SECONDS", math.inf)
+    monkeypatch.setattr(large_clusters, "VALID_SECONDS", math.inf)
     await large.read(node, stamp)
     history = recordings.text("host-crashed-fenced.stonith_history.xml")
     node.answers, node.sent = {FENCINGS: Finished(0, history, "")}, []
@@ -170,7 +170,7 @@ async def test_crm_mon_runs_again_for_the_same_version_only_after_some_time(
     assert view
     assert [fencing.target for fencing in view[0].fencings] == ["node2"]
     assert programs(node) == [FENCINGS, CLOCK]
-    monkeypatch.setattr(large_clusters, "MONITOR_VALID_S", -1)
+    monkeypatch.setattr(large_clusters, "MONITOR_VALID_SECONDS", -1)
     await large.read(node, stamp)
     assert programs(node)[2:] == [FENCINGS, CLOCK, SHORT_MONITOR]
 

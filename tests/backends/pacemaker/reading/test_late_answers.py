@@ -48,8 +48,8 @@ async def fan_out_with_late_answer(query: DelayedQuery, monkeypatch: pytest.Monk
     """Return the queries of one node, whose first answer arrived after its timeout."""
     fan_out: FanOut[int] = FanOut([RecordedNode("node1")], query)
     with monkeypatch.context() as patch:
-        patch.setattr(module, "ANSWER_TIMEOUT_S", 0.0)
-        patch.setattr(module, "SHORT_TIMEOUT_S", 0.0)
+        patch.setattr(module, "ANSWER_TIMEOUT_SECONDS", 0.0)
+        patch.setattr(module, "SHORT_TIMEOUT_SECONDS", 0.0)
         assert list((await fan_out.gather())[1]) == ["node1"]
     query.gate.set()
     await asyncio.wait(fan_out._running.values())
@@ -66,7 +66,7 @@ async def test_a_late_answer_that_is_too_old_is_requested_again(
     query: DelayedQuery, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     fan_out = await fan_out_with_late_answer(query, monkeypatch)
-    monkeypatch.setattr(module, "MAX_ANSWER_AGE_S", OLD)
+    monkeypatch.setattr(module, "MAX_ANSWER_AGE_SECONDS", OLD)
     assert await fan_out.gather() == ({"node1": 2}, {})
 
 
@@ -75,9 +75,9 @@ async def test_a_node_that_always_answers_late_gets_more_time(
 ) -> None:
     fan_out = await fan_out_with_late_answer(query, monkeypatch)
     query.gate.clear()
-    monkeypatch.setattr(module, "MAX_ANSWER_AGE_S", OLD)
-    monkeypatch.setattr(module, "ANSWER_TIMEOUT_S", 0.0)
-    monkeypatch.setattr(module, "SHORT_TIMEOUT_S", 0.0)
+    monkeypatch.setattr(module, "MAX_ANSWER_AGE_SECONDS", OLD)
+    monkeypatch.setattr(module, "ANSWER_TIMEOUT_SECONDS", 0.0)
+    monkeypatch.setattr(module, "SHORT_TIMEOUT_SECONDS", 0.0)
     asyncio.get_running_loop().call_later(0.05, query.gate.set)
     assert await fan_out.gather() == ({"node1": 2}, {})
 
@@ -89,8 +89,8 @@ async def test_an_old_error_is_repeated_only_while_the_node_does_not_answer(
     fan_out = await fan_out_with_late_answer(query, monkeypatch)
     query.error = ""
     query.gate.clear()
-    monkeypatch.setattr(module, "MAX_ANSWER_AGE_S", OLD)
-    monkeypatch.setattr(module, "SHORT_TIMEOUT_S", 0.0)
+    monkeypatch.setattr(module, "MAX_ANSWER_AGE_SECONDS", OLD)
+    monkeypatch.setattr(module, "SHORT_TIMEOUT_SECONDS", 0.0)
     assert (await fan_out.gather())[1]["node1"].message.code == "unreachable"
     query.gate.set()
     await asyncio.wait(fan_out._running.values())
@@ -121,7 +121,7 @@ async def test_the_age_of_a_late_answer_counts_from_its_request(
     nodes = [SlowNode(node, {**script("healthy"), DOMSTATS: Finished(0, "", "")}) for node in NODES]
     nodes[0].slow_program, nodes[0].gate = slow_program, asyncio.Event()
     backend = Libvirt(Pacemaker(nodes, now=lambda: now[0]), lambda: now[0])
-    monkeypatch.setattr(module, "ANSWER_TIMEOUT_S", 0.05)
+    monkeypatch.setattr(module, "ANSWER_TIMEOUT_SECONDS", 0.05)
     await backend.observe("")
     nodes[0].gate.set()
     now[0] += timedelta(seconds=6)

@@ -107,7 +107,7 @@ async def test_another_node_is_read_if_the_first_one_fails() -> None:
 
 @pytest.mark.usefixtures("idle_clock")
 async def test_another_node_is_read_if_the_first_one_hangs(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "FIRST_FALLBACK_AFTER_S", 0.02)
+    monkeypatch.setattr(module, "FIRST_FALLBACK_AFTER_SECONDS", 0.02)
     observer, nodes = three_nodes()
     nodes[0].hangs = MONITOR
     views, _ = await observer.gather()
@@ -117,7 +117,7 @@ async def test_another_node_is_read_if_the_first_one_hangs(monkeypatch: pytest.M
 
 @pytest.mark.usefixtures("idle_clock")
 async def test_a_single_node_that_hangs_does_not_delay_the_observation(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "FIRST_FALLBACK_AFTER_S", 0.02)
+    monkeypatch.setattr(module, "FIRST_FALLBACK_AFTER_SECONDS", 0.02)
     observer, nodes = three_nodes(
         "partitioned-unclean-majority", "partitioned-unclean-majority", "partitioned-minority"
     )
@@ -139,7 +139,7 @@ async def test_a_node_without_a_readable_version_is_read_completely() -> None:
 
 @pytest.mark.usefixtures("idle_clock")
 async def test_a_late_view_is_used_in_the_next_observation(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "VIEW_TIMEOUT_S", 0.02)
+    monkeypatch.setattr(module, "VIEW_TIMEOUT_SECONDS", 0.02)
     observer, nodes = three_nodes()
     released = asyncio.Event()
 
@@ -152,7 +152,7 @@ async def test_a_late_view_is_used_in_the_next_observation(monkeypatch: pytest.M
     views, _ = await observer.gather()
     assert not views
     released.set()
-    monkeypatch.setattr(module, "VIEW_TIMEOUT_S", 5.0)
+    monkeypatch.setattr(module, "VIEW_TIMEOUT_SECONDS", 5.0)
     views, _ = await observer.gather()
     assert sorted(views) == list(NODES)
     assert count_queries(nodes, MONITOR) == [1]

@@ -21,7 +21,7 @@ from clusters.domain.operations import ENDINGS, Phase, Task
 from clusters.domain.state import State
 from tests.backends.windows.acting.direct import direct_sessions
 from tests.backends.windows.acting.stored_journals import StoredJournals
-from tests.backends.windows.connecting import PATIENCE_S, PATIENT, StoredPassword
+from tests.backends.windows.connecting import PATIENCE_SECONDS, PATIENT, StoredPassword
 from tests.backends.windows.observed_lab import NEVER
 from tests.winlab.lab import USER
 
@@ -30,7 +30,7 @@ QUICK = replace(
     longest_check_s=0.05,
 )  # fmt: skip
 """The lab begins each call before it answers, so short waits are right also on a busy computer."""
-TICK_S = 0.01  # real time
+TICK_SECONDS = 0.01  # real time
 
 
 class ControlledLab:
@@ -96,11 +96,11 @@ class ControlledLab:
     async def until(self, condition, step_s=0.0):
         """Observe until the condition holds, and move the lab's clock by `step_s` between two observations."""
         try:
-            async with asyncio.timeout(PATIENCE_S):
+            async with asyncio.timeout(PATIENCE_SECONDS):
                 await self.look()
                 while not (result := condition()):
                     with suppress(TimeoutError):
-                        await asyncio.wait_for(asyncio.Event().wait(), TICK_S)
+                        await asyncio.wait_for(asyncio.Event().wait(), TICK_SECONDS)
                     await self.between_observations()
                     if step_s:
                         self.lab.advance(step_s)

@@ -26,7 +26,7 @@ from tests.winlab.server.job import UNCHECKED
 from tests.winlab.server.output import Error, Pause, binding_error
 from tests.winlab.server.session import ORDINARY
 
-POLL_S = 0.004
+POLL_SECONDS = 0.004
 
 
 @contextmanager
@@ -98,7 +98,7 @@ class DirectRunspace:
             self._require_node()
             if self.is_closing or self._ended.is_set() or time.monotonic() > end:
                 raise Unexpected(say("windows-call-too-slow", node=self._node.name, seconds=0))
-            self._ended.wait(POLL_S)
+            self._ended.wait(POLL_SECONDS)
 
     def _require_node(self):
         if not self._node.is_answering():

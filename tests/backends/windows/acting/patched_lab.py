@@ -9,7 +9,7 @@ from clusters.contract.backend import Question
 from clusters.domain.items import Node
 from clusters.domain.operations import ENDINGS, Phase
 
-STEP_S = 20
+STEP_SECONDS = 20
 
 
 class PatchedLab:
@@ -27,7 +27,7 @@ class PatchedLab:
     def decide(self, decision, name=""):
         self.run = DECISIONS[decision](self.run, name and self.console.id(Node, name), self.now)
 
-    async def until(self, condition, step_s=STEP_S):
+    async def until(self, condition, step_s=STEP_SECONDS):
         await self.console.until(condition, step_s)
 
     async def _step(self):

@@ -14,7 +14,7 @@ from clusters.domain.limits import Refusals
 from clusters.domain.operations import Phase
 from clusters.domain.states import RoleType, WitnessKind
 from tests.backends.windows.acting.controlled_lab import controlled
-from tests.backends.windows.connecting import PATIENCE_S
+from tests.backends.windows.connecting import PATIENCE_SECONDS
 from tests.backends.windows.lab.example_calls import PIPELINES
 from tests.winlab.lab import READER, Lab
 from vms.domain import screens
@@ -76,7 +76,7 @@ async def test_what_an_old_version_cannot_do_is_refused_before_anything_is_chang
     ("endpoint", "code"), [("WsfcConsole", "windows-account-is-reader"), ("", "windows-account-only-reads")]
 )
 async def test_the_account_of_a_reader_is_a_limit_until_it_becomes_an_operator(monkeypatch, endpoint, code):
-    monkeypatch.setattr(rights, "REFRESH_S", 0)
+    monkeypatch.setattr(rights, "REFRESH_SECONDS", 0)
     async with controlled(Lab.sized(machines=1), options={**ACTS, "user": READER, "endpoint": endpoint}) as console:
         await console.until(lambda: stopping(console) == code)
         assert await refusal(console, StopRole(console.id(Role, "VM-0001"))) == code
@@ -87,7 +87,7 @@ async def test_the_account_of_a_reader_is_a_limit_until_it_becomes_an_operator(m
 @pytest.mark.simulation
 @pytest.mark.parametrize("has_programs", [False, True])
 async def test_programs_are_refused_unless_the_endpoint_allows_them(monkeypatch, has_programs):
-    monkeypatch.setattr(backend, "RIGHTS_S", PATIENCE_S)
+    monkeypatch.setattr(backend, "RIGHTS_SECONDS", PATIENCE_SECONDS)
     lab = Lab.sized(machines=1)
     lab.has_programs = has_programs
     async with controlled(lab, options=ACTS) as console:

@@ -17,7 +17,7 @@ from tests.winlab.control import Control
 from tests.winlab.lab import Lab
 from tests.winlab.updates import CUMULATIVE, DEFENDER, RUNNING, Round
 
-STEP_S = 20
+STEP_SECONDS = 20
 simulation, storm = pytest.mark.simulation, pytest.mark.storm
 
 
@@ -69,7 +69,7 @@ async def reach(console, key, step):
 ])  # fmt: skip
 async def test_the_operation_ends_with_the_result_of_the_task(rounds, code, calls):
     async with drained(rounds) as console:
-        task = await console.carry_out(console.command, STEP_S)
+        task = await console.carry_out(console.command, STEP_SECONDS)
     assert (task.message.code, starts(console)) == (code, calls)
     assert (task.phase is Phase.SUCCEEDED) == (code in ("windows-no-updates", "windows-updates-installed"))
 
@@ -82,7 +82,7 @@ async def test_each_step_is_reported_and_an_update_has_no_result_while_it_is_ins
         for step in (Step.SEARCHING, Step.DOWNLOADING, Step.INSTALLING):
             await reach(console, key, step)
         assert set(outcomes(console.tasks[key][-1]).values()) == {(Outcome.OPEN, "")}
-        task = await console.end(key, STEP_S)
+        task = await console.end(key, STEP_SECONDS)
     assert (task.phase, dict(task.message.params)["count"]) == (Phase.FAILED, "2")
     assert outcomes(task) == {
         DEFENDER: (Outcome.INSTALLED, ""), CUMULATIVE: (Outcome.FAILED, "0x800F0922"),
@@ -94,7 +94,7 @@ async def test_each_step_is_reported_and_an_update_has_no_result_while_it_is_ins
 async def test_an_update_that_failed_before_a_restart_is_tried_again():
     async with drained("none") as console:
         console.task.rounds = [Round(["A"], fails=["B"], restarts=True), Round(["B"])]
-        task = await console.carry_out(console.command, STEP_S)
+        task = await console.carry_out(console.command, STEP_SECONDS)
     assert (task.phase, outcomes(task)) == (Phase.SUCCEEDED, dict.fromkeys("AB", (Outcome.INSTALLED, "")))
 
 
@@ -108,7 +108,7 @@ async def test_a_task_that_is_running_already_is_followed_and_its_restart_is_pla
         await reach(console, key, Step.RESTARTING)
         console.lab.advance(35)
         await console.until(lambda: console.find(Node, "N2").state is NodeState.DOWN)
-        task = await console.end(key, STEP_S)
+        task = await console.end(key, STEP_SECONDS)
     assert (task.phase, starts(console), len(outcomes(task))) == (Phase.SUCCEEDED, 1, 2)
     changes = (change for seen in console.observations for change in seen.transitions)
     assert {(change.cause, change.operation) for change in changes if change.after == "down"} == {(Cause.USER, key)}
@@ -122,7 +122,7 @@ async def test_a_restarted_console_continues_the_round(step, missed_s):
         await reach(console, key, step)
         await console.restart()
         console.lab.advance(missed_s)
-        task = await console.end(key, STEP_S)
+        task = await console.end(key, STEP_SECONDS)
     assert (task.phase, starts(console), len(installation(task).restarts)) == (Phase.SUCCEEDED, 2, 1)
     assert outcomes(task)[CUMULATIVE] == (Outcome.INSTALLED, "")
 
@@ -134,7 +134,7 @@ async def test_a_cancelled_operation_ends_its_round_and_begins_no_other():
         await reach(console, key, Step.INSTALLING)
         await console.backend.cancel(key)
         await console.until(lambda: console.tasks[key][-1].message.code == "windows-updates-cancelling")
-        task = await console.end(key, STEP_S)
+        task = await console.end(key, STEP_SECONDS)
     assert (task.phase, starts(console), console.find(Node, "N2").state) == (Phase.CANCELLED, 1, NodeState.PAUSED)
     assert outcomes(task)[CUMULATIVE] == (Outcome.INSTALLED, "")
 
@@ -147,7 +147,7 @@ async def test_a_task_that_a_power_failure_has_ended_is_no_success():
         console.lab.run("fail power N2")
         await console.until(lambda: installation(console.tasks[key][-1]).step is Step.UNKNOWN)
         console.lab.run("heal power N2")
-        task = await console.end(key, STEP_S)
+        task = await console.end(key, STEP_SECONDS)
     assert (task.message.code, outcomes(task)) == ("windows-update-task-stopped", {DEFENDER: (Outcome.OPEN, "")})
 
 
@@ -159,7 +159,7 @@ async def test_a_task_that_has_ended_before_its_first_report_is_no_success():
         with console.lab.lock:  # another thread may still be starting the task
             console.task.report = {}
             console.task.lose_power(console.lab.engine)
-        task = await console.end(key, STEP_S)
+        task = await console.end(key, STEP_SECONDS)
     assert (task.phase, task.message.code) == (Phase.FAILED, "windows-update-task-stopped")
 
 
@@ -169,7 +169,7 @@ async def test_a_node_that_was_resumed_meanwhile_is_not_restarted():
         key = await console.begin(console.command)
         await reach(console, key, Step.INSTALLING)
         console.lab.run("resume N2")
-        task = await console.end(key, STEP_S)
+        task = await console.end(key, STEP_SECONDS)
     assert (task.message.code, console.lab.nodes["N2"].service_starts) == ("windows-updates-need-drain", 0)
 
 
@@ -186,9 +186,9 @@ async def test_the_task_starts_only_on_a_drained_node(before, code):
 @storm
 async def test_the_result_of_an_earlier_run_does_not_count():
     async with drained("none") as console:
-        assert (await console.carry_out(console.command, STEP_S)).phase is Phase.SUCCEEDED
+        assert (await console.carry_out(console.command, STEP_SECONDS)).phase is Phase.SUCCEEDED
         console.lab.commands.ignored = {"Start-ScheduledTask"}
-        task = await console.carry_out(console.command, STEP_S)
+        task = await console.carry_out(console.command, STEP_SECONDS)
     assert task.message.code == "windows-update-task-not-started"
 
 

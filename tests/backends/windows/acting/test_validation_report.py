@@ -10,7 +10,7 @@ from clusters.domain.commands import CLUSTER, CreateWindowsReport
 from clusters.domain.limits import Refusals
 from clusters.domain.operations import Phase
 from tests.backends.windows.acting.controlled_lab import controlled
-from tests.backends.windows.connecting import PATIENCE_S
+from tests.backends.windows.connecting import PATIENCE_SECONDS
 from tests.winlab import binding
 from tests.winlab.lab import Lab
 
@@ -122,7 +122,7 @@ async def test_another_node_writes_the_report_if_the_first_one_fails():
     ("endpoint", "code"), [("WsfcConsole", "report-needs-service-account"), ("", "report-needs-endpoint")]
 )
 async def test_nothing_is_sent_without_a_service_account(monkeypatch, endpoint, code):
-    monkeypatch.setattr(backend, "RIGHTS_S", PATIENCE_S)
+    monkeypatch.setattr(backend, "RIGHTS_SECONDS", PATIENCE_SECONDS)
     lab = Lab.sized(machines=0)
     lab.set(has_service_account=False)
     async with controlled(lab, options={**ACTS, "endpoint": endpoint}) as console:
@@ -132,7 +132,7 @@ async def test_nothing_is_sent_without_a_service_account(monkeypatch, endpoint, 
 
 
 async def test_a_new_endpoint_with_a_service_account_is_noticed(monkeypatch):
-    monkeypatch.setattr(rights, "REFRESH_S", 0)
+    monkeypatch.setattr(rights, "REFRESH_SECONDS", 0)
     lab = Lab.sized(machines=0)
     lab.set(has_service_account=False)
     async with controlled(lab, options=ACTS) as console:

@@ -15,7 +15,7 @@ from clusters.domain.limits import refuse_all
 from clusters.domain.messages import from_parameter, say
 from clusters.domain.operations import Phase
 from tests.backends.windows.acting.controlled_lab import controlled
-from tests.backends.windows.connecting import PATIENCE_S, StoredPassword, until
+from tests.backends.windows.connecting import PATIENCE_SECONDS, StoredPassword, until
 from tests.support.vnc_viewer import Viewer, key, pointer, strokes
 from tests.winlab.lab import READER, USER, Lab
 from vms.domain.items import Power, VirtualMachine
@@ -28,8 +28,8 @@ CTRL_ALT_DEL = key(CTRL, True) + key(ALT, True) + strokes(DELETE) + key(ALT, Fal
 
 @pytest.fixture(autouse=True)
 def short_pauses(monkeypatch):
-    monkeypatch.setattr(screen, "SHORTEST_PAUSE_S", 0.01)
-    monkeypatch.setattr(screen, "LONGEST_PAUSE_S", 0.05)
+    monkeypatch.setattr(screen, "SHORTEST_PAUSE_SECONDS", 0.01)
+    monkeypatch.setattr(screen, "LONGEST_PAUSE_SECONDS", 0.05)
 
 
 class Screens:
@@ -56,7 +56,7 @@ class Screens:
 
 @asynccontextmanager
 async def screens(**options):
-    async with controlled(Lab.scenario(CLUSTER)) as console, asyncio.timeout(PATIENCE_S):
+    async with controlled(Lab.scenario(CLUSTER)) as console, asyncio.timeout(PATIENCE_SECONDS):
         opened = Screens(console, **options)
         try:
             yield opened

@@ -163,7 +163,7 @@ async def test_without_a_fingerprint_the_certificate_must_be_valid(server, name,
 
 @TRANSPORTS
 async def test_a_wrong_password_is_sent_once_until_one_is_saved(servers, transport, monkeypatch):
-    monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_S", 600)
+    monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_SECONDS", 600)
     stored = StoredPassword("wrong")
     account = stored.account(options(*servers, transport=transport))
     pool = SessionPool(account, 60)
@@ -178,7 +178,7 @@ async def test_a_wrong_password_is_sent_once_until_one_is_saved(servers, transpo
 
 
 async def test_clusters_with_the_same_account_send_a_wrong_password_once(servers, monkeypatch):
-    monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_S", 600)
+    monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_SECONDS", 600)
     shared, stored = {}, StoredPassword("wrong")
 
     async def connect(server):
@@ -212,7 +212,7 @@ async def test_a_refused_password_is_withheld_while_the_refusal_cannot_be_stored
 
 
 async def test_open_sessions_send_a_changed_password_once_after_their_connections_broke(server, monkeypatch):
-    for limit in ("OVERDUE_S", "TRUSTED_OVERDUE_S"):
+    for limit in ("OVERDUE_SECONDS", "TRUSTED_OVERDUE_SECONDS"):
         monkeypatch.setattr(f"clustermgr.backends.windows.remoting.logons.{limit}", 600)
     account = StoredPassword(PASSWORD).account(options(server))
     node = account.settings.nodes[0]

@@ -65,7 +65,7 @@ async def test_a_session_that_waits_for_its_turn_stays_in_use(winlab, monkeypatc
     await has_begun.wait()
     (opened,) = node.sessions.values()
     used_at = opened.used_at
-    monkeypatch.setattr(session, "IDLE_S", 0.5)
+    monkeypatch.setattr(session, "IDLE_SECONDS", 0.5)
     await until(lambda: opened.used_at > used_at)
     node.hanging = ()
     may_continue.set()

@@ -43,7 +43,7 @@ READ_FAULTS = [
     {"denied": {"hyperv"}},
 ]
 HEALTHY = {"failing": (), "hanging": (), "denied": ()}
-STEP_S, REST_S = 10, 300  # of the lab's clock: between two observations, and after each step
+STEP_SECONDS, REST_SECONDS = 10, 300  # of the lab's clock: between two observations, and after each step
 
 
 @asynccontextmanager
@@ -68,15 +68,15 @@ class Storm:
     async def step(self):
         """Take one action. Before and during it, other things happen that stop no machine."""
         console, lab, random = self._console, self._lab, self._random
-        self._outside(random.choice(self._repairs() or [self._outside_line()]), REST_S)
+        self._outside(random.choice(self._repairs() or [self._outside_line()]), REST_SECONDS)
         await console.read_everything()
         name, command, announced = self._choose()
         self._disturb()
         self._watch.begin()
         self.history.append(f"{name}: {command}")
-        task = await console.carry_out(command, STEP_S)
+        task = await console.carry_out(command, STEP_SECONDS)
         lab.set(**HEALTHY)
-        lab.advance(REST_S)
+        lab.advance(REST_SECONDS)
         self._has_failed = task.phase is Phase.FAILED
         self.results[name, task.phase.value] += 1
         self.history[-1] += f" -> {task.phase.value} {task.message.code}"

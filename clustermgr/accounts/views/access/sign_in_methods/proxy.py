@@ -11,7 +11,8 @@ from clusters.views.frame import UserRequest
 
 def context(request: UserRequest) -> dict[str, Any]:
     """Return the values for accounts/ways/proxy.html."""
-    proxy, named = proxy_settings(), named_in_request(request)
+    proxy = proxy_settings()
+    named = named_in_request(request)
     addresses = (network if network.num_addresses > 1 else network.network_address for network in proxy.networks)
     return {
         "proxy_addresses": ", ".join(map(str, addresses)),

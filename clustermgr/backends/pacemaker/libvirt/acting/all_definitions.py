@@ -45,7 +45,8 @@ class AllDefinitions:
     """
 
     def __init__(self, cluster: ManagedCluster) -> None:
-        self._cluster, self._volumes = cluster, cluster.volumes
+        self._cluster = cluster
+        self._volumes = cluster.volumes
         members = {node.name for node in cluster.view().monitor.nodes if node.type == "member"}
         self.nodes = members | cluster.transports.keys()
         self.unanswered = members - cluster.transports.keys()

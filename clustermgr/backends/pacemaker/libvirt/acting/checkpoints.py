@@ -40,7 +40,7 @@ from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpo
 from vms.domain.hardware import Checkpoint, Firmware
 from vms.domain.items import Power
 
-MEMORY_S = 3600.0  # for writing or reading the memory of a large machine
+MEMORY_SECONDS = 3600.0  # for writing or reading the memory of a large machine
 
 
 async def create(command: CreateCheckpoint, cluster: ManagedCluster, job: Job) -> Message:
@@ -116,7 +116,8 @@ async def rename(command: RenameCheckpoint, cluster: ManagedCluster, job: Job) -
 
 
 async def _create(role: str, label: str, key: str, cluster: ManagedCluster, job: Job) -> None:
-    machine, identity = cluster.machine(role), _identity(key)
+    machine = cluster.machine(role)
+    identity = _identity(key)
     top = await read_definition(machine, cluster)
     hardware = await read_disks(top, cluster)
     if any(checkpoint.id == identity for checkpoint in hardware.checkpoints):
@@ -171,7 +172,7 @@ async def _snapshot_running(machine: Machine, host: Transport, identity: str, cl
         if await exists(description_file(machine, identity), cluster):
             return
         create = (*hosts.VIRSH, "snapshot-create-as", "--domain", machine.name, "--name", identity)
-        await hosts.output_of(host, create, deadline_s=MEMORY_S)
+        await hosts.output_of(host, create, deadline_s=MEMORY_SECONDS)
     described = (*hosts.VIRSH, "snapshot-dumpxml", "--security-info", machine.name, identity)
     description = await hosts.output_of(host, described)
     await hosts.write_file(cluster.host(machine.config), description_file(machine, identity), description)
@@ -190,7 +191,7 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
         await _redefine(machine, host, command.checkpoint, await read_disks(top, cluster), cluster)
         revert = (*hosts.VIRSH, "snapshot-revert", machine.name, command.checkpoint, "--running", "--force")
         try:
-            await hosts.output_of(host, revert, deadline_s=MEMORY_S)
+            await hosts.output_of(host, revert, deadline_s=MEMORY_SECONDS)
         finally:
             await _forget(machine, host, command.checkpoint)
     present = (*hosts.VIRSH, "dumpxml", "--inactive", "--security-info", "--domain", machine.name)
@@ -209,7 +210,9 @@ async def _delete_snapshot(machine: Machine, hardware: Hardware, identity: str, 
     if not any([await _is_in_image(disk.path, identity, image_host) for disk in _with_snapshots(hardware)]):
         return
     await _redefine(machine, machine.host, identity, hardware, cluster)
-    await hosts.output_of(machine.host, (*hosts.VIRSH, "snapshot-delete", machine.name, identity), deadline_s=MEMORY_S)
+    await hosts.output_of(
+        machine.host, (*hosts.VIRSH, "snapshot-delete", machine.name, identity), deadline_s=MEMORY_SECONDS
+    )
 
 
 async def _redefine(
@@ -253,7 +256,9 @@ async def _change_images(hardware: Hardware, option: str, identity: str, cluster
     host = _image_host(hardware, cluster)
     for disk in _with_snapshots(hardware):
         if await _is_in_image(disk.path, identity, host) is not (option == "-c"):
-            await hosts.output_of(host, ("qemu-img", "snapshot", option, identity, disk.path), deadline_s=MEMORY_S)
+            await hosts.output_of(
+                host, ("qemu-img", "snapshot", option, identity, disk.path), deadline_s=MEMORY_SECONDS
+            )
 
 
 def _with_snapshots(hardware: Hardware) -> list[DiskFile]:

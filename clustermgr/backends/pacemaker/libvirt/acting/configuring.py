@@ -53,7 +53,8 @@ LIVE = frozenset({"notes", "tags", "dvd", "memory_min_mb"})
 MEMORY = ("memory_max_mb", "memory_mb")
 IN_DEFINITION = (*MEMORY, *edits.SETTERS)
 IN_CLUSTER = ("priority", "offline_action")
-RELEASE_CHECKS, RELEASE_CHECK_S = 10, 1.0
+RELEASE_CHECKS = 10
+RELEASE_CHECK_SECONDS = 1.0
 ALREADY_REQUESTED = "in the process of unplug"
 
 
@@ -125,8 +126,10 @@ class _Change:
     """A change of the definition `top` and, if the machine is running, of its present run `running`."""
 
     def __init__(self, machine: Machine, cluster: ManagedCluster, top: Element, running: Element | None) -> None:
-        self._machine, self._cluster = machine, cluster
-        self._top, self._running = top, running
+        self._machine = machine
+        self._cluster = cluster
+        self._top = top
+        self._running = running
         self._before = edits.write_definition(top)
         self.without_vlan: list[str] = []  # adapters whose new switch cannot keep theirs
         if running is not None:  # otherwise a new device would change the places of the others at the next start
@@ -182,7 +185,8 @@ class _Change:
         volume = disk.volume or self._machine.vm.disk or self._cluster.volume_with_most_space()
         folder = self._cluster.folder(volume, self._machine.name)
         path = f"{folder}/{disk.name}.qcow2"
-        host, size_mb = self._cluster.host(path), disk.size_mb
+        host = self._cluster.host(path)
+        size_mb = disk.size_mb
         if any(source_path(device) == path for device in self._top.iterfind("devices/disk")):
             return path
         if await exists(path, self._cluster):
@@ -201,7 +205,8 @@ class _Change:
         if disk is None:
             raise Refused(say("no-such-disk", disk=identity))
         require_paths([disk])
-        path, kind = disk.path, disk.format
+        path = disk.path
+        kind = disk.format
         image = read_image(await hosts.output_of(self._cluster.host(path), info_command(path, kind)))
         if image is None:  # libvirt would also make the disk smaller
             raise Refused(say("image-incomplete", file=path))
@@ -229,7 +234,8 @@ class _Change:
         if not switch:
             await self.edit_adapter(identity, adapter_edits.disconnect)
             return
-        is_bridge, had_vlan = self._is_bridge(switch), self._has_vlan(identity)
+        is_bridge = self._is_bridge(switch)
+        had_vlan = self._has_vlan(identity)
         target = adapter_edits.Switch(switch, is_bridge, not is_bridge and await self._is_open_vswitch(switch))
         await self.edit_adapter(identity, partial(adapter_edits.connect, switch=target))
         if had_vlan and not self._has_vlan(identity):
@@ -271,7 +277,7 @@ class _Change:
             self._running = await read_running(self._machine)
             if self._running is None or find(self._running, identity) is None:
                 return
-            await asyncio.sleep(RELEASE_CHECK_S)
+            await asyncio.sleep(RELEASE_CHECK_SECONDS)
         raise Refused(say("device-in-use", role=self._machine.vm.id, device=identity))
 
     async def _attach(self, element: Element, is_same: Any) -> None:

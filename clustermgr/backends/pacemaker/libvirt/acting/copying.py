@@ -14,7 +14,7 @@ from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import say
 
-POLL_S = 1.0
+POLL_SECONDS = 1.0
 BUSY = 75
 PERCENT = re.compile(r"\((\d{1,3})(?:\.\d+)?/100%\)")
 
@@ -90,7 +90,7 @@ async def run_detached(job: Job, host: Transport, path: str, program: Sequence[s
             raise Refused(say("image-not-written", file=path, node=host.node, reason=_last_line(log)))
         percents = PERCENT.findall(log)
         job.report(say("copying-disk", file=path), int(percents[-1]) / 100 if percents else None, cancellable)
-        await asyncio.sleep(POLL_S)
+        await asyncio.sleep(POLL_SECONDS)
 
 
 async def clean_up(host: Transport, path: str) -> None:

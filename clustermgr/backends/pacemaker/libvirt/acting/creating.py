@@ -173,7 +173,8 @@ async def _make_role(
     existing: list[str],
 ) -> None:
     """Add the machine to the cluster with its settings, and start it."""
-    pacemaker, name = cluster.pacemaker, command.machine
+    pacemaker = cluster.pacemaker
+    name = command.machine
     job.report(say("adding-role"))
     add = commands.AddMachine(folder.definition)
     await job.in_cluster("add", partial(membership.add, command=add, cluster=pacemaker))

@@ -17,7 +17,7 @@ from clusters.domain.messages import say
 
 TEST_DRIVER = ("virsh", "--connect", "test:///default", "define", "/dev/stdin")
 QEMU_DRIVER = (*hosts.VIRSH, "domxml-to-native", "qemu-argv", "--xml", "/dev/stdin")
-DEADLINE_S = 30.0  # libvirt may first have to examine QEMU
+DEADLINE_SECONDS = 30.0  # libvirt may first have to examine QEMU
 
 
 async def require_accepted(text: str, host: Transport, before: str = "") -> None:
@@ -38,7 +38,7 @@ async def require_accepted(text: str, host: Transport, before: str = "") -> None
 
 async def _reason(argv: tuple[str, ...], text: str, host: Transport) -> str:
     """Return why the driver refuses the definition, or ""."""
-    finished = await hosts.run(host, argv, text, DEADLINE_S)
+    finished = await hosts.run(host, argv, text, DEADLINE_SECONDS)
     if finished.code == 0:
         return ""
     errors = [line.removeprefix("error:").strip() for line in finished.err.splitlines() if line.startswith("error:")]

@@ -65,7 +65,8 @@ async def delete(command: DeleteMachine, cluster: ManagedCluster, job: Job) -> M
 
 async def _delete_files(machine: Machine, top: Element, cluster: ManagedCluster) -> Kept:
     """Delete the files of the machine, and its definition last. Return those that stay."""
-    hardware, uuid = await read_disks(top, cluster), top.findtext("uuid", "").strip().lower()
+    hardware = await read_disks(top, cluster)
+    uuid = top.findtext("uuid", "").strip().lower()
     resource = definition_of(machine.vm.id, cluster.view())
 
     def is_own(other: Described) -> bool:

@@ -111,7 +111,8 @@ async def find_users(paths: Collection[str], cluster: ManagedCluster, is_own: Is
     """
     if not paths:
         return Kept()
-    asked_at, definitions = datetime.now(UTC), AllDefinitions(cluster)
+    asked_at = datetime.now(UTC)
+    definitions = AllDefinitions(cluster)
     await definitions.read()
     others = [other for other in definitions.machines if not is_own(other) and (other.role or other.file not in paths)]
     needed = NeededFiles(definitions)
@@ -121,7 +122,9 @@ async def find_users(paths: Collection[str], cluster: ManagedCluster, is_own: Is
         with definitions.asking(node) as host:
             await hosts.output_of(host, ("mountpoint", "--quiet", "--", cluster.volumes[volume]))
     silent = definitions.unanswered - ({*down} - {*definitions.holders.values()})
-    users, doubtful, unanswered = {}, [], set[str]()
+    users = {}
+    doubtful = []
+    unanswered = set[str]()
     for path, file in facts.items():
         by_node = {node: needed.users(node, path, file) for node in definitions.nodes}
         answers = {node: by_node[node] | definitions.unread for node in definitions.nodes - silent}

@@ -17,7 +17,7 @@ from clusters.domain.operations import Phase, Task
 
 log = logging.getLogger(__name__)
 
-RETRY_S = 5.0  # after a node did not respond
+RETRY_SECONDS = 5.0  # after a node did not respond
 MAX_RESULTS = 512
 ENDED = (Phase.SUCCEEDED, Phase.FAILED, Phase.CANCELLED)
 CANNOT_BE_CANCELLED = say("cannot-be-cancelled")
@@ -134,7 +134,7 @@ class Jobs:
                 job.task = replace(job.task, message=error.message)
                 with contextlib.suppress(TimeoutError):
                     # Not `asyncio.wait_for`: on Python 3.11 it can lose a cancellation.
-                    async with asyncio.timeout(RETRY_S):
+                    async with asyncio.timeout(RETRY_SECONDS):
                         await job.is_cancelled.wait()
             except Exception:  # a user must not wait for a job that has ended
                 log.exception("The job %s has failed.", job.key)

@@ -33,7 +33,8 @@ SUCCEEDED = Task(Phase.SUCCEEDED, progress=1.0)
 
 async def add(key: str, command: AddMachine, cluster: PacemakerPort) -> None:
     """Add a machine. All hosts must respond, because any of them might be running it. Raises Refused or Unreachable."""
-    view, nodes = trusted_view(cluster), cluster.transports
+    view = trusted_view(cluster)
+    nodes = cluster.transports
     require(_against_unknown_hosts(view, cluster))
     readers = nodes_with_file(command.config, nodes, view)
     reader = readers.get(view.node) or next(iter(readers.values()), nodes[view.node])
@@ -78,7 +79,8 @@ async def remove(key: str, command: RemoveMachine, cluster: PacemakerPort) -> No
         await cluster.start_operation(key, (), partial(_is_removed, command.role))
         return
     require(against_removing(command.role, cluster))
-    unit, definition = find_unit(view, command.role), definition_of(command.role, view)
+    unit = find_unit(view, command.role)
+    definition = definition_of(command.role, view)
     owner = find_node(unit.members[0].nodes[0], view) if unit and unit.members[0].nodes else None
     if owner and definition and definition.params.get("config"):
         host = hosts.transport_of(owner.name, cluster.transports)
@@ -98,10 +100,12 @@ async def refresh(key: str, command: RefreshConfiguration, cluster: PacemakerPor
     """
     view = trusted_view(cluster)
     require(against_refreshing(command.role, cluster))
-    unit, definition = find_unit(view, command.role), definition_of(command.role, view)
+    unit = find_unit(view, command.role)
+    definition = definition_of(command.role, view)
     assert unit
     assert definition
-    owner, path = find_node(unit.members[0].nodes[0], view), definition.params["config"]
+    owner = find_node(unit.members[0].nodes[0], view)
+    path = definition.params["config"]
     host = hosts.transport_of(owner.name if owner else "", cluster.transports)
     old = _domain(await hosts.output_of(host, ("cat", "--", path)), path)
     text = await hosts.output_of(host, (*hosts.VIRSH, "dumpxml", "--inactive", "--security-info", "--domain", old.name))

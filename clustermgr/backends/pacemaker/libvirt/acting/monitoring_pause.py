@@ -18,7 +18,9 @@ class MonitoringPause:
     """A context in which the resource is in maintenance. It ends by itself if no console is running any more."""
 
     def __init__(self, role: str, cluster: ManagedCluster, job: Job) -> None:
-        self._role, self._cluster, self._job = role, cluster, job
+        self._role = role
+        self._cluster = cluster
+        self._job = job
         self._label = overrides.stop_label(job.part_key("pause"))
         self._has_ended = False
 
@@ -29,7 +31,8 @@ class MonitoringPause:
         until = cluster_time(view.monitor, wall_time()) + EXPIRES_AFTER
         program = overrides.create([(self._label, paused, until, None)], view.cib)
         # The operation stays open, because temporary settings of ended operations are deleted.
-        key, goal = self._job.part_key("pause"), partial(self._task)
+        key = self._job.part_key("pause")
+        goal = partial(self._task)
         await self._cluster.pacemaker.start_operation(key, (program,), goal)
         while not self._is_paused(self._cluster.view()):
             await self._job.next_observation()

@@ -41,7 +41,7 @@ from vms.domain.items import VirtualMachine
 from vms.domain.storage_plans import evacuation_plan
 from vms.domain.volumes import unread_machines
 
-POLL_S = 1.0
+POLL_SECONDS = 1.0
 SOURCE_ENDING = ".moved-from"
 STOP_COPY = """
 touch -- "$1.cancel"
@@ -149,7 +149,8 @@ async def _require_possible(planned: _Move, has_checkpoints: bool, cluster: Mana
 
 
 async def _copy(planned: _Move, has_checkpoints: bool, cluster: ManagedCluster, job: Job) -> None:
-    machine, source = planned.machine, planned.disk.path
+    machine = planned.machine
+    source = planned.disk.path
     changed = await _prepare(planned, cluster)
     try:
         if machine.host:
@@ -168,7 +169,8 @@ async def _copy(planned: _Move, has_checkpoints: bool, cluster: ManagedCluster, 
 async def _prepare(planned: _Move, cluster: ManagedCluster) -> str:
     """Make sure that the new path is free, or belongs to an interrupted move of this disk. Return when the disk was
     last changed. A copy from before that time is deleted."""
-    host, source = cluster.host(planned.new, planned.disk.path), planned.disk.path
+    host = cluster.host(planned.new, planned.disk.path)
+    source = planned.disk.path
     changed = await _last_change(source, host)
     former = (await text_of(planned.mark, cluster) or "").splitlines()
     if former[:1] == [source] and (former[1:] == [changed] or planned.machine.host):
@@ -195,7 +197,8 @@ async def _last_change(path: str, host: Transport) -> str:
 
 
 async def _copy_stopped(planned: _Move, has_checkpoints: bool, host: Transport, job: Job) -> None:
-    source, kind = planned.disk.path, planned.disk.format
+    source = planned.disk.path
+    kind = planned.disk.format
     if has_checkpoints:  # only a copy of the file contains them
         copy = ("cp", "--sparse=always", "--no-target-directory", "--", source, f"{planned.new}.part")
         await run_detached(job, host, planned.new, copy)
@@ -205,7 +208,8 @@ async def _copy_stopped(planned: _Move, has_checkpoints: bool, host: Transport, 
 
 async def _copy_running(planned: _Move, host: Transport, cluster: ManagedCluster, job: Job) -> None:
     """Let QEMU copy the disk while the machine writes to it, and switch to the copy. Continues a copy in progress."""
-    name, target = planned.machine.name, planned.disk.target
+    name = planned.machine.name
+    target = planned.disk.target
     present = await hosts.output_of(host, (*hosts.VIRSH_READ, "domblklist", name))
     if any(line.split(maxsplit=1) == [target, planned.new] for line in map(str.strip, present.splitlines())):
         return  # interrupted after the switch
@@ -229,12 +233,13 @@ async def _copy_running(planned: _Move, host: Transport, cluster: ManagedCluster
         elif not total:
             raise Refused(say("image-not-written", file=planned.new, node=host.node, reason="virsh blockcopy"))
         job.report(say("copying-disk", file=planned.new), copied / total, cancellable=True)
-        await asyncio.sleep(POLL_S)
+        await asyncio.sleep(POLL_SECONDS)
 
 
 async def _empty_copy(planned: _Move, cluster: ManagedCluster) -> Element:
     """Create the file for the copy, which QEMU might not be allowed to, and return it as a disk for libvirt."""
-    host, kind = cluster.host(planned.new, planned.disk.path), planned.disk.format
+    host = cluster.host(planned.new, planned.disk.path)
+    kind = planned.disk.format
     image = read_image(await hosts.output_of(host, info_command(planned.disk.path, kind)))
     if image is None:
         raise Refused(say("image-incomplete", file=planned.disk.path))
@@ -250,7 +255,8 @@ async def _copied(host: Transport, name: str, target: str) -> tuple[int, int] | 
     """Return how much is copied, and the total; None if no copy is in progress."""
     text = await hosts.output_of(host, (*hosts.VIRSH_READ, "blockjob", name, target, "--raw"))
     values = dict(line.strip().partition("=")[::2] for line in text.splitlines())
-    copied, total = values.get("cur", ""), values.get("end", "")
+    copied = values.get("cur", "")
+    total = values.get("end", "")
     return (int(copied), max(int(total), 1)) if copied.isdecimal() and total.isdecimal() else None
 
 
@@ -269,7 +275,9 @@ async def _delete_old(planned: _Move, cluster: ManagedCluster) -> list[Message]:
     mark = await text_of(planned.mark, cluster)
     if mark is None:
         return []
-    source, machine, host = mark.partition("\n")[0], planned.machine, cluster.host(planned.mark)
+    source = mark.partition("\n")[0]
+    machine = planned.machine
+    host = cluster.host(planned.mark)
     kept = await delete_unneeded([source], cluster, partial(is_machine, machine.name, machine.vm.uuid))
     await remove_folders([source], cluster)
     await clean_up(host, planned.new)

@@ -36,7 +36,8 @@ def _outside(node: str, state: State, misplaced: Mapping[str, MisplacedMachine])
         if outside.machine.owner == node and outside.machine.power in USING_DISKS:
             yield outside.machine
     for identity, place in misplaced.items():
-        role, machine = state.find(Role, identity), state.find(VirtualMachine, identity)
+        role = state.find(Role, identity)
+        machine = state.find(VirtualMachine, identity)
         if role and machine and role.owner != node and node in place.hosts:
             yield machine
 

@@ -29,9 +29,9 @@ from vms.domain.commands import QuickMigrate, SaveMachine, ShutDownMachine, Turn
 from vms.domain.items import OfflineAction
 
 MAX_REMEMBERED = 512
-STOP_S = 20  # Pacemaker's default timeout of an operation
-RESERVE_S = 5  # VirtualDomain turns the guest off this long before the timeout
-GRACE_S = 10  # of a forced shutdown, unless the agent has another setting
+STOP_SECONDS = 20  # Pacemaker's default timeout of an operation
+RESERVE_SECONDS = 5  # VirtualDomain turns the guest off this long before the timeout
+GRACE_SECONDS = 10  # of a forced shutdown, unless the agent has another setting
 DESTROYED = ": Stopped Destroyed"
 SHUTDOWNS = frozenset({OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED})
 
@@ -147,8 +147,8 @@ def _deadline_message(role: str, action: OfflineAction | None, view: View) -> Me
 
 
 def _seconds_until_turned_off(definition: Definition, action: OfflineAction, view: View) -> int:
-    timeout = definition.stop_timeout_s or parse_seconds(view.cib.op_defaults.get("timeout")) or STOP_S
-    until_timeout = max(0, timeout - RESERVE_S)
+    timeout = definition.stop_timeout_s or parse_seconds(view.cib.op_defaults.get("timeout")) or STOP_SECONDS
+    until_timeout = max(0, timeout - RESERVE_SECONDS)
     grace = definition.params.get("forced_grace", "")
     forced = has_choice(definition) and action is OfflineAction.SHUT_DOWN_FORCED
-    return min(until_timeout, int(grace) if grace.isdecimal() else GRACE_S) if forced else until_timeout
+    return min(until_timeout, int(grace) if grace.isdecimal() else GRACE_SECONDS) if forced else until_timeout

@@ -6,13 +6,13 @@ from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import Message, say
 
 CHECK = "check-libvirt"
-DEADLINE_S = 8.0
+DEADLINE_SECONDS = 8.0
 
 
 async def libvirt_answers(transport: Transport) -> Message:
     """Return a message with the number of guests on the node. Raises TransportError."""
     argv = (*VIRSH_READ, "list", "--all", "--name")
-    finished = await transport.run(argv, DEADLINE_S)
+    finished = await transport.run(argv, DEADLINE_SECONDS)
     if finished.code:
         lines = [line for line in finished.err.splitlines() if line.strip()]
         reason = lines[-1][:300] if lines else ""

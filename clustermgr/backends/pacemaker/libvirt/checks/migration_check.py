@@ -14,8 +14,9 @@ from clusters.domain.messages import say
 from clusters.domain.values.migration_transport import MigrationTransport
 
 MIGRATION_CHECK = "check-migration"
-DEADLINE_S = 15.0
-MAX_AGE, RETRY_AFTER = timedelta(hours=24), timedelta(minutes=10)
+DEADLINE_SECONDS = 15.0
+MAX_AGE = timedelta(hours=24)
+RETRY_AFTER = timedelta(minutes=10)
 MAX_TARGETS = 4  # of each node, so that large clusters are not flooded with connections
 # The agent runs as root. Its keys and certificates are not those of the console's account.
 AS_ROOT = """
@@ -42,7 +43,7 @@ async def errors_of(host: Transport, nodes: Sequence[str], transport: str) -> Ma
 
 
 async def _error(host: Transport, node: str, transport: str) -> str:
-    finished = await host.run(("sh", "-c", AS_ROOT, "as-root", *query(node, transport)), DEADLINE_S)
+    finished = await host.run(("sh", "-c", AS_ROOT, "as-root", *query(node, transport)), DEADLINE_SECONDS)
     if finished.code == REFUSED_BY_SUDO:
         return NOT_ALLOWED
     return find_cause(finished.err.strip()[-300:] or f"virsh: {finished.code}") if finished.code else ""
@@ -53,7 +54,8 @@ class MigrationChecks:
 
     def __init__(self, transports: Mapping[str, Transport], now: Callable[[], datetime]) -> None:
         self.errors: dict[str, Mapping[str, str]] = {}
-        self._transports, self._now = transports, now
+        self._transports = transports
+        self._now = now
         self._tested: dict[str, datetime] = {}
         self._used = ""
         self._task: asyncio.Task[None] | None = None
@@ -61,7 +63,8 @@ class MigrationChecks:
     def begin(self, nodes: Collection[str], transport: str) -> None:
         """Test the connections from these nodes whose last result is too old."""
         if transport != self._used:
-            self._used, self._tested = transport, {}
+            self._used = transport
+            self._tested = {}
         due = [node for node in nodes if self._is_due(node)]
         if due and len(nodes) > 1 and (self._task is None or self._task.done()):
             self._tested |= dict.fromkeys(due, self._now())

@@ -21,7 +21,7 @@ LAST_JOB = (*VIRSH_READ, "domjobinfo", "--completed", "--keep-completed", "--raw
 BLACKOUT = 20415
 MAX_QUERIES = 16
 MAX_TRIES = 3
-DEADLINE_S = 8.0
+DEADLINE_SECONDS = 8.0
 
 
 @dataclass(slots=True)
@@ -53,7 +53,9 @@ class Blackouts:
         with contextlib.suppress(TransportError):
             for name in due[:MAX_QUERIES]:
                 arrivals[name].tries += 1
-                arrivals[name].blackout_ms = read_blackout((await transport.run((*LAST_JOB, name), DEADLINE_S)).out)
+                arrivals[name].blackout_ms = read_blackout(
+                    (await transport.run((*LAST_JOB, name), DEADLINE_SECONDS)).out
+                )
         return {name: arrival.blackout_ms for name, arrival in arrivals.items() if arrival.blackout_ms is not None}
 
     def new_events(self, roles: Mapping[str, str], ids: Mapping[str, str], at: datetime) -> Iterator[LogEntry]:

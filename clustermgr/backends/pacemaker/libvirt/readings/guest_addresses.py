@@ -18,7 +18,7 @@ from clusters.domain.text.ip_addresses import usable_addresses
 
 # libvirt does not let read-only connections talk to agents.
 QUERY = (*VIRSH, "domifaddr", "--source", "agent", "--full", "--domain")
-DEADLINE_S = 3.0
+DEADLINE_SECONDS = 3.0
 FIRST_WAIT = timedelta(seconds=20)  # a guest that has just started gets its addresses late
 LONGEST_WAIT = timedelta(minutes=5)
 AFTER_TIMEOUT = timedelta(minutes=15)
@@ -73,7 +73,7 @@ class GuestAgents:
         before = self._answers[transport.node].get(name)
         wait = before.next_wait if before else FIRST_WAIT
         try:
-            finished = await transport.run((*QUERY, name), DEADLINE_S)
+            finished = await transport.run((*QUERY, name), DEADLINE_SECONDS)
         except TransportError:
             return Answer((), self._now() + AFTER_TIMEOUT, LONGEST_WAIT)
         macs = {adapter.mac.lower() for adapter in domain.hardware.adapters}

@@ -11,7 +11,7 @@ from clusters.contract.ssh.transport import Transport
 
 T = TypeVar("T")
 
-DEADLINE_S = 0.5  # observations do not wait longer for readings
+DEADLINE_SECONDS = 0.5  # observations do not wait longer for readings
 MAX_AGE = timedelta(seconds=5)
 PAUSE = timedelta(seconds=60)  # after a host has not responded
 TRANSFERRED = (*VIRSH_READ, "domstats", "--nowait", "--block", "--interface")
@@ -30,7 +30,8 @@ class RegularQuery(Generic[T]):
 
     async def read(self, transport: Transport) -> T | None:
         """Return the answer of a host, or None if it does not respond. The last one is used again for some seconds."""
-        node, now = transport.node, self._now()
+        node = transport.node
+        now = self._now()
         if now < self._due.get(node, now):
             return self._answers.get(node)
         self._answers.pop(node, None)
@@ -46,8 +47,8 @@ class RegularQuery(Generic[T]):
 
 async def query_load(transport: Transport, now: Callable[[], datetime]) -> Load:
     """Return the load of a host. Raises TransportError."""
-    cpu = await transport.run((*VIRSH_READ, "nodecpustats"), DEADLINE_S)
-    memory = await transport.run((*VIRSH_READ, "nodememstats"), DEADLINE_S)
+    cpu = await transport.run((*VIRSH_READ, "nodecpustats"), DEADLINE_SECONDS)
+    memory = await transport.run((*VIRSH_READ, "nodememstats"), DEADLINE_SECONDS)
     return read_load(cpu.out, memory.out, now())
 
 
@@ -55,4 +56,4 @@ async def query_transferred(
     transport: Transport, now: Callable[[], datetime]
 ) -> tuple[datetime, Mapping[str, Transferred]]:
     """Return what the machines of a host have transferred, and the time of the query. Raises TransportError."""
-    return now(), read_transferred((await transport.run(TRANSFERRED, DEADLINE_S)).out)
+    return now(), read_transferred((await transport.run(TRANSFERRED, DEADLINE_SECONDS)).out)

@@ -33,7 +33,8 @@ class Traffic:
         rates: dict[Key, Rates] = {}
         by_node = defaultdict[str, list[Rates]](list)
         for subject in subjects:
-            owner, name = subject.role.owner, subject.domain_name
+            owner = subject.role.owner
+            name = subject.domain_name
             host = hosts.get(owner)
             if host and host.transferred and name in host.transferred[1]:
                 at, machines = host.transferred

@@ -12,8 +12,8 @@ from clusters.contract.backend import Reading
 from clusters.domain.keys import Key
 from vms.domain.items import Power, VirtualMachine
 
-MIN_SPAN_S = 4.0  # a shorter time would be inaccurate
-MAX_SPAN_S = 30.0  # a longer time would not show the present load
+MIN_SPAN_SECONDS = 4.0  # a shorter time would be inaccurate
+MAX_SPAN_SECONDS = 30.0  # a longer time would not show the present load
 RUNNING = frozenset({Power.RUNNING, Power.PAUSED, Power.PAUSED_CRITICAL, Power.STARTING, Power.STOPPING, Power.SAVING})
 
 
@@ -43,11 +43,14 @@ class Counter:
     def update(self, at: datetime, total: int) -> float | None:
         """Return the present growth. A total that has decreased has started again."""
         seconds = (at - self.at).total_seconds()
-        if not 0 <= seconds <= MAX_SPAN_S or total < self.total:
-            self.at, self.total, self.rate = at, total, None
-        elif seconds >= MIN_SPAN_S:
+        if not 0 <= seconds <= MAX_SPAN_SECONDS or total < self.total:
+            self.at = at
+            self.total = total
+            self.rate = None
+        elif seconds >= MIN_SPAN_SECONDS:
             self.rate = (total - self.total) / seconds
-            self.at, self.total = at, total
+            self.at = at
+            self.total = total
         return self.rate
 
 
@@ -64,7 +67,9 @@ class Counters:
     def forget(self, now: datetime) -> None:
         """Forget totals that are too old."""
         kept = self._counters.items()
-        self._counters = {name: counter for name, counter in kept if (now - counter.at).total_seconds() <= MAX_SPAN_S}
+        self._counters = {
+            name: counter for name, counter in kept if (now - counter.at).total_seconds() <= MAX_SPAN_SECONDS
+        }
 
 
 class Usage:

@@ -31,7 +31,8 @@ def _gaps(top: Element) -> Iterator[Gap]:
 
 def has_local_settings(top: Element) -> bool:
     """Return whether the settings of the UEFI firmware are on one node only."""
-    loader, nvram = top.find("os/loader"), top.findtext("os/nvram", "").strip()
+    loader = top.find("os/loader")
+    nvram = top.findtext("os/nvram", "").strip()
     is_flash = loader is not None and loader.get("type") == "pflash"
     uses_settings = is_flash or top.find("os[@firmware='efi']") is not None
     return uses_settings and (not nvram or nvram.startswith(LOCAL_FOLDER))

@@ -81,7 +81,8 @@ def processors_at_start(top: Element) -> int:
 
 def _disks(top: Element) -> Iterator[tuple[str, str]]:
     for disk in top.iterfind("devices/disk"):
-        source, target = disk.find("source"), disk.find("target")
+        source = disk.find("source")
+        target = disk.find("target")
         if disk.get("device", "disk") in DISK_DEVICES and target is not None:
             yield target.get("dev", ""), "" if source is None else _path(source)
 

@@ -92,7 +92,8 @@ class Hardware:
 
 def read_hardware(top: Element) -> Hardware:
     """Read the hardware from the definition."""
-    startup_mb, maximum_mb = size_mb(top.find("currentMemory")), total_kib(top) // 1024
+    startup_mb = size_mb(top.find("currentMemory"))
+    maximum_mb = total_kib(top) // 1024
     is_dynamic = 0 < startup_mb < maximum_mb
     media = [source_path(disk) for disk in top.iterfind("devices/disk")]
     interfaces = enumerate(top.iterfind("devices/interface"))
@@ -126,13 +127,16 @@ def adapter(interface: Element, number: int) -> NetworkAdapter:
 
     An adapter that is not connected keeps the source that libvirt demands.
     """
-    source, address, alias = interface.find("source"), interface.find("mac"), interface.find("alias")
+    source = interface.find("source")
+    address = interface.find("mac")
+    alias = interface.find("alias")
     is_connected = interface.find("link[@state='down']") is None
     mac = "" if address is None else address.get("address", "").lower()
     name = "" if alias is None else alias.get("name", "")
     switch = "" if source is None else source.get("network") or source.get("bridge") or source.get("dev") or ""
     own = name.removeprefix(ALIAS_PREFIX) if name.startswith(ALIAS_PREFIX) else ""
-    port, tags = interface.find("virtualport"), interface.findall("vlan/tag")
+    port = interface.find("virtualport")
+    tags = interface.findall("vlan/tag")
     vlan = parse_number(tags[0].get("id")) or 0 if len(tags) == 1 else 0  # several are a trunk
     kind = "" if port is None else port.get("type", "")
     return NetworkAdapter(own or mac or f"net{number}", switch if is_connected else "", mac, vlan, kind)
@@ -178,7 +182,8 @@ def numbered_boot_devices(top: Element) -> list[Element]:
 
 def disk_file(disk: Element) -> DiskFile:
     """Return what the definition says about a disk."""
-    target, source = disk.find("target"), disk.find("source")
+    target = disk.find("target")
+    source = disk.find("source")
     names = {} if source is None else source.attrib
     return DiskFile(
         target="" if target is None else target.get("dev", ""),

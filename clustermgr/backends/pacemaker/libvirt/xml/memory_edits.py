@@ -16,7 +16,8 @@ def set_memory(top: Element, startup_mb: int | None, maximum_mb: int | None) -> 
     present = read_hardware(top)
     startup_mb = startup_mb or present.startup_mb
     maximum_mb = present.memory_max_mb if maximum_mb is None else maximum_mb
-    total, before = max(startup_mb, maximum_mb) * MIB, total_kib(top)
+    total = max(startup_mb, maximum_mb) * MIB
+    before = total_kib(top)
     if total != before:
         _require_limit(top, total, before)
         _fit_cells(top, total)
@@ -39,7 +40,8 @@ def _fit_cells(top: Element, total: int) -> None:
     """Divide the memory among the NUMA cells as before, in whole pages. Memory modules keep their size."""
     pages = top.find("memoryBacking/hugepages")
     sizes = () if pages is None else [size_kib(page, "size") for page in pages.iterfind("page")] or [USUAL_HUGE_PAGE]
-    page, cells = max((MIB, *sizes)), top.findall("cpu/numa/cell")
+    page = max((MIB, *sizes))
+    cells = top.findall("cpu/numa/cell")
     count, rest = divmod(total - modules_kib(top), page)
     if count < max(len(cells), 1):
         raise Refused(say("memory-below-parts", least_mb=(modules_kib(top) + max(len(cells), 1) * page) // MIB))

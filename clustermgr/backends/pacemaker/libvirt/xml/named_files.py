@@ -80,7 +80,8 @@ def files_in_definition(top: Element) -> set[NamedFile]:
 
 def _chain(layer: Element) -> Iterator[NamedFile]:
     """Yield the file of a disk, those of its bases, and that of a copy in progress."""
-    source, described = layer.find("source"), layer.find("driver" if layer.tag == "disk" else "format")
+    source = layer.find("source")
+    described = layer.find("driver" if layer.tag == "disk" else "format")
     names = {} if source is None else source.attrib
     kind = ("raw" if layer.tag == "disk" else "?") if described is None else described.get("type", "raw")
     unread = "" if kind == "raw" or layer.find("backingStore") is not None else kind

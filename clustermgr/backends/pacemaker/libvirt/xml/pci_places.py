@@ -115,7 +115,8 @@ def _ports(top: Element) -> Iterator[int]:
 
 def _new_port(top: Element) -> Place:
     """Add a port, and return the place behind it. On i440fx, which has no ports, raise ValueError."""
-    devices, used = top.find("devices"), {*used_places(top)}
+    devices = top.find("devices")
+    used = {*used_places(top)}
     if devices is None or root_of(top) == "pci-root":
         raise ValueError("no free place")
     shared = {

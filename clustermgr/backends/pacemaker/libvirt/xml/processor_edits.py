@@ -19,7 +19,8 @@ def set_processors(top: Element, count: int) -> None:
 
     Raises Refused if a NUMA cell would have no processor left.
     """
-    vcpu, before = top.find("vcpu"), processors_at_start(top)
+    vcpu = top.find("vcpu")
+    before = processors_at_start(top)
     vcpu = SubElement(top, "vcpu") if vcpu is None else vcpu
     maximum = parse_number((vcpu.text or "").strip()) or 0
     if count != before:

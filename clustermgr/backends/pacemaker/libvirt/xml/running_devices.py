@@ -48,7 +48,8 @@ def _pairs(top: Element, running: Element) -> Iterator[tuple[Element, Element]]:
     Devices without a name of their own are the same if they come in the same order, because libvirt keeps it.
     """
     for kind, group in groupby(sorted(top.iterfind("devices/*"), key=_kind), key=_kind):
-        own, present = list(group), [element for element in running.iterfind("devices/*") if _kind(element) == kind]
+        own = list(group)
+        present = [element for element in running.iterfind("devices/*") if _kind(element) == kind]
         for key in NAMES.get(kind[0], ()):
             named = {name: device for device in present if (name := key(device))}
             for device in list(own):

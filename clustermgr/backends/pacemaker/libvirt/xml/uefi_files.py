@@ -40,7 +40,8 @@ def common_files(offers: Iterable[Iterable[UefiFiles]], machine_type: str) -> Ue
 
 def files_of(top: Element) -> UefiFiles | None:
     """Return the firmware that the definition names, or None."""
-    loader, nvram = top.find("os/loader"), top.find("os/nvram")
+    loader = top.find("os/loader")
+    nvram = top.find("os/nvram")
     if loader is None or loader.get("type") != "pflash" or not (loader.text or "").strip():
         return None
     template = "" if nvram is None else nvram.get("template", "")
@@ -96,7 +97,8 @@ def _require_smm(top: Element) -> None:
 
 
 def _objects(text: str) -> Iterator[Any]:
-    decoder, place = json.JSONDecoder(), 0
+    decoder = json.JSONDecoder()
+    place = 0
     while (place := text.find("{", place)) >= 0:
         try:
             item, place = decoder.raw_decode(text, place)
@@ -107,8 +109,10 @@ def _objects(text: str) -> Iterator[Any]:
 
 def _read(facts: Mapping[str, Any]) -> UefiFiles | None:
     try:
-        mapping, features = facts["mapping"], facts["features"]
-        code, template = mapping["executable"], mapping["nvram-template"]
+        mapping = facts["mapping"]
+        features = facts["features"]
+        code = mapping["executable"]
+        template = mapping["nvram-template"]
         machines = [name for fact in facts["targets"] if fact["architecture"] == "x86_64" for name in fact["machines"]]
         is_usable = "uefi" in facts["interface-types"] and mapping["device"] == "flash" and machines
         if not is_usable or code["format"] != "raw" or template["format"] != "raw":

@@ -14,7 +14,8 @@ from vms.domain.items import VirtualMachine
 
 def of_machines(state: State) -> Iterator[Difference]:
     """Yield the differences from real machines; simulated ones have none."""
-    machines, unread = state.all(VirtualMachine), unread_machines(state)
+    machines = state.all(VirtualMachine)
+    unread = unread_machines(state)
     if not (machines or unread) or Trait.SIMULATED in state.cluster.traits:
         return
     yield Difference(say("copy-without-programs"), say("copy-misses-failed-services"))

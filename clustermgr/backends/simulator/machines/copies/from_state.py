@@ -31,7 +31,8 @@ SHUTS_DOWN = (OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED)
 
 def adopt(engine: Engine) -> None:
     """Make each machine agree with its role. A role that lacks the machine or its resource becomes an ordinary one."""
-    facts, complete = engine.facts, set()
+    facts = engine.facts
+    complete = set()
     machines = {machine.id: machine for machine in facts.all(VirtualMachine)}
     for role in facts.all(Role):
         machine = machines.get(role.id)

@@ -8,7 +8,8 @@ from clustermgr.backends.simulator.copies.replacing import Replacements, Rule, R
 from vms.domain.hardware import Checkpoint, NetworkAdapter, VirtualDisk
 from vms.domain.items import GuestService, HostOffer, StoredFile, UnclusteredMachine, VirtualMachine
 
-SWITCH, CHECKPOINT = labelled("switch"), labelled("checkpoint")
+SWITCH = labelled("switch")
+CHECKPOINT = labelled("checkpoint")
 
 
 def _numbered(word: str) -> Rule:

@@ -28,7 +28,9 @@ from vms.domain.items import (
     VirtualMachine,
 )
 
-SIZE_MB, USED_MB = 40 * GB, 8 * GB  # of the disk of a machine
+# Of the disk of a machine.
+SIZE_MB = 40 * GB
+USED_MB = 8 * GB
 RUNNING = (Power.RUNNING, Power.PAUSED)
 WORDS = {
     "power": "state", "dirty_mb_s": "dirty", "offline_action": "offline", "heartbeat": "guest_heartbeat",
@@ -70,7 +72,9 @@ def _usual_disks(values: Values, scene: Scene) -> tuple[VirtualDisk, ...]:
 
 
 def _usual_resources(values: Values, scene: Scene) -> tuple[Resource, ...]:
-    identity, name, disks = values["id"], values["name"], [values["disk"]] if values["disk"] else []
+    identity = values["id"]
+    name = values["name"]
+    disks = [values["disk"]] if values["disk"] else []
     configuration = f"{identity}.config"
     return roles.in_order([
         roles.usual_resource(values, configuration, f"Virtual Machine Configuration {name}", CONFIGURATION),

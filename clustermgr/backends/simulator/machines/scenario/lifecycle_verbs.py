@@ -32,7 +32,8 @@ def offline(line: Line, text: str) -> OfflineAction:
 def stored_file(engine: Engine, line: Line) -> None:
     """file debian type=template csv=vol1 size=2g: a file that new machines can use."""
     for name in line.words:
-        volume, size = line.value("csv"), line.size("size", "2g")
+        volume = line.value("csv")
+        size = line.size("size", "2g")
         path = f"{folder(engine, volume)}\\{name}"
         engine.put(StoredFile(path, name, line.choice("type", FileType.TEMPLATE), volume, size))
         take_space(engine, volume, size)
@@ -49,16 +50,24 @@ def _create(engine: Engine, line: Line) -> list[Command]:
     least, _, most = line.values.get("dynamic", "").partition("-")
     return [
         commands.CreateMachine(
-            name, line.size("memory", "2g"), line.count("cpus", 2, minimum=1),
-            source if image in line.values else DiskSource.EMPTY, _path(engine, line, image),
-            line.size("size", "0"), line.values.get("csv", ""), line.values.get("switch", ""),
-            line.values.get("on", ""), offline(line, line.values.get("offline", "save")),
-            priority(line.values.get("priority", "medium")), line.switch("start", True),
-            size_mb(least, line.number) if most else 0, size_mb(most, line.number) if most else 0,
+            machine=name,
+            memory_mb=line.size("memory", "2g"),
+            cpus=line.count("cpus", 2, minimum=1),
+            source=source if image in line.values else DiskSource.EMPTY,
+            image=_path(engine, line, image),
+            size_mb=line.size("size", "0"),
+            volume=line.values.get("csv", ""),
+            switch=line.values.get("switch", ""),
+            node=line.values.get("on", ""),
+            offline_action=offline(line, line.values.get("offline", "save")),
+            priority=priority(line.values.get("priority", "medium")),
+            start=line.switch("start", True),
+            memory_min_mb=size_mb(least, line.number) if most else 0,
+            memory_max_mb=size_mb(most, line.number) if most else 0,
             dvd=_path(engine, line, "dvd"),
         )
         for name in line.words
-    ]  # fmt: skip
+    ]
 
 
 def _machine(engine: Engine, line: Line, name: str) -> VirtualMachine:

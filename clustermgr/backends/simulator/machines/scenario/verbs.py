@@ -32,7 +32,8 @@ SHORT = {
 
 def vm(engine: Engine, line: Line) -> None:
     """vm web01 on=N1 memory=4g dirty=20 csv=vol1|disk=d1 priority= preferred= possible= offline= state=off ..."""
-    owner, memory = on_node(engine, line), line.size("memory", "2g")
+    owner = on_node(engine, line)
+    memory = line.size("memory", "2g")
     if len(engine.facts.all(VirtualMachine)) + len(line.words) > engine.profile.max_vms:
         limit = f"{engine.profile.label} has {engine.profile.max_vms} virtual machines at most"
         raise ScenarioError(line.number, limit)
@@ -54,7 +55,8 @@ def vm(engine: Engine, line: Line) -> None:
 
 def guest_cluster(engine: Engine, line: Line) -> None:
     """guest-cluster sql nodes=sql01,sql02 on=sql01: a service clustered inside virtual machines."""
-    name, nodes = line.word(0), names(line.value("nodes"))
+    name = line.word(0)
+    nodes = names(line.value("nodes"))
     if not nodes:
         raise ScenarioError(line.number, f"{name} needs at least one machine in nodes=")
     owner = line.values.get("on", nodes[0])

@@ -21,7 +21,9 @@ from clusters.domain.storage_pools import StoragePool
 from clusters.domain.unclustered_disks import UnclusteredDisk
 
 GB = 1024
-A_NODE, A_DISK, A_ROLE = reference("node"), reference("disk"), reference("role")
+A_NODE = reference("node")
+A_DISK = reference("disk")
+A_ROLE = reference("role")
 WITNESS_TYPE = choice({kind.value: kind for kind in (*NAMES, WitnessKind.NONE)})
 DISK_WORDS = {"owner": "on", "capacity_mb": "size", "used_mb": "used"}
 DISK_SHAPE = Shape(Disk, DISK_WORDS, {"on": A_NODE, "role": A_ROLE})
@@ -37,7 +39,8 @@ def _adapter_name(values: Values, scene: Scene) -> str:
 
 
 def _usual_adapters(values: Values, scene: Scene) -> tuple[Interface, ...]:
-    node, networks = values["id"], sorted(scene.state.all(Network), key=lambda network: network.id)
+    node = values["id"]
+    networks = sorted(scene.state.all(Network), key=lambda network: network.id)
     return tuple(Interface(f"{node}@{to.id}", f"{values['name']} - {to.name}", node, to.id) for to in networks)
 
 

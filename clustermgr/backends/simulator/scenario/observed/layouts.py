@@ -112,8 +112,11 @@ class Layout:
         build: Callable[[Values, Scene], Iterable[Item]] | None = None,
         kinds: Iterable[str] | None = None,
     ) -> None:
-        self.verb, self.shape, self.title = verb, shapes[0], title
-        self.always, self.parts = tuple(always), tuple(parts)
+        self.verb = verb
+        self.shape = shapes[0]
+        self.title = title
+        self.always = tuple(always)
+        self.parts = tuple(parts)
         self.select = select or (lambda scene: map(self.shape.values, scene.state.all(self.shape.item)))
         self.build = build or (lambda values, scene: [self.shape.make(values)])
         self.kinds = tuple(kinds) if kinds is not None else (getattr(self.shape.item, "kind", ""),)

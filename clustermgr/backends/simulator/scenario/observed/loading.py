@@ -37,7 +37,8 @@ def fitted(line: Line, profile: Profile) -> Line:
 
 def load(lines: Sequence[Line], profile: Profile, at: datetime, tables: Tables, layouts: Sequence[Layout]) -> Engine:
     """Return the cluster that the lines describe; the first is `cluster observed`. Raises ScenarioError."""
-    first, scene = lines[0], Scene(State(), at, profile)
+    first = lines[0]
+    scene = Scene(State(), at, profile)
     entries = entries_of(lines[1:], (cluster_line.PROPERTY, *layouts))
     if not entries["node"]:
         raise ScenarioError(first.number, "an observed cluster needs at least one line node")
@@ -75,7 +76,8 @@ def _engine(first: Line, state: State, at: datetime, tables: Tables) -> Engine:
 
 
 def _with_cluster(line: Line, unchecked: Sequence[Entry], scene: Scene) -> State:
-    layout, usual = cluster_line.CLUSTER, dict(scene.profile.properties)
+    layout = cluster_line.CLUSTER
+    usual = dict(scene.profile.properties)
     checked: Mapping[str, str] = {name: unescaped(text) for name, text in line.pairs() if name in usual}
     others = (values_of(cluster_line.PROPERTY, entry, scene) for entry in unchecked)
     properties = usual | {values["name"]: values["value"] for values in others}

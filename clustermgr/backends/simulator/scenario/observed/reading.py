@@ -94,7 +94,8 @@ def _part(layout: Layout, entry: Entry, parent: Values, scene: Scene) -> Any:
 
 
 def _given(layout: Layout, entry: Entry, scene: Scene) -> Values:
-    line, given = entry.line, {}
+    line = entry.line
+    given = {}
     for name, text in ((layout.title, entry.title), *line.values.items()):
         word = name if name in layout.notations else SYNONYMS.get(name.lower(), name.lower())
         if word == layout.title and text is not entry.title:

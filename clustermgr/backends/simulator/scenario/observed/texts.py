@@ -3,7 +3,9 @@
 import re
 from urllib.parse import unquote
 
-NONE, UNKNOWN, ALL = "none", "unknown", "all"
+NONE = "none"
+UNKNOWN = "unknown"
+ALL = "all"
 UNCHECKED = "?"
 """Precedes the id of an object that the set-up does not contain."""
 

@@ -35,7 +35,9 @@ def write(state: State, at: datetime, zone: tzinfo, layouts: Sequence[Layout]) -
 
 
 def _cluster(scene: Scene, zone: tzinfo) -> Iterator[str]:
-    layout, info, usual = cluster_line.CLUSTER, scene.state.cluster, dict(scene.profile.properties)
+    layout = cluster_line.CLUSTER
+    info = scene.state.cluster
+    usual = dict(scene.profile.properties)
     changed = {name: text for name, text in sorted(info.properties) if usual.get(name) != text}
     checked = {name: text for name, text in changed.items() if name in usual and _is_accepted(scene, name, text)}
     values = layout.shape.values(info) | {"properties": tuple((usual | changed).items())}
@@ -60,7 +62,8 @@ def _is_accepted(scene: Scene, name: str, text: str) -> bool:
 def _lines(layout: Layout, values: Values, scene: Scene, indent: str = "") -> list[str]:
     notation = layout.notations[layout.title]
     title = (TITLE if notation is TEXT else notation).write(values[layout.title], scene.names)
-    words, below = [indent + layout.verb, quoted(title), *_words(layout, values, scene)], []
+    words = [indent + layout.verb, quoted(title), *_words(layout, values, scene)]
+    below = []
     for part in layout.parts:
         objects = values[part.word]
         if objects == part.usual(values, scene):

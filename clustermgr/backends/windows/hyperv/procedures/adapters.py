@@ -16,7 +16,10 @@ from vms.domain.windows_settings import mac_digits
 
 def adapter_calls(now: Found, command: SetMachine) -> Calls:
     """Yield the calls for the adapters that the machine has."""
-    machine, switches, vlans, macs = now.machine, dict(command.switches), dict(command.vlans), dict(command.macs)
+    machine = now.machine
+    switches = dict(command.switches)
+    vlans = dict(command.vlans)
+    macs = dict(command.macs)
     static = (row for row in now.tables["adapters"] if not row.is_on("DynamicMacAddressEnabled"))
     fixed = {row.text("Id"): row.lookup("MacAddress") for row in static}
     for adapter in machine.adapters:
@@ -63,6 +66,7 @@ async def add_adapter(run: Run, before: Found, new: NetworkAdapter, removed: Col
         return ""
     options = {**to_switch("" if new.vlan else new.switch), "StaticMacAddress": mac_digits(new.mac)}
     given = {name: text for name, text in options.items() if text}
-    call, role = on_machine(before.machine, "Add-VMNetworkAdapter", Name=new.id, **given), before.machine.id
+    call = on_machine(before.machine, "Add-VMNetworkAdapter", Name=new.id, **given)
+    role = before.machine.id
     await run.send(f"adapter {new.id}", replace(call, once=True), machine_check(role, added, "adapters"))
     return await run.wait(f"added adapter {new.id}", machine_check(role, has_ended, "adapters"))

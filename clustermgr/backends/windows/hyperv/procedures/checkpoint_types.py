@@ -10,7 +10,9 @@ from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import Phase
 from vms.domain.items import Power, VirtualMachine
 
-DISABLED, WITHOUT_MEMORY, WITH_MEMORY = "Disabled", "ProductionOnly", "Standard"
+DISABLED = "Disabled"
+WITHOUT_MEMORY = "ProductionOnly"
+WITH_MEMORY = "Standard"
 TYPES = {"2": DISABLED, "3": "Production", "4": WITHOUT_MEMORY, "5": WITH_MEMORY}
 
 

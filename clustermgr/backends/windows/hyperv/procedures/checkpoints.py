@@ -22,8 +22,11 @@ from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpo
 from vms.domain.conditions import AT_REST
 from vms.domain.items import Power, VirtualMachine
 
-LONG_S = 3600.0  # for writing or reading the memory of a large machine
-CREATING, APPLYING, DELETING = "32768", "32769", "32770"  # values of OperationalStatus
+LONG_SECONDS = 3600.0  # for writing or reading the memory of a large machine
+# Values of OperationalStatus.
+CREATING = "32768"
+APPLYING = "32769"
+DELETING = "32770"
 OPEN = "open"
 TABLES = ("checkpoints", "drives")
 
@@ -38,14 +41,15 @@ async def create_checkpoint(run: Run, command: CreateCheckpoint) -> None:
 async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
     """A running machine continues from a checkpoint with memory, and is off after one without."""
     before = await _read(run, command.role, command.checkpoint)
-    machine, former_type = before.machine, await type_of(run, "type", before.machine)
+    machine = before.machine
+    former_type = await type_of(run, "type", before.machine)
     if command.keep_as:
         await _create(run, before, command.keep_as, with_memory=True)
         before = await read_once(run, "kept", command.role, *TABLES)
     run.report(say("applying-checkpoint", checkpoint=_name(machine, command.checkpoint)))
     is_applied = partial(_is_applied, before, command.checkpoint)
     steps = pipeline(Kind.CHECKPOINT, command.checkpoint, "Restore-VMSnapshot", Confirm=False)
-    call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_S)
+    call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_SECONDS)
     # Without an answer, a machine that is being saved may never get to the checkpoint.
     is_open = await run.send("apply", call, machine_check(machine.id, partial(_applying, is_applied), *TABLES)) == OPEN
     is_done = is_applied if is_open else partial(_continues, command.checkpoint)
@@ -72,7 +76,7 @@ async def delete_checkpoint(run: Run, command: DeleteCheckpoint) -> None:
 
     later = {"IncludeAllChildSnapshots": True} if command.with_later else {}
     steps = pipeline(Kind.CHECKPOINT, command.checkpoint, "Remove-VMSnapshot", **later, Confirm=False)
-    call = Call(steps, owner_of=machine.id, limit_s=LONG_S, gate=merge_gate(run, machine.id))
+    call = Call(steps, owner_of=machine.id, limit_s=LONG_SECONDS, gate=merge_gate(run, machine.id))
     await run.send("delete", call, _has_begun(machine.id, is_gone, DELETING))
     await run.wait("deleted", _has_ended(machine.id, is_gone, DELETING))
 
@@ -111,7 +115,7 @@ async def _create(run: Run, before: Found, label: str, *, with_memory: bool) -> 
             found(Kind.MACHINE, machine.uuid),
             step("Checkpoint-VM", SnapshotName=label, Passthru=True, Confirm=False),
         )
-        call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_S)
+        call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_SECONDS)
         new = await run.send("create", call, _has_begun(machine.id, exists, CREATING))
         await run.wait("created", _has_ended(machine.id, lambda now: new in _ids(now) or exists(now), CREATING))
 

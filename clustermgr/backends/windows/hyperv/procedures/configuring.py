@@ -80,15 +80,22 @@ class _Change:
     """The steps of one command. `has_begun`: something has changed already."""
 
     def __init__(self, run: Run, command: SetMachine, before: Found, tables: tuple[str, ...]) -> None:
-        self._run, self._command, self._before, self._tables = run, command, before, tables
-        self._machine, self._wanted = before.machine, _wanted(command)
+        self._run = run
+        self._command = command
+        self._before = before
+        self._tables = tables
+        self._machine = before.machine
+        self._wanted = _wanted(command)
         # The form shows only the first protected switch. The others stay unless it changes.
         if self._wanted.get("protected_network") == self._machine.protected_network:
             self._wanted = {name: value for name, value in self._wanted.items() if name != "protected_network"}
         self.has_begun = False
 
     async def carry_out(self, disks: Iterable[tuple[str, int]]) -> Message:
-        run, command, before, wanted = self._run, self._command, self._before, self._wanted
+        run = self._run
+        command = self._command
+        before = self._before
+        wanted = self._wanted
         await self._rename_role()
         await self._send(setting_calls(before, command, wanted))
         await self._send(drives.drive_calls(before, command, wanted))
@@ -98,7 +105,8 @@ class _Change:
             await self._send(self._last_calls(await read_once(run, "with devices", command.role, *TABLES)))
         remark = NOTHING
         if wanted.get("has_tpm") and not self._machine.has_tpm:
-            remark, self.has_begun = await enable_tpm(run, self._machine), True
+            remark = await enable_tpm(run, self._machine)
+            self.has_begun = True
         for service, text in command.monitored:
             await monitor(run, self._machine, service, is_wanted=text == "on")
             self.has_begun = True
@@ -107,7 +115,8 @@ class _Change:
 
     async def confirm(self, disks: Iterable[tuple[str, int]]) -> None:
         """Read until the machine shows all changes. Raises Failed if Hyper-V has ignored one."""
-        wanted, paths = self._wanted, {disk.id: disk.path for disk in self._machine.disks}
+        wanted = self._wanted
+        paths = {disk.id: disk.path for disk in self._machine.disks}
 
         def is_done(now: Found, view: View) -> bool:
             same = {disk.id for disk in now.machine.disks if disk.path == paths.get(disk.id)}
@@ -127,13 +136,17 @@ class _Change:
 
     async def _rename_role(self) -> None:
         """The role comes first, because its name must be unique."""
-        run, role, name = self._run, self._machine.id, self._wanted.get("name")
+        run = self._run
+        role = self._machine.id
+        name = self._wanted.get("name")
         if name is not None and name != run.original(Role, role).name:
             await self._send([("role name", Call(properties(Kind.GROUP, role, Name=name)))])
             await run.read(Read(Part.GROUPS, groups=(name,)))
 
     async def _add_devices(self, disks: Iterable[tuple[str, int]]) -> None:
-        run, command, machine = self._run, self._command, self._machine
+        run = self._run
+        command = self._command
+        machine = self._machine
         for path, size_mb in disks:
             await drives.add_disk(run, machine, path, size_mb)
             self.has_begun = True
@@ -167,7 +180,8 @@ def _is_removed(role: str, call: Call) -> Check[bool | None] | None:
     """Return the check for a call that removes a device: sent again, it would not find the device."""
     if not any(cmdlet.startswith("Remove-") for cmdlet, _ in call.steps):
         return None
-    device, tables = call.steps[0][1]["Id"], ("drives", "adapters")
+    device = call.steps[0][1]["Id"]
+    tables = ("drives", "adapters")
     return machine_check(
         role, lambda now, view: all(row.text("Id") != device for table in tables for row in now.tables[table]), *tables
     )

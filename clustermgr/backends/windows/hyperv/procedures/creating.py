@@ -31,7 +31,8 @@ from vms.domain.items import OfflineAction, VirtualMachine
 @handles(CreateMachine)
 async def create_machine(run: Run, command: CreateMachine) -> None:
     plan = await _plan(run, command)
-    name, folder = command.machine, paths.MachineFolder(plan.root, command.machine)
+    name = command.machine
+    folder = paths.MachineFolder(plan.root, command.machine)
     await new_files.clear_leftovers(run, command, plan)
     try:
         async with run.cancellable():

@@ -51,7 +51,8 @@ async def plan_creation(run: Run, command: CreateMachine) -> Plan:
     if leftovers and not command.volume:  # its disk has changed which volume has most free space
         command = replace(command, volume=_volume_of(volumes, leftovers[0].folder))
     _refuse(not_in_version(run.state, command) or admission.refusal(run.state, command))
-    volume, node = admission.volume_for(run.state, command), _node(run.state, command)
+    volume = admission.volume_for(run.state, command)
+    node = _node(run.state, command)
     assert volume is not None
     own = {uuid for leftover in leftovers for uuid, _ in leftover.machines}
     machines = await read_machines(run, "" if command.source is DiskSource.EXISTING else node)

@@ -79,12 +79,13 @@ async def _delete_checkpoints(run: Run, found: Found) -> None:
 
     A merge changes the disks, which would ruin a machine that has one of them as a parent.
     """
-    machine, rows = found.machine, found.tables["checkpoints"]
+    machine = found.machine
+    rows = found.tables["checkpoints"]
     gate = merge_gate(run, machine.id)
     identities = {row.guid("Id") for row in rows}
     for first in (row.guid("Id") for row in rows if row.guid("ParentSnapshotId") not in identities):
         steps = pipeline(Kind.CHECKPOINT, first, "Remove-VMSnapshot", IncludeAllChildSnapshots=True, Confirm=False)
-        call = Call(steps, owner_of=machine.id, limit_s=volume_files.LONG_S, gate=gate)
+        call = Call(steps, owner_of=machine.id, limit_s=volume_files.LONG_SECONDS, gate=gate)
         await run.send(f"checkpoint {first}", call, _check(machine, partial(_is_gone, first)))
 
     def is_merged(view: View) -> bool:
@@ -138,7 +139,8 @@ def _is_own_folder(folder: str, found: Found) -> bool:
 
 async def _delete_files(run: Run, found: Found, files: Sequence[str]) -> tuple[list[str], Message]:
     """Delete the files. Return those that other machines need or may need, and in the latter case why."""
-    kept, doubt = [], NOTHING
+    kept = []
+    doubt = NOTHING
     for place, path in enumerate(files):
         try:
             await volume_files.delete_files(run, f"file {path}", path)

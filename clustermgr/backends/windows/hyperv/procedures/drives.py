@@ -23,12 +23,13 @@ from vms.domain.items import Power, VirtualMachine
 from vms.domain.windows_settings import all_machines
 
 SCSI = 1
-LONG_S = 3600.0  # a fixed disk is filled with zeros as it grows
+LONG_SECONDS = 3600.0  # a fixed disk is filled with zeros as it grows
 
 
 def drive_refusals(now: Found, state: State, command: SetMachine, wanted: Wanted) -> Iterator[Message]:
     """Yield what only the tables of the machine show."""
-    machine, sizes = now.machine, dict(command.sizes_mb)
+    machine = now.machine
+    sizes = dict(command.sizes_mb)
     is_off = machine.power is Power.OFF
     for disk in machine.disks:
         is_live = _drive(now, disk.id).code("ControllerType") == SCSI
@@ -50,14 +51,15 @@ def drive_refusals(now: Found, state: State, command: SetMachine, wanted: Wanted
 
 def drive_calls(now: Found, command: SetMachine, wanted: Wanted) -> Calls:
     """Yield the calls for the drives that the machine has."""
-    machine, sizes = now.machine, dict(command.sizes_mb)
+    machine = now.machine
+    sizes = dict(command.sizes_mb)
     for disk in machine.disks:
         if disk.id in command.detached_disks:
             # The next disk in this place of the controller gets the same id, so this must come before new disks.
             yield f"detach {disk.id}", on_device(machine, disk.id, "Remove-VMHardDiskDrive")
         elif (size_mb := int(sizes.get(disk.id, 0))) > disk.size_mb:
             resize = step("Resize-VHD", Path=_drive(now, disk.id).raw("Path"), SizeBytes=size_mb * MB, Confirm=False)
-            yield f"enlarge {disk.id}", Call((resize, NO_OUTPUT), owner_of=machine.id, limit_s=LONG_S)
+            yield f"enlarge {disk.id}", Call((resize, NO_OUTPUT), owner_of=machine.id, limit_s=LONG_SECONDS)
     drives = sorted(now.tables["dvds"], key=lambda row: not row.text("Path"))  # the machine shows the first with a file
     if drives and "dvd" in wanted and safe_text(wanted["dvd"], MAX_PATH).casefold() != (machine.dvd or "").casefold():
         for row in drives[:1] if wanted["dvd"] else [row for row in drives if row.text("Path")]:

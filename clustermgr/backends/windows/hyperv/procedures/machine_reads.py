@@ -19,7 +19,8 @@ from clusters.domain.states import ResourceState
 from vms.domain.items import VirtualMachine
 
 T = TypeVar("T")
-MACHINE, CONFIGURATION = "virtual-machine", "virtual-machine-configuration"
+MACHINE = "virtual-machine"
+CONFIGURATION = "virtual-machine-configuration"
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,7 +7,7 @@ from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
 from clustermgr.backends.windows.acting.endings import Declined, Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import read_machines
-from clustermgr.backends.windows.hyperv.procedures.volume_files import LONG_S
+from clustermgr.backends.windows.hyperv.procedures.volume_files import LONG_SECONDS
 from clusters.domain.messages import say
 
 MAX_MOVES = 3
@@ -19,7 +19,7 @@ async def remove_machine(run: Run, name: str, uuid: str, node: str) -> None:
     for attempt in count(1):
         only = node
         try:
-            await run.send(f"{name} {attempt}", Call(steps, node=node, limit_s=LONG_S))
+            await run.send(f"{name} {attempt}", Call(steps, node=node, limit_s=LONG_SECONDS))
         except Declined as declined:
             if declined.error_id != "WsfcNotOnThisNode":
                 raise

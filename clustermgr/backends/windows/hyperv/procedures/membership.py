@@ -22,7 +22,7 @@ from clusters.domain.states import RoleState
 from vms.domain.commands import AddMachine, RefreshConfiguration, RemoveMachine, RepairMachine
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
-LONG_S = 600.0  # the cluster checks the storage and the networks of the machine
+LONG_SECONDS = 600.0  # the cluster checks the storage and the networks of the machine
 NO_DEFINITION = say("hyperv-has-nothing-to-repair")
 
 
@@ -85,7 +85,7 @@ async def add_to_cluster(run: Run, uuid: str, node: str) -> str:
         return ""
 
     reads = [Read(Part.GROUPS, groups=(name,))]
-    call = Call((step("Add-ClusterVirtualMachineRole", VMId=uuid),), node=node, limit_s=LONG_S)
+    call = Call((step("Add-ClusterVirtualMachineRole", VMId=uuid),), node=node, limit_s=LONG_SECONDS)
     await run.send("cluster: add", call, Check(role_of, reads=reads))
     return await run.wait("cluster: added", Check(has_ended, reads=reads))
 
@@ -97,7 +97,7 @@ async def refresh_configuration(run: Run, role: str, name: str = "refresh") -> N
         raise Failed(say("configuration-is-missing"))
     for resource in resources:
         steps = pipeline(Kind.RESOURCE, resource, "Update-ClusterVirtualMachineConfiguration")
-        await run.send(f"{name} {resource}", Call(steps, limit_s=LONG_S))
+        await run.send(f"{name} {resource}", Call(steps, limit_s=LONG_SECONDS))
 
 
 async def refresh_after_change(run: Run, role: str, name: str = "refresh") -> Message:

@@ -16,7 +16,7 @@ from clusters.domain.messages import say
 from vms.domain import windows_paths as paths
 from vms.domain.commands import CreateMachine, DiskSource
 
-COPY_S = 6 * 3600.0
+COPY_SECONDS = 6 * 3600.0
 MAX_COPY_TRIES = 240
 
 
@@ -55,7 +55,9 @@ async def create_disk(run: Run, command: CreateMachine, plan: Plan) -> str:
         await _copy_unless_cancelled(run, command.image, path, plan.node)
     else:
         steps = step("New-VHD", Path=path, SizeBytes=command.size_mb * MB, Dynamic=True, Confirm=False), NO_OUTPUT
-        await run.send("disk", Call(steps, node=plan.node, limit_s=volume_files.LONG_S), volume_files.has_file(path))
+        await run.send(
+            "disk", Call(steps, node=plan.node, limit_s=volume_files.LONG_SECONDS), volume_files.has_file(path)
+        )
     return path
 
 
@@ -113,7 +115,7 @@ async def _copy_unless_cancelled(run: Run, template: str, path: str, node: str) 
 
 async def _copy(run: Run, template: str, path: str, node: str) -> None:
     """After a lost connection, the node may still be copying, and then has the unfinished file open."""
-    call = Call((step("New-WsfcFile", Path=path, Source=template),), node=node, limit_s=COPY_S)
+    call = Call((step("New-WsfcFile", Path=path, Source=template),), node=node, limit_s=COPY_SECONDS)
     for attempt in range(1, MAX_COPY_TRIES + 1):
         try:
             await run.send(f"copy {attempt}", call, volume_files.has_file(path))

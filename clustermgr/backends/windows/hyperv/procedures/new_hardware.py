@@ -10,7 +10,7 @@ from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.creation_plan import Plan
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import exact
 from clustermgr.backends.windows.hyperv.procedures.setting_calls import to_switch
-from clustermgr.backends.windows.hyperv.procedures.volume_files import LONG_S
+from clustermgr.backends.windows.hyperv.procedures.volume_files import LONG_SECONDS
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.state.records import MB, Record
 from clusters.domain.messages import say
@@ -40,7 +40,7 @@ async def define_machine(run: Run, command: CreateMachine, plan: Plan, disk: str
         MemoryStartupBytes=command.memory_mb * MB, VHDPath=disk, Path=plan.root,
         **to_switch(command.switch), Confirm=False,
     )  # fmt: skip
-    call = Call((new,), node=plan.node, once=True, limit_s=LONG_S)  # Hyper-V allows two machines with one name
+    call = Call((new,), node=plan.node, once=True, limit_s=LONG_SECONDS)  # Hyper-V allows two machines with one name
     uuid = await run.send("machine", call, Check(with_the_disk, reads=[read_on(run.state, plan.node, Part.HOST)]))
     if not uuid:
         raise Failed(say("windows-call-without-effect"))
@@ -63,7 +63,8 @@ def _settings(state: State, command: CreateMachine, plan: Plan) -> Iterator[tupl
     yield "Set-VMProcessor", {"Count": command.cpus}
     yield "Set-VMNetworkAdapter", {"StaticMacAddress": plan.mac}  # a dynamic one changes with the node
     if command.memory_max_mb:
-        least, most = command.memory_min_mb or command.memory_mb, command.memory_max_mb
+        least = command.memory_min_mb or command.memory_mb
+        most = command.memory_max_mb
         sizes = {"StartupBytes": command.memory_mb * MB, "MinimumBytes": least * MB, "MaximumBytes": most * MB}
         yield "Set-VMMemory", {"DynamicMemoryEnabled": True, **sizes}
     if firmware_of(command) is Firmware.UEFI and (values := SECURE_BOOT.get(secure_boot_for(state, command))):
@@ -82,7 +83,7 @@ async def _enlarge(run: Run, node: str, uuid: str, disk: str, size_mb: int) -> N
 
     if await run.step("size", present_mb) < size_mb:
         steps = step("Resize-VHD", Path=disk, SizeBytes=size_mb * MB, Confirm=False), NO_OUTPUT
-        await run.send("enlarge", Call(steps, node=node, limit_s=LONG_S))
+        await run.send("enlarge", Call(steps, node=node, limit_s=LONG_SECONDS))
 
 
 async def _insert(run: Run, node: str, uuid: str, medium: str) -> None:

@@ -83,5 +83,6 @@ def placed(hardware: Iterable[Record], drives: Iterable[Record], node: str) -> I
     for row in drives:
         disks[row.guid("VMId")].append(exact(row, "Path"))
     for row in hardware:
-        uuid, is_role = row.guid("Id"), row.is_on("IsClustered") is not False
+        uuid = row.guid("Id")
+        is_role = row.is_on("IsClustered") is not False
         yield Placed(uuid, row.text("Name"), node, is_role, tuple(disks[uuid]), exact(row, "Path"))

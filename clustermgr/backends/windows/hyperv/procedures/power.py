@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import SHORT_S, Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import SHORT_SECONDS, Call, Kind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
 from clustermgr.backends.windows.acting.endings import Ended, Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
@@ -25,8 +25,8 @@ from vms.domain import commands
 from vms.domain import conditions as vm
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
-SAVE_S = 3600.0  # for terabytes of memory
-SHUT_DOWN_S = 3600.0  # a guest may install updates first
+SAVE_SECONDS = 3600.0  # for terabytes of memory
+SHUT_DOWN_SECONDS = 3600.0  # a guest may install updates first
 JUST_STARTED_MS = 15_000  # a reset so soon after a start cannot be told from that start
 
 
@@ -34,7 +34,7 @@ JUST_STARTED_MS = 15_000  # a reset so soon after a start cannot be told from th
 async def save(run: Run, command: commands.SaveMachine) -> None:
     allowed = first(when.role_not_moving, vm.allows_action(OfflineAction.SAVE))
     if machine := await _unless_stopped(run, command.role, allowed):
-        await _change(run, machine, Power.SAVED, _call(machine, "Save-VM", limit_s=SAVE_S))
+        await _change(run, machine, Power.SAVED, _call(machine, "Save-VM", limit_s=SAVE_SECONDS))
 
 
 @handles(commands.ShutDownMachine)
@@ -42,7 +42,7 @@ async def shut_down(run: Run, command: commands.ShutDownMachine) -> None:
     allowed = first(when.role_not_moving, vm.allows_action(OfflineAction.SHUT_DOWN))
     if machine := await _unless_stopped(run, command.role, allowed):
         forced: dict[str, Any] = {"Force": True} if command.forced else {}
-        await _change(run, machine, Power.OFF, _call(machine, "Stop-VM", limit_s=SHUT_DOWN_S, **forced))
+        await _change(run, machine, Power.OFF, _call(machine, "Stop-VM", limit_s=SHUT_DOWN_SECONDS, **forced))
 
 
 @handles(commands.TurnOffMachine)
@@ -77,7 +77,8 @@ async def reset(run: Run, command: commands.ResetMachine) -> None:
     *_, before_ms = await _before(run, command.role)
 
     def has_restarted(view: View) -> bool:
-        now_ms, found = _uptime_ms(view, machine), view.item(VirtualMachine, machine.id)
+        now_ms = _uptime_ms(view, machine)
+        found = view.item(VirtualMachine, machine.id)
         return now_ms is not None and (now_ms < (before_ms or 0) or found.started_at != machine.started_at)
 
     begun = _on_owner(has_restarted, machine.id) if (before_ms or 0) >= JUST_STARTED_MS else None
@@ -86,7 +87,7 @@ async def reset(run: Run, command: commands.ResetMachine) -> None:
 
 
 def _call(
-    machine: VirtualMachine, cmdlet: str, *, once: bool = False, limit_s: float = SHORT_S, **switches: bool
+    machine: VirtualMachine, cmdlet: str, *, once: bool = False, limit_s: float = SHORT_SECONDS, **switches: bool
 ) -> Call:
     steps = pipeline(Kind.MACHINE, machine.uuid, cmdlet, **switches, Confirm=False)
     return Call(steps, owner_of=machine.id, once=once, limit_s=limit_s)
@@ -140,7 +141,8 @@ async def _wait_for(run: Run, machine: VirtualMachine, goal: Power) -> None:
     standstill = Standstill()
 
     def has_ended(view: View) -> bool:
-        role, power = view.item(Role, machine.id), view.item(VirtualMachine, machine.id).power
+        role = view.item(Role, machine.id)
+        power = view.item(VirtualMachine, machine.id).power
         if power is goal:  # the cluster notices a moment later that a machine has stopped
             return goal not in STOPPED or role.state not in (RoleState.ONLINE, RoleState.PENDING) or view.is_late
         lost = lost_node(view.state, machine.owner)

@@ -13,7 +13,7 @@ from vms.domain.items import VirtualMachine
 
 PARAMETERS = {"offline_action": "OfflineAction", "monitor_heartbeat": "CheckHeartbeat"}
 ONLY_LOGS = 1  # EmbeddedFailureAction
-GUEST_S = 180.0  # the node connects to the guest
+GUEST_SECONDS = 180.0  # the node connects to the guest
 
 
 def role_calls(state: State, machine: VirtualMachine, wanted: Wanted) -> Calls:
@@ -35,13 +35,13 @@ async def monitor(run: Run, machine: VirtualMachine, service: str, *, is_wanted:
 
     async def is_monitored() -> bool:
         steps = (step("Get-ClusterVMMonitoredItem", VMId=machine.uuid),)
-        items = await run.query(Call(steps, owner_of=machine.id, limit_s=GUEST_S))
+        items = await run.query(Call(steps, owner_of=machine.id, limit_s=GUEST_SECONDS))
         return service.casefold() in {str(item.get("Name")).casefold() for item in items}
 
     cmdlet = "Add-ClusterVMMonitoredItem" if is_wanted else "Remove-ClusterVMMonitoredItem"
     steps = step(cmdlet, VMId=machine.uuid, Service=[service]), step("Out-Null")
     try:
-        await run.send(f"monitor {service}", Call(steps, owner_of=machine.id, limit_s=GUEST_S))
+        await run.send(f"monitor {service}", Call(steps, owner_of=machine.id, limit_s=GUEST_SECONDS))
     except Declined:
         if await run.step(f"monitored {service}", is_monitored) != is_wanted:
             raise

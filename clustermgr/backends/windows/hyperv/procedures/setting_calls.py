@@ -74,7 +74,8 @@ def boot_calls(now: Found, wanted: Wanted) -> Calls:
     """In generation 2, the order has only the devices that the machine has."""
     if "boot_order" not in wanted:
         return
-    machine, order = now.machine, tuple(dict.fromkeys((*wanted["boot_order"], *BootDevice)))
+    machine = now.machine
+    order = tuple(dict.fromkeys((*wanted["boot_order"], *BootDevice)))
     tables = {BootDevice.DISK: "drives", BootDevice.DVD: "dvds", BootDevice.NETWORK: "adapters"}
     existing = {device for device in order if machine.firmware is Firmware.BIOS or now.tables[tables[device]]}
     if [*filter(existing.__contains__, order)] != [*filter(existing.__contains__, machine.boot_order or ())]:
@@ -92,7 +93,8 @@ def _plain(machine: VirtualMachine, wanted: Wanted) -> Calls:
 
 
 def _memory(machine: VirtualMachine, wanted: Wanted) -> Calls:
-    startup, most = wanted.get("memory_mb", machine.known_memory_mb), wanted.get("memory_max_mb", machine.memory_max_mb)
+    startup = wanted.get("memory_mb", machine.known_memory_mb)
+    most = wanted.get("memory_max_mb", machine.memory_max_mb)
     least = (wanted.get("memory_min_mb", machine.memory_min_mb) or startup) if most else 0
     if (startup, least, most) == (machine.known_memory_mb, machine.memory_min_mb, machine.memory_max_mb):
         return
@@ -104,7 +106,8 @@ def _memory(machine: VirtualMachine, wanted: Wanted) -> Calls:
 
 def _secure_boot(now: Found, wanted: SecureBoot) -> Calls:
     """2012 R2 has no templates, and Hyper-V refuses one for a machine whose TPM is in use."""
-    machine, present = now.machine, now.first("options").lookup("SecureBootTemplate")
+    machine = now.machine
+    present = now.first("options").lookup("SecureBootTemplate")
     if wanted is machine.secure_boot or (wanted is SecureBoot.ON and machine.secure_boot is not SecureBoot.OFF):
         return
     template = TEMPLATES.get(wanted, "")

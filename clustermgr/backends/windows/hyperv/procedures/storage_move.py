@@ -24,10 +24,11 @@ from clusters.domain.values.node_states import IN_SERVICE
 from vms.domain import windows_paths as paths
 from vms.domain.items import Power, VirtualMachine
 
-MOVE_S = 24 * 3600.0
+MOVE_SECONDS = 24 * 3600.0
 PREPARATIONS = range(300, 305)  # values of JobType
 CANCELLED = (8, 9)  # values of JobState
-MOVED, STAYED = "moved", "stayed"
+MOVED = "moved"
+STAYED = "stayed"
 Progress = Callable[[float], None]
 
 
@@ -35,11 +36,16 @@ class Move:
     """One call of Move-VMStorage. `machine` is as it was before, and `former` are the jobs that it had then."""
 
     def __init__(self, run: Run, machine: VirtualMachine, plan: Plan, former: Sequence[str], report: Progress) -> None:
-        self._run, self._machine, self._plan, self._former, self._report = run, machine, plan, former, report
+        self._run = run
+        self._machine = machine
+        self._plan = plan
+        self._former = former
+        self._report = report
 
     async def carry_out(self) -> None:
         """Raises Failed, Cancelled or Unknown. Only the paths of the files say whether the move has succeeded."""
-        run, role = self._run, self._machine.id
+        run = self._run
+        role = self._machine.id
         self._report(0.0)
         async with run.cancellable(self._cancel):
             refusal = await run.step(f"{role}: call", self._call)
@@ -60,12 +66,15 @@ class Move:
 
     async def _call(self) -> Message:
         """Send the call, and return why it has failed. The move may have succeeded nevertheless."""
-        run, machine = self._run, self._machine
+        run = self._run
+        machine = self._machine
         steps = pipeline(Kind.MACHINE, machine.uuid, "Move-VMStorage", **self._plan.parameters, Confirm=False)
         # A disk to which a machine is writing cannot be a parent.
         may_be_parent = machine.power is not Power.RUNNING or len(self._plan.sources) > len(self._plan.drives)
         gate = file_gate(run, self._plan.sources, machine, parents_of_roles=may_be_parent)
-        call = Call(steps, node=machine.owner, once=True, limit_s=MOVE_S, gate=gate if self._plan.sources else None)
+        call = Call(
+            steps, node=machine.owner, once=True, limit_s=MOVE_SECONDS, gate=gate if self._plan.sources else None
+        )
         begun = Check(self._has_begun, [machine.id], lambda state: self._job_reads(state) + self._machine_reads(state))
         try:
             async with run.following(Check(self._show_progress, reads=self._job_reads)):
@@ -77,13 +86,16 @@ class Move:
         return NOTHING
 
     async def _cancel(self) -> None:
-        run, role = self._run, self._machine.id
+        run = self._run
+        role = self._machine.id
         job = await run.wait(f"{role}: job to cancel", Check(self._job_id, reads=self._job_reads))
         await run.send(f"{role}: cancel", Call((step("Stop-WsfcJob", Id=job),), node=self._machine.owner))
 
     async def _delete_copies(self) -> Sequence[str]:
         """Delete what a failed move has left at its destination, which had no such files. Return what stays."""
-        run, role, left = self._run, self._machine.id, self._plan.copies
+        run = self._run
+        role = self._machine.id
+        left = self._plan.copies
         try:
             left = await run.step(f"{role}: copies", self._unused_copies)
             if left:
@@ -93,7 +105,8 @@ class Move:
         return ()
 
     async def _unused_copies(self) -> list[str]:
-        run, copies = self._run, self._plan.copies
+        run = self._run
+        copies = self._plan.copies
         files = volume_files.present(copies, await volume_files.files_in(run, *map(paths.folder_of, copies)))
         if not files:
             return []
@@ -148,7 +161,8 @@ class Move:
 
     def _job_reads(self, state: State) -> list[Read]:
         """Return none if the node has failed, or has lost the machine."""
-        node, role = self._machine.owner, state.find(Role, self._machine.id)
+        node = self._machine.owner
+        role = state.find(Role, self._machine.id)
         is_there = _is_in_service(state, node) and role is not None and role.owner == node
         return [read_on(state, node, Part.JOBS)] if is_there else []
 

@@ -17,7 +17,7 @@ from clusters.domain.state import State
 from vms.domain import sizing
 from vms.domain import windows_paths as paths
 
-LONG_S = 600.0  # for a large file, or a busy volume
+LONG_SECONDS = 600.0  # for a large file, or a busy volume
 
 
 def online_volumes(state: State) -> list[Disk]:
@@ -86,7 +86,7 @@ async def delete_folder(run: Run, name: str, folder: str) -> None:
 
 
 async def _delete(run: Run, name: str, files: Iterable[str], gate: Gate | None) -> None:
-    await run.send(name, Call((step("Remove-WsfcFile", Path=list(files)),), limit_s=LONG_S, gate=gate))
+    await run.send(name, Call((step("Remove-WsfcFile", Path=list(files)),), limit_s=LONG_SECONDS, gate=gate))
 
 
 def _files(view: View) -> set[str]:

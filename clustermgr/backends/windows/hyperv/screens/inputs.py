@@ -9,7 +9,7 @@ from clustermgr.backends.windows.remoting.session import Session
 from clustermgr.backends.windows.vnc.requests import KeyEvent, PointerEvent
 from clustermgr.backends.windows.vnc.server import VncServer
 
-LIMIT_S = 10
+LIMIT_SECONDS = 10
 FULL_BYTES = 60  # with one more key at most 64, which `Send-WsfcInput` passes on in one piece
 BUTTONS = {1: 1, 4: 2, 2: 3}  # the numbers of Hyper-V, by the bits of VNC
 WHEEL = {8: 120, 16: -120}  # one notch up, and down
@@ -20,7 +20,8 @@ class Inputs:
     """Its methods raise RemotingError. After that, only `release` may be called."""
 
     def __init__(self, uuid: str, server: VncServer) -> None:
-        self._uuid, self._server = uuid, server
+        self._uuid = uuid
+        self._server = server
         self._keyboard = Keyboard()
         self._buttons = 0  # as the viewer has them
         self._pressed: set[int] = set()  # the buttons that may be held in the machine
@@ -45,7 +46,8 @@ class Inputs:
             await self._call(session, Release=sorted(self._pressed))
 
     def _keys(self) -> bytes:
-        codes, events = b"", self._server.events
+        codes = b""
+        events = self._server.events
         while events and isinstance(event := events[0], KeyEvent) and len(codes) <= FULL_BYTES:
             self._server.take()
             codes += self._keyboard.scan_codes(event)
@@ -53,7 +55,8 @@ class Inputs:
 
     def _pointer(self, screen: tuple[int, int]) -> dict[str, Any]:
         """Return the parameters for the moves up to the next change of a button, or for a whole click."""
-        before, events = self._buttons, self._server.events
+        before = self._buttons
+        events = self._server.events
         last = down = PointerEvent(before, 0, 0)
         while events and isinstance(event := events[0], PointerEvent) and last.buttons == before:
             self._server.take()
@@ -62,7 +65,8 @@ class Inputs:
             self._server.take()
             last = PointerEvent(before, down.x, down.y)
         self._buttons = last.buttons
-        pressed, released = down.buttons & ~before, (before | down.buttons) & ~last.buttons
+        pressed = down.buttons & ~before
+        released = (before | down.buttons) & ~last.buttons
         places = zip((last.x, last.y), self._server.size, screen, strict=True)
         x, y = (min(place * real // shown, real - 1) for place, shown, real in places)
         changes = {
@@ -74,7 +78,8 @@ class Inputs:
 
     async def _point(self, session: Session, parameters: dict[str, Any]) -> None:
         """Continue without the mouse if Hyper-V refuses it: many guests have none while they start."""
-        held_before, released = set(self._pressed), set(parameters.get("Release", ()))
+        held_before = set(self._pressed)
+        released = set(parameters.get("Release", ()))
         self._pressed.update(parameters.get("Press", ()))
         try:
             await self._call(session, **parameters)
@@ -87,4 +92,4 @@ class Inputs:
         self._pressed -= released
 
     async def _call(self, session: Session, **parameters: Any) -> None:
-        await session.call(("Send-WsfcInput", {"Id": self._uuid, **parameters}), limit_s=LIMIT_S)
+        await session.call(("Send-WsfcInput", {"Id": self._uuid, **parameters}), limit_s=LIMIT_SECONDS)

@@ -3,7 +3,8 @@
 from clustermgr.backends.windows.vnc.requests import KeyEvent
 
 EXTENDED = RELEASED = 0x80  # in the code of a key; in the byte that is sent
-SHIFT, RIGHT_SHIFT = 0x2A, 0x36
+SHIFT = 0x2A
+RIGHT_SHIFT = 0x36
 MODIFIERS = frozenset({SHIFT, RIGHT_SHIFT, 0x1D, 0x9D, 0x38, 0xB8, 0xDB, 0xDC})  # also Ctrl, Alt and Windows
 NO_KEYS = frozenset({0x60, 0x61, 0x80, 0xE0, 0xE1})  # their bytes would be prefixes, or 0
 
@@ -38,7 +39,8 @@ class Keyboard:
         code = event.code or BY_KEYSYM.get(event.keysym, 0)
         if not 0 < code <= 0xFF or code in NO_KEYS or not (data := self._change(code, event)):
             return b""
-        was_used, self._is_used = self._is_used, True
+        was_used = self._is_used
+        self._is_used = True
         # An earlier connection may have been lost before it could release its keys.
         return data if was_used else _releases(MODIFIERS) + data
 

@@ -18,7 +18,7 @@ from clusters.domain.messages import say
 from clusters.domain.state import State
 
 MAX_PER_NODE = 4  # Windows limits the sessions of an account, and reads and actions need most of them
-CLOSE_S = 5.0
+CLOSE_SECONDS = 5.0
 
 _open = Counter[Address]()
 """For the whole process: one that does not control a cluster has a backend for each screen."""
@@ -28,7 +28,8 @@ class HyperVScreens:
     """`last_seen` returns the stored state. A screen ends when its machine stops or moves; its page connects again."""
 
     def __init__(self, account: Account, last_seen: Callable[[], Awaitable[State]]) -> None:
-        self._account, self._last_seen = account, last_seen
+        self._account = account
+        self._last_seen = last_seen
         self._serving: dict[asyncio.Task[None], asyncio.Future[VncServer]] = {}
 
     async def open(self, role: str, state: State) -> Stream:
@@ -65,7 +66,7 @@ class HyperVScreens:
             else:
                 task.cancel()
         if tasks := list(self._serving):
-            await asyncio.wait(tasks, timeout=CLOSE_S)
+            await asyncio.wait(tasks, timeout=CLOSE_SECONDS)
             for task in tasks:
                 task.cancel()
             await asyncio.gather(*tasks, return_exceptions=True)

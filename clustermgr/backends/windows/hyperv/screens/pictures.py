@@ -13,9 +13,13 @@ from clusters.domain.messages import say
 
 Size = tuple[int, int]
 
-LIMIT_S = 15
-SMALL, USUAL, LARGEST = (640, 480), (1024, 768), (1920, 1200)
-MIN_PIXELS, MAX_PIXELS = 16, 65535  # of one side
+LIMIT_SECONDS = 15
+SMALL = (640, 480)
+USUAL = (1024, 768)
+LARGEST = (1920, 1200)
+# Of one side.
+MIN_PIXELS = 16
+MAX_PIXELS = 65535
 NO_PICTURE = frozenset({"WsfcScreenRefused", "WsfcScreenUnavailable"})
 
 
@@ -24,7 +28,8 @@ class Pictures:
 
     def __init__(self, uuid: str, session: Session) -> None:
         self.screen = USUAL
-        self._uuid, self._session = uuid, session
+        self._uuid = uuid
+        self._session = session
 
     async def read(self) -> Picture:
         """Return the present picture. Raises RemotingError."""
@@ -42,7 +47,7 @@ class Pictures:
 
     async def _read(self, size: Size) -> Picture:
         step = "Get-WsfcScreen", {"Id": self._uuid, "Width": size[0], "Height": size[1]}
-        output = await self._session.call(step, limit_s=LIMIT_S)
+        output = await self._session.call(step, limit_s=LIMIT_SECONDS)
         try:
             picture, screen = await asyncio.to_thread(_parse, output, size)
         except (KeyError, TypeError, ValueError, zlib.error) as error:

@@ -19,9 +19,11 @@ from clusters.domain.messages import Message, say, to_parameter
 
 log = logging.getLogger(__name__)
 
-SHORTEST_PAUSE_S, LONGEST_PAUSE_S = 0.2, 2.0  # between pictures; it grows while nothing happens
-TYPING_PAUSE_S = 1.0  # between pictures while input is waiting
-LAST_KEYS_S = 3.0  # for what was typed before the viewer left
+# Between pictures; it grows while nothing happens.
+SHORTEST_PAUSE_SECONDS = 0.2
+LONGEST_PAUSE_SECONDS = 2.0
+TYPING_PAUSE_SECONDS = 1.0  # between pictures while input is waiting
+LAST_KEYS_SECONDS = 3.0  # for what was typed before the viewer left
 MAX_MISSED = 2  # a guest has no picture for a moment when it changes its resolution
 
 
@@ -31,9 +33,13 @@ class Screen:
     def __init__(
         self, uuid: str, session: Session, pictures: Pictures, server: VncServer, check: Callable[[], Awaitable[None]]
     ) -> None:
-        self._session, self._pictures, self._server, self._check = session, pictures, server, check
+        self._session = session
+        self._pictures = pictures
+        self._server = server
+        self._check = check
         self._inputs = Inputs(uuid, server)
-        self._pause_s, self._missed = SHORTEST_PAUSE_S, 0
+        self._pause_s = SHORTEST_PAUSE_SECONDS
+        self._missed = 0
         self._called_at = self._checked_at = time.monotonic()
         self._first_input_at = math.inf  # since the last picture
 
@@ -42,7 +48,7 @@ class Screen:
         try:
             while not self._server.is_ended:
                 await self._step()
-            end = time.monotonic() + LAST_KEYS_S
+            end = time.monotonic() + LAST_KEYS_SECONDS
             while self._server.events and time.monotonic() < end:
                 await self._inputs.send(self._session, self._pictures.screen)
         except BackendError as error:
@@ -56,11 +62,12 @@ class Screen:
             await self._release(account)
 
     async def _step(self) -> None:
-        server, left_s = self._server, self._picture_due() - time.monotonic()
+        server = self._server
+        left_s = self._picture_due() - time.monotonic()
         with suppress(TimeoutError):
-            async with asyncio.timeout(left_s if 0 < left_s < LONGEST_PAUSE_S else LONGEST_PAUSE_S):
+            async with asyncio.timeout(left_s if 0 < left_s < LONGEST_PAUSE_SECONDS else LONGEST_PAUSE_SECONDS):
                 await server.until(lambda: server.events or (left_s <= 0 and server.wants_picture))
-        if time.monotonic() - self._checked_at >= SHORTEST_PAUSE_S:
+        if time.monotonic() - self._checked_at >= SHORTEST_PAUSE_SECONDS:
             self._checked_at = time.monotonic()
             await self._check()
         if server.is_ended:
@@ -70,12 +77,13 @@ class Screen:
         elif server.events:
             self._first_input_at = min(self._first_input_at, time.monotonic())
             await self._inputs.send(self._session, self._pictures.screen)
-            self._called_at, self._pause_s = time.monotonic(), SHORTEST_PAUSE_S
+            self._called_at = time.monotonic()
+            self._pause_s = SHORTEST_PAUSE_SECONDS
 
     def _picture_due(self) -> float:
         """Input comes first, so that the second half of a double click need not wait for a picture."""
         after_pause = math.inf if self._server.events else self._called_at + self._pause_s
-        return min(after_pause, self._first_input_at + TYPING_PAUSE_S)
+        return min(after_pause, self._first_input_at + TYPING_PAUSE_SECONDS)
 
     def _reason(self, error: BackendError) -> Message:
         reason = reason_of(error, self._session.address.name)
@@ -83,16 +91,19 @@ class Screen:
         return say("screen-input-lost", why=to_parameter([reason])) if has_input else reason
 
     async def _read_picture(self) -> None:
-        began, has_changed = time.monotonic(), False
+        began = time.monotonic()
+        has_changed = False
         try:
-            has_changed, self._missed = self._server.show(await self._pictures.read()), 0
+            has_changed = self._server.show(await self._pictures.read())
+            self._missed = 0
         except CallRefused as error:
             self._missed += 1
             if error.error_id not in NO_PICTURE or self._missed > MAX_MISSED:
                 raise
-        self._called_at, self._first_input_at = time.monotonic(), math.inf
-        pause_s = max(SHORTEST_PAUSE_S, self._called_at - began, 0 if has_changed else 1.5 * self._pause_s)
-        self._pause_s = min(pause_s, LONGEST_PAUSE_S)
+        self._called_at = time.monotonic()
+        self._first_input_at = math.inf
+        pause_s = max(SHORTEST_PAUSE_SECONDS, self._called_at - began, 0 if has_changed else 1.5 * self._pause_s)
+        self._pause_s = min(pause_s, LONGEST_PAUSE_SECONDS)
 
     async def _release(self, account: Account) -> None:
         """If this fails, the next connection releases the keys before it sends its first one."""

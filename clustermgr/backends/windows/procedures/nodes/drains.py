@@ -21,7 +21,8 @@ from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, NodeState
 
 NODE_PAUSED = 5070  # Win32
-ENDED, TO_BE_CANCELLED = "ended", "to be cancelled"
+ENDED = "ended"
+TO_BE_CANCELLED = "to be cancelled"
 MAX_REASONS = 3
 
 
@@ -107,7 +108,8 @@ def _staying(state: State, node: str) -> list[Role]:
 
 def _outcome(run: Run, command: PauseNode, before: Node, view: View) -> str:
     """Return "" while the drain continues. Until the view is late, the status can be that of an earlier drain."""
-    node, staying = require_member(view, command.node), _staying(view.state, command.node)
+    node = require_member(view, command.node)
+    staying = _staying(view.state, command.node)
     if node.drain is DrainState.DRAINING or (node.paused and any(map(is_moving, staying))):
         run.remember("has begun", lambda: True)
         share = node.drain_done / node.drain_total if node.drain_total else None
@@ -129,7 +131,8 @@ def _outcome(run: Run, command: PauseNode, before: Node, view: View) -> str:
 
 def _failure(state: State, command: PauseNode, staying: Sequence[Role]) -> Message:
     """Return which roles could not leave, and why the most important ones could not."""
-    roles, capacity = by_priority(staying), placement.Capacity(state)
+    roles = by_priority(staying)
+    capacity = placement.Capacity(state)
     reasons = [
         say("drain-stopped", role=role.id, why=to_parameter([_reason(state, role, command.target, capacity)]))
         for role in roles[:MAX_REASONS]

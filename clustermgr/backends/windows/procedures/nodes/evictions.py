@@ -17,18 +17,19 @@ from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.domain.values.node_states import IN_SERVICE
 
-EVICT_S = 600.0
+EVICT_SECONDS = 600.0
 
 
 @handles(EvictNode)
 async def evict_node(run: Run, command: EvictNode) -> Message:
-    meant, gate = run.original(Node, command.node), await gate_in_turn(run, command)
+    meant = run.original(Node, command.node)
+    gate = await gate_in_turn(run, command)
     await require(
         run, lambda state: say("no-such-object") if _is_gone(state, meant) else eviction_refusal(state, meant.id)
     )
     node = run.remember("before", lambda: existing(run.state, Node, command.node))
     steps = pipeline(Kind.NODE, node.id, "Remove-ClusterNode", Force=True, Wait=0, Confirm=False)
-    call = Call(steps, other_than=node.id, once=True, limit_s=EVICT_S, gate=gate)
+    call = Call(steps, other_than=node.id, once=True, limit_s=EVICT_SECONDS, gate=gate)
     is_cleared = node.state in IN_SERVICE
     try:
         await run.send("evict", call, Check(partial(_has_begun, node), reads=COMPLETE))

@@ -70,7 +70,9 @@ class _Return:
     """The failback of the roles that the console saw leave. Before Server 2022, only they show when it has ended."""
 
     def __init__(self, run: Run, node: str, roles: Sequence[str]) -> None:
-        self._run, self._node, self._roles = run, node, roles
+        self._run = run
+        self._node = node
+        self._roles = roles
         self._moved_at = time.monotonic()
 
     def needed_reads(self, state: State) -> Sequence[Read]:
@@ -79,7 +81,8 @@ class _Return:
 
     def has_ended(self, view: View) -> bool:
         require_member(view, self._node)
-        roles, status = self._existing(view.state), self._status(view)
+        roles = self._existing(view.state)
+        status = self._status(view)
         missing = [role.id for role in roles if role.owner != self._node]
         if status == RETURNING or any(map(is_moving, roles)):
             self._moved_at = time.monotonic()

@@ -14,7 +14,9 @@ from clusters.domain.values.node_states import IN_SERVICE
 
 T = TypeVar("T")
 SERVICE = "ClusSvc"
-START_S, STOP_S = 300.0, 3600.0  # the service stops only after its roles
+# The service stops only after its roles.
+START_SECONDS = 300.0
+STOP_SECONDS = 3600.0
 ALREADY_STOPPING = frozenset({1052, 1061, 1062})  # Win32: it accepts no control now, or is not started
 
 
@@ -41,7 +43,7 @@ def has_left(view: View, node: Node) -> bool:
 
 async def start_service(run: Run, node: Node) -> None:
     steps = step("Start-Service", Name=SERVICE, Confirm=False), NO_OUTPUT
-    call = Call(steps, node=node.id, limit_s=START_S)
+    call = Call(steps, node=node.id, limit_s=START_SECONDS)
     await run.send(f"start {node.id}", call, searching(lambda view: is_member(view, node)))
 
 
@@ -49,7 +51,7 @@ async def stop_service(run: Run, node: Node, begun: Check[Any], *, once: bool = 
     """Return the result of `Run.send`. A service that is stopping already is no failure."""
     steps = step("Stop-Service", Name=SERVICE, Force=True, Confirm=False), NO_OUTPUT
     try:
-        return await run.send("stop", Call(steps, node=node.id, once=once, limit_s=STOP_S, gate=gate), begun)
+        return await run.send("stop", Call(steps, node=node.id, once=once, limit_s=STOP_SECONDS, gate=gate), begun)
     except Declined as declined:
         if declined.win32 not in ALREADY_STOPPING:
             raise

@@ -31,7 +31,8 @@ Position = tuple[int, bool]
 
 @handles(ShutDownNode)
 async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
-    node, gate = run.original(Node, command.node), await gate_in_turn(run, command)
+    node = run.original(Node, command.node)
+    gate = await gate_in_turn(run, command)
     others = run.remember("others", lambda: [n for n in run.state.nodes() if n.state in IN_SERVICE and n.id != node.id])
     if not run.has_sent("call") and await run.step("needs drain", lambda: _needs_drain(run, command)):
         await _drain(run, node)
@@ -103,15 +104,19 @@ async def _wait_until_gone(
 
     The time limits begin again when the node has drained its roles, which can take hours.
     """
-    drained_s, read_at = 0.0, time.monotonic()
+    drained_s = 0.0
+    read_at = time.monotonic()
     while not _is_gone(view := await run.search(), node, others):
         newer = await read_joins(run, node, position[0]) if position and is_running(view) else None
         if newer and newer[1]:
             return
         position = newer or position
-        present, waited_s = view.item(Node, node.id), view.waited_s - drained_s
+        present = view.item(Node, node.id)
+        waited_s = view.waited_s - drained_s
         if present.drain is DrainState.DRAINING:
-            done, total, drained_s = present.drain_done, present.drain_total, view.waited_s
+            done = present.drain_done
+            total = present.drain_total
+            drained_s = view.waited_s
             run.report(say("draining", done=done, total=total), done / total if total else None)
         elif newer and not is_accepted and waited_s >= SLOWER * run.timing.unanswered_s:
             raise Failed(say("windows-call-lost"))

@@ -9,7 +9,7 @@ from clustermgr.backends.windows.acting.endings import Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.nodes.membership import (
-    START_S,
+    START_SECONDS,
     has_left,
     is_member,
     is_running,
@@ -23,7 +23,9 @@ from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.states import NodeState
 
-STARTED, JOINED, WAITING = "started", "joined", "waiting"
+STARTED = "started"
+JOINED = "joined"
+WAITING = "waiting"
 MAX_REASONS = 3
 
 
@@ -62,7 +64,7 @@ async def _start(run: Run, command: StartNode, node: Node) -> None:
         return is_running(view) if command.force_quorum else is_member(view, node)
 
     steps = step("Start-ClusterNode", **{name: True for name, is_on in options.items() if is_on}, Wait=0), NO_OUTPUT
-    await run.send("start", Call(steps, node=node.id, limit_s=START_S), searching(is_settled))
+    await run.send("start", Call(steps, node=node.id, limit_s=START_SECONDS), searching(is_settled))
 
 
 async def _stop_for_option(run: Run, command: StartNode, node: Node) -> bool:

@@ -12,7 +12,7 @@ from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import require
 from clustermgr.backends.windows.procedures.nodes.membership import (
-    STOP_S,
+    STOP_SECONDS,
     has_left,
     is_running,
     searching,
@@ -32,7 +32,8 @@ NOTE_UNANSWERED = searching(lambda view: UNANSWERED)
 
 @handles(StopNode)
 async def stop_node(run: Run, command: StopNode) -> None:
-    node, gate = run.original(Node, command.node), await gate_in_turn(run, command)
+    node = run.original(Node, command.node)
+    gate = await gate_in_turn(run, command)
 
     def has_ended(view: View) -> bool:
         if is_running(view) and not has_left(view, node):
@@ -60,7 +61,7 @@ async def stop_cluster(run: Run, command: StopCluster) -> None:
 
     run.report(say("windows-cluster-stopping"))
     steps = pipeline(Kind.CLUSTER, cluster, "Stop-Cluster", Force=True, Wait=0, Confirm=False)
-    answer = await run.send("stop", Call(steps, once=True, limit_s=STOP_S), NOTE_UNANSWERED)
+    answer = await run.send("stop", Call(steps, once=True, limit_s=STOP_SECONDS), NOTE_UNANSWERED)
     await run.wait("end", searching(has_ended))
 
 
@@ -72,5 +73,5 @@ def _give_up_if_late(run: Run, view: View, nodes: Collection[Node], answer: str,
         return
     owners = {node.id for node in nodes}
     is_stopping = any(role.state is RoleState.PENDING and role.owner in owners for role in view.state.all(Role))
-    if view.waited_s >= (STOP_S if is_stopping else run.timing.unanswered_s):
+    if view.waited_s >= (STOP_SECONDS if is_stopping else run.timing.unanswered_s):
         raise Unknown(say("windows-stop-unanswered"))

@@ -15,15 +15,23 @@ from clusters.domain.messages import say
 from clusters.domain.text.original_texts import original_texts, with_original
 
 TASK = "Install updates"
-UP_TO_DATE, ERROR, INSTALLED, RESTARTS, NEEDS_RESTART, SOME_FAILED = 0, 1, 10, 11, 12, 20
-RUNNING, STOPPED, QUEUED = 267009, 267014, 267045
+UP_TO_DATE = 0
+ERROR = 1
+INSTALLED = 10
+RESTARTS = 11
+NEEDS_RESTART = 12
+SOME_FAILED = 20
+RUNNING = 267009
+STOPPED = 267014
+QUEUED = 267045
 START_IGNORED = frozenset({0x800710E0, 0x8004131F})
 """If somebody starts the task while it is running, one of these replaces RUNNING."""
 MISSING = re.compile("0x8007000[23]|CmdletizationQuery_NotFound", re.IGNORECASE)
 DISABLED = re.compile("0x80041326", re.IGNORECASE)
 STEPS = {"downloading": Step.DOWNLOADING, "installing": Step.INSTALLING, "ended": Step.INSTALLING}
 OUTCOMES = {2: Outcome.INSTALLED, 3: Outcome.WITH_ERRORS, 4: Outcome.FAILED, 5: Outcome.ABORTED}
-MAX_UPDATES, MAX_MESSAGE = 300, 500
+MAX_UPDATES = 300
+MAX_MESSAGE = 500
 
 
 @dataclass(frozen=True, slots=True)

@@ -54,7 +54,10 @@ async def patch_node(run: Run, command: PatchNode) -> Message:
 class _Rounds:
     def __init__(self, run: Run, node: Node, return_minutes: int, gate: Gate) -> None:
         self.installation = Installation()
-        self._run, self._node, self._minutes, self._gate = run, node, return_minutes, gate
+        self._run = run
+        self._node = node
+        self._minutes = return_minutes
+        self._gate = gate
         self._limit_s = run.timing.restart_s * return_minutes / RESTART_MINUTES
         self._earlier: tuple[Update, ...] = ()  # of the rounds that have ended
         self._was_down = False  # since the cause of the next restart
@@ -69,7 +72,8 @@ class _Rounds:
         raise Failed(say("windows-updates-remain", node=self._node.id, most=MAX_ROUNDS))
 
     async def _round(self) -> int:
-        run, node = self._run, self._node
+        run = self._run
+        node = self._node
         await self._require("may start")
         self._show(Step.SEARCHING)
         position = await run.step(self._name("log"), partial(read_joins, run, node, 0))
@@ -168,7 +172,10 @@ class _Rounds:
 
     async def _wait_for_return(self, position: Position | None, *, is_accepted: bool) -> None:
         """Wait until the node has left, and is back. If the console has missed that, the node's log shows it."""
-        run, node, began, was_gone = self._run, self._node, time.monotonic(), self._was_down
+        run = self._run
+        node = self._node
+        began = time.monotonic()
+        was_gone = self._was_down
         while True:
             self._show(Step.RESTARTING)
             read_at = time.monotonic()
@@ -176,7 +183,8 @@ class _Rounds:
             was_gone |= has_left(view, node)
             if is_member(view, node) and position and not was_gone:
                 newer = await read_joins(run, node, position[0])
-                position, was_gone = newer or position, bool(newer and newer[1])
+                position = newer or position
+                was_gone = bool(newer and newer[1])
                 is_lost = not is_accepted and read_at - began >= SLOWER_SHUTDOWN * run.timing.unanswered_s
                 if newer and is_lost and not was_gone:
                     raise Failed(say("windows-call-lost"))

@@ -28,8 +28,11 @@ class Repair:
     def __init__(
         self, machine: Machine, cluster: ManagedCluster, job: Job, top: Element, running: Element | None
     ) -> None:
-        self.machine, self.cluster, self.job = machine, cluster, job
-        self.top, self.running = top, running
+        self.machine = machine
+        self.cluster = cluster
+        self.job = job
+        self.top = top
+        self.running = running
         self._stored = edits.write_definition(top)
 
     async def store(self) -> None:

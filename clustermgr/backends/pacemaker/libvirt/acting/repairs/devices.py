@@ -36,7 +36,8 @@ async def _next_start(repair: Repair) -> Element:
 
     libvirt only does that for a machine that it knows, so it gets one for a moment, with another name.
     """
-    host, uuid = repair.cluster.host(), repair.top.findtext("uuid", "").strip()
+    host = repair.cluster.host()
+    uuid = repair.top.findtext("uuid", "").strip()
     probe = edits.read_definition(edits.write_definition(repair.top))
     name = f"console-repair-{uuid}"
     for tag, text in (("name", name), ("uuid", str(uuid5(NAMESPACE_OID, name)))):

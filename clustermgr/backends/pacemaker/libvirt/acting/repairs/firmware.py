@@ -20,7 +20,8 @@ async def keep_firmware(repair: Repair) -> None:
 
     What the guest changes in the settings of its firmware before the next start is not in the copy.
     """
-    top, machine = repair.top, repair.machine
+    top = repair.top
+    machine = repair.machine
     settings = top.findtext("os/nvram", "").strip()
     if has_local_settings(top):
         settings = f"{machine.folder}/{machine.name}.nvram"
@@ -41,7 +42,8 @@ async def _copy_settings(repair: Repair, settings: str) -> None:
         if changed.code == 0:
             ages[int(changed.out)] = host
     if ages:
-        host, new = ages[max(ages)], f"{settings}{hosts.NEW}"
+        host = ages[max(ages)]
+        new = f"{settings}{hosts.NEW}"
         await hosts.output_of(host, ("cp", "--preserve=mode,ownership", "--", source, new))
         await hosts.output_of(host, ("mv", "--no-target-directory", "--", new, settings))
 

@@ -22,7 +22,8 @@ async def set_transport(repair: Repair) -> None:
 
     It then forgets with which parameters it had started the machine, and finds it running.
     """
-    role, pacemaker = repair.machine.vm.id, repair.cluster.pacemaker
+    role = repair.machine.vm.id
+    pacemaker = repair.cluster.pacemaker
     transport = used_transport(repair.cluster.view(), pacemaker.migration_transport)
     resource = ("crm_resource", f"--resource={role}")
     programs = ((*resource, f"--set-parameter={TRANSPORT}", f"--parameter-value={transport}"), (*resource, "--refresh"))
@@ -32,7 +33,8 @@ async def set_transport(repair: Repair) -> None:
 
 
 def _is_set(role: str, view: View) -> Task:
-    definition, unit = definition_of(role, view), find_unit(view, role)
+    definition = definition_of(role, view)
+    unit = find_unit(view, role)
     is_known = unit is not None and not any(is_unprobed(member, view) for member in unit.members)
     is_set = definition is not None and bool(definition.params.get(TRANSPORT))
     return Task(Phase.SUCCEEDED if is_set and is_known else Phase.RUNNING)

@@ -13,14 +13,16 @@ from clusters.domain.items import Node, Role
 CMDLET = "Move-ClusterVirtualMachineRole"
 OF_THE_CLUSTER = range(5001, 6000)
 """The Win32 codes with which the Cluster service itself refuses, on whichever node it is asked."""
-NODE_PAUSED, WRONG_STATE = 70, 5023
+NODE_PAUSED = 70
+WRONG_STATE = 5023
 GONE = frozenset({"WsfcObjectNotFound", "ClusterObjectNotFound"})
 UNDER_WAY = frozenset({"live-migrating", "queued"})
 
 
 async def send_migration(run: Run, plan: Plan, kind: str) -> None:
     """`kind`: "Live" or "Quick". Raises Declined."""
-    role, node = plan.before.id, run.original(Node, plan.target).name
+    role = plan.before.id
+    node = run.original(Node, plan.target).name
     steps = pipeline(Kind.GROUP, role, CMDLET, Node=node, MigrationType=kind, Wait=0)
     await _send(run, "migrate", Call(steps, once=True), role, has_left(plan.before))
 

@@ -25,7 +25,8 @@ LOGS = (HIGH_AVAILABILITY, MACHINE_MANAGEMENT)
 CLOCKS_DIFFER = timedelta(seconds=2)
 MAX_SHOWN = 12
 COMPLETED = frozenset({20415, 20417, 20418})
-NOT_CONNECTED, SETUP_FAILED = 20306, 21125
+NOT_CONNECTED = 20306
+SETUP_FAILED = 21125
 PROCESSORS_DIFFER = "processor-specific features"  # in event 21502, without a code: known only in English
 BY_CODE = {
     **dict.fromkeys((0x8007271D, 0x80072746, 0x8007274C, 0x8007274D), say("hyperv-migration-not-connected")),
@@ -55,7 +56,8 @@ class MigrationLogs:
         self._reads = [Read(Part.LOG, node, log=log, after=after) for node, log, after in positions]
         self._since = plan.read_at - CLOCKS_DIFFER
         names = (plan.before.name, machine.name, *(item.name for item in run.state.resources_of(machine.id)))
-        self._uuid, self._names = machine.uuid, {name.casefold() for name in names}
+        self._uuid = machine.uuid
+        self._names = {name.casefold() for name in names}
 
     @classmethod
     async def opened(cls, run: Run, plan: Plan, machine: VirtualMachine) -> "MigrationLogs":
@@ -74,7 +76,8 @@ class MigrationLogs:
 
     def _is_related(self, event: Event) -> bool:
         """Errors of the connection between the nodes name no machine."""
-        record, values = event.record, [value.casefold() for value in event.record.values]
+        record = event.record
+        values = [value.casefold() for value in event.record.values]
         if record.time < self._since:
             return False
         if self._names.intersection(values) or (self._uuid and self._uuid in " ".join(values)):

@@ -32,7 +32,9 @@ from vms.domain.commands import LiveMigrate
 from vms.domain.conditions import OWNER_ONLY
 from vms.domain.items import MigrationState, Power, VirtualMachine
 
-ARRIVED_THERE, LEFT_THE_QUEUE, STAYED = "arrived", "left the queue", "stayed"
+ARRIVED_THERE = "arrived"
+LEFT_THE_QUEUE = "left the queue"
+STAYED = "stayed"
 
 
 @handles(LiveMigrate)
@@ -60,7 +62,9 @@ class Migration:
 
     def __init__(self, run: Run, plan: Plan, group_name: str) -> None:
         self.not_cancelled = say("hyperv-cancelled-too-late")
-        self._run, self._before, self._target = run, plan.before, plan.target
+        self._run = run
+        self._before = plan.before
+        self._target = plan.target
         self._of_stage = Read(Part.MOVES, groups=(group_name,))
         self._standstill = Standstill()
         self._statuses: set[str] = set()
@@ -72,7 +76,8 @@ class Migration:
     def end(self, view: View) -> str:
         """Report the progress, and return how the migration has ended, or ""."""
         role = view.item(Role, self._before.id)
-        is_under_way, is_served = role.status in UNDER_WAY, not lost_node(view.state, role.owner)
+        is_under_way = role.status in UNDER_WAY
+        is_served = not lost_node(view.state, role.owner)
         is_online = role.state in ARRIVED.get(self._before.state, {RoleState.ONLINE})
         if role.owner == self._target and role.status != "live-migrating" and is_online and is_served:
             return ARRIVED_THERE

@@ -57,13 +57,16 @@ async def why_it_stayed(
     """Return the end of a migration after which the machine does not run on its target."""
     with suppress(Unread):
         await run.read(Read(Part.MOVES, groups=(await run.group_name(plan.before.id),)))
-    state, source = run.state, plan.before.owner
-    role, machine = existing(state, Role, plan.before.id), existing(state, VirtualMachine, plan.before.id)
+    state = run.state
+    source = plan.before.owner
+    role = existing(state, Role, plan.before.id)
+    machine = existing(state, VirtualMachine, plan.before.id)
     is_unharmed = role.owner == source and role.state is not RoleState.FAILED and not lost_node(state, source)
     is_unharmed = is_unharmed and machine.power is Power.RUNNING
     if is_unharmed and is_cancelled:
         return Cancelled(say("cancelled-by-user"))
-    events, obstacle = await logs.events(), _obstacle(run, plan)
+    events = await logs.events()
+    obstacle = _obstacle(run, plan)
     is_silently_over = was_only_queued and not has_errors(events)
     if is_unharmed and not obstacle and _was_cancelled(run, machine, is_silently_over=is_silently_over):
         return Cancelled(say("hyperv-migration-cancelled-outside"))
