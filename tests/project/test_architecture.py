@@ -4,43 +4,71 @@ Each test lists all violations with their places."""
 
 import ast
 import sys
+from collections import defaultdict
 from collections.abc import Collection, Iterator
 
-from tests.support.source_code import PRODUCT, ROOT, Module, calls, imports, modules, within
+from tests.support.source_code import (
+    EVERYTHING,
+    PRODUCT,
+    ROOT,
+    Module,
+    calls,
+    imports,
+    modules,
+    static_files,
+    templates,
+    within,
+)
 
-# From the bottom up: a package imports only itself and those before it.
-LAYERS: tuple[frozenset[str], ...] = tuple(
-    frozenset(packages.split())
-    for packages in (
-        "domain",
-        "backends",
-        "models",
-        "ledger",
-        "audit",
-        "access",
-        "operations",
-        "incidents runs",
-        "presenters",
-        "connecting",
-        "alerts logs forwarding",
-        "rehearsals",
-        "people approvals",
-        "walls forms",
-        "live",
-        "screens",
-        "api",
-        "views admin templatetags urls apps",
-        "clustermgr management",
-    )
+# Each feature may import the core, `vms`, and the features that are named beside it.
+FEATURES = {
+    "alerts": "",
+    "auditlog": "",
+    "accounts": "alerts auditlog",
+    "connections": "",
+    "maintenance": "accounts",
+    "approvals": "alerts connections maintenance",
+    "history": "maintenance",
+    "rehearsals": "alerts connections maintenance",
+    "walls": "alerts accounts",
+}
+MAY_IMPORT = {
+    "clusters": set(),
+    "vms": {"clusters"},
+    **{feature: {"clusters", "vms", *others.split()} for feature, others in FEATURES.items()},
+    "backends": {"clusters", "vms", "maintenance", "rehearsals"},
+    "server": {"clusters", "vms", *FEATURES, "backends"},
+}
+
+# The parts of a package from the bottom up: a part imports only itself and those before it.
+CORE_LAYERS = (
+    "domain extending",
+    "contract backends",
+    "models",
+    "ledger",
+    "audit",
+    "access",
+    "credentials",
+    "operations",
+    "incidents",
+    "presenters forms",
+    "live",
+    "api",
+    "views admin templatetags urls extension apps",
 )
-APPS = ("clusters", "vms")
-DOMAINS = ("clusters.domain", "vms.domain")
-BACKENDS = ("clusters.contract", "clustermgr.backends")
-SIMULATORS = ("clustermgr.backends.simulator", "clustermgr.backends.simulator.machines")
-RUN_THE_SIMULATOR = tuple(
-    f"clustermgr.{name}" for name in "copied_clusters drills recordings setup_check setups".split()
+FEATURE_LAYERS = (
+    "domain",
+    "models",
+    "words",
+    "services",
+    "presenters forms worker",
+    "live screens",
+    "api",
+    "views admin middleware templatetags management urls extension apps",
 )
-"""They may import the simulators, but no backend that reaches a real cluster."""
+DOMAINS = ("clusters.domain", "vms.domain", *(f"clustermgr.{feature}.domain" for feature in FEATURES))
+BACKENDS = ("simulator", "pacemaker", "windows")
+MAX_ENTRIES = 35
 
 IMPURE_MODULES = frozenset(
     "asyncio io logging multiprocessing os pathlib random secrets shutil socket subprocess tempfile threading time "
@@ -50,17 +78,39 @@ CLUSTER_BACKENDS = tuple(sorted(file.parent.name for file in (ROOT / "clusters/c
 IMPURE_CALLS = frozenset({"open", "print", "input", "datetime.now", "datetime.utcnow", "datetime.today", "date.today"})
 
 
-def test_every_module_has_a_layer() -> None:
-    unknown = [module.name for module in modules(*PRODUCT) if module.name not in APPS and _layer(module.name) is None]
-    assert not unknown, "add these to LAYERS: " + ", ".join(unknown)
+def test_every_folder_of_the_project_has_a_rule() -> None:
+    folders = {module.name.split(".")[1] for module in modules("clustermgr") if module.name.count(".") > 1}
+    assert folders == MAY_IMPORT.keys() - {"clusters", "vms"}
+
+
+def test_packages_import_only_what_the_table_allows() -> None:
+    assert not [
+        f"{module.at(node)}: imports {target}"
+        for module, target, node in _own_imports()
+        if _package(target) not in {_package(module.name), *MAY_IMPORT[_package(module.name)]}
+    ]
+
+
+def test_all_features_have_the_same_names() -> None:
+    names = [module.name for module in modules(*PRODUCT) if _layers(module.name) and _part(module.name)]
+    assert not [name for name in names if _layer(name) is None]
 
 
 def test_modules_import_only_lower_layers() -> None:
     assert not [
-        f"{module.at(node)}: {module.name} imports {target}, which is in a higher layer"
+        f"{module.at(node)}: imports {target}, which is in a higher layer"
         for module, target, node in _own_imports()
-        if (_layer(module.name) or 0) < (_layer(target) or 0)
+        if _package(module.name) == _package(target) and (_layer(module.name) or 0) < (_layer(target) or 0)
     ]
+
+
+def test_no_folder_of_code_has_many_entries() -> None:
+    entries = defaultdict(set)
+    for path in [*(module.path for module in modules(*EVERYTHING)), *templates(), *static_files("*.css", "*.js")]:
+        for entry in (path, *path.parents):
+            if ROOT in entry.parents and entry.name != "__init__.py":
+                entries[entry.parent.relative_to(ROOT)].add(entry.name)
+    assert not {str(folder): len(names) for folder, names in entries.items() if len(names) > MAX_ENTRIES}
 
 
 def test_modules_have_no_circular_imports() -> None:
@@ -74,7 +124,7 @@ def test_modules_have_no_circular_imports() -> None:
 
 def test_packages_have_no_circular_imports() -> None:
     """The packages and modules within each package have an order."""
-    known = [module.name for module in modules(*APPS)]
+    known = {module.name for module in modules(*PRODUCT)}
     graph: dict[str, set[str]] = {}
     for module, target, _ in _own_imports():
         ours, theirs = module.name.split("."), _module_of(target, known).split(".")
@@ -84,19 +134,13 @@ def test_packages_have_no_circular_imports() -> None:
     assert not _circular_imports(graph)
 
 
-def test_clusters_never_imports_vms() -> None:
-    violations = [
-        f"{module.at(node)}: imports {target}"
-        for module, target, node in _own_imports()
-        if within(module.name, "clusters") and within(target, "vms")
-    ]
-    violations += [
+def test_the_core_does_not_name_modules_of_other_apps() -> None:
+    assert not [
         f"{module.at(node)}: names {node.value!r}"
         for module in modules("clusters")
         for node in ast.walk(module.tree)
-        if isinstance(node, ast.Constant) and isinstance(node.value, str) and node.value.startswith(("vms.", "vms/"))
+        if isinstance(node, ast.Constant) and str(node.value).startswith(("vms.", "vms/", "clustermgr."))
     ]
-    assert not violations
 
 
 def test_the_domain_imports_the_standard_library_only() -> None:
@@ -139,30 +183,41 @@ def test_the_values_of_the_domain_are_frozen_and_slotted() -> None:
     ]
 
 
-def test_backends_do_not_import_django() -> None:
+def test_backends_import_only_domains_and_their_contract() -> None:
+    """Their sentences are translated, so those need Django."""
+    allowed = (*DOMAINS, "clusters.contract", "clustermgr.backends")
     assert not [
         f"{module.at(node)}: imports {target}"
-        for module in _modules_of(BACKENDS)
+        for module in modules("clusters/contract", "clustermgr/backends")
+        if not {"words", "extension", "apps"} & set(module.name.split("."))
         for target, node in imports(module)
-        if within(target, "django", "channels", "daphne")
+        if within(target, "django", "channels", "daphne", *PRODUCT) and not within(target, *allowed)
     ]
 
 
-def test_cluster_backends_do_not_import_each_other() -> None:
+def test_backends_do_not_import_each_other() -> None:
     assert not [
-        f"{module.at(node)}: {module.name} imports {target}"
+        f"{module.at(node)}: imports {target}"
         for module, target, node in _own_imports()
-        if (own := _cluster_backend(module.name)) and (other := _cluster_backend(target)) and own != other
+        if (own := _backend(module.name)) and (other := _backend(target)) and own != other
     ]
 
 
-def test_only_the_table_of_backends_imports_concrete_backends() -> None:
+def test_only_the_table_of_backends_imports_backends() -> None:
     assert not [
-        f"{module.at(node)}: {module.name} imports {target}"
+        f"{module.at(node)}: imports {target}"
         for module, target, node in _own_imports()
-        if (_cluster_backend(target) or _is_hypervisor_backend(target))
-        and not within(module.name, "clustermgr.server.backend_table", *BACKENDS)
-        and not (module.name in RUN_THE_SIMULATOR and within(target, *SIMULATORS))
+        if _backend(target) and not within(module.name, "clustermgr.backends", "clustermgr.server.backend_table")
+    ]
+
+
+def test_copies_and_rehearsals_cannot_reach_a_real_cluster() -> None:
+    assert not [
+        f"{module.at(node)}: imports {target}"
+        for module in modules("clustermgr/server/backend_table")
+        if module.path.stem != "real"
+        for target, node in imports(module)
+        if _backend(target) not in ("", "simulator")
     ]
 
 
@@ -176,7 +231,7 @@ def _circular_imports(graph: dict[str, set[str]]) -> list[str]:
 
 
 def _modules_of(packages: tuple[str, ...]) -> list[Module]:
-    return [module for module in modules(*APPS) if within(module.name, *packages)]
+    return [module for module in modules(*PRODUCT) if within(module.name, *packages)]
 
 
 def _own_imports() -> Iterator[tuple[Module, str, ast.stmt]]:
@@ -193,20 +248,33 @@ def _module_of(target: str, known: Collection[str]) -> str:
     return target
 
 
+def _package(name: str) -> str:
+    """Return the key of a module in MAY_IMPORT. The settings and the other files of the project count as the server."""
+    top, second, *_ = [*name.split("."), ""]
+    if top != "clustermgr":
+        return top
+    return second if second in MAY_IMPORT else "server"
+
+
+def _part(name: str) -> str:
+    """Return the file or folder of a module within its package, such as "views"."""
+    return [*name.removeprefix("clustermgr.").split("."), ""][1]
+
+
+def _layers(name: str) -> tuple[str, ...]:
+    package = _package(name)
+    if package == "clusters":
+        return CORE_LAYERS
+    return FEATURE_LAYERS if package in ("vms", *FEATURES) else ()
+
+
 def _layer(name: str) -> int | None:
-    """Return the number of the layer of a module, or None if it has none, such as the package of an app."""
-    package, _, rest = name.partition(".")
-    noun = rest.partition(".")[0] if package in APPS else package
-    return next((height for height, nouns in enumerate(LAYERS) if noun in nouns), None)
+    return next((height for height, parts in enumerate(_layers(name)) if _part(name) in parts.split()), None)
 
 
-def _cluster_backend(name: str) -> str:
-    """Return the cluster backend of a module, such as "simulator", or "" for modules that all backends share."""
-    return next((backend for backend in CLUSTER_BACKENDS if within(name, f"clusters.contract.{backend}")), "")
-
-
-def _is_hypervisor_backend(name: str) -> bool:
-    return within(name, "clustermgr.backends") and name != "clustermgr.backends"
+def _backend(name: str) -> str:
+    """Return the backend of a module, such as "simulator", or "" for other modules."""
+    return next((backend for backend in BACKENDS if within(name, f"clustermgr.backends.{backend}")), "")
 
 
 def _is_mutable_dataclass(decorator: ast.expr) -> bool:

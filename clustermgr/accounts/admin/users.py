@@ -16,7 +16,7 @@ from django.http import HttpRequest, HttpResponse
 from django.utils.translation import gettext as _
 
 from clustermgr.accounts.services import administrators
-from clustermgr.accounts.words import last_administrator
+from clustermgr.accounts.services.right_words import last_administrator
 from clusters.access import company_accounts, permissions
 from clusters.admin.readonly import BySuperusers, InPlainWords
 from clusters.models import CompanyAccount, GroupGrant, HiddenColumns, RefusedSignIn, SavedQuery, WrongTries

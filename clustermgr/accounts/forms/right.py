@@ -15,7 +15,7 @@ from clustermgr.accounts.presenters.right_effect import find_named
 from clustermgr.accounts.services import giving
 from clustermgr.accounts.services.given_rights import WHOLE_CLUSTER, AccessRole, Right
 from clustermgr.accounts.services.holders import Holder, key_of, name_of
-from clustermgr.accounts.words import ROLES, label_with_object, limit_name, permitted_label
+from clustermgr.accounts.services.right_words import ROLES, label_with_object, limit_name, permitted_label
 from clusters.domain.actions.permits import Limit, LimitKind
 from clusters.domain.items import Node, Role
 from clusters.domain.requests.rights.action_sets import BEST, possible_actions

@@ -10,7 +10,7 @@ from django.utils.translation import ngettext
 
 from clustermgr.accounts.services.given_rights import WHOLE_CLUSTER, AccessRole, Right, rights_of
 from clustermgr.accounts.services.holders import Holder, name_of
-from clustermgr.accounts.words import permitted_label, permitted_labels, right_text, some_of
+from clustermgr.accounts.services.right_words import permitted_label, permitted_labels, right_text, some_of
 from clusters.domain.actions import permits, registry
 from clusters.domain.actions.permits import SCREEN, LimitKind, Rights
 from clusters.domain.items import Node, Role

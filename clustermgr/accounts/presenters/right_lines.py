@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clustermgr.accounts import words as right_words
+from clustermgr.accounts.services import right_words
 from clustermgr.accounts.services.given_rights import AccessRole, Right
 from clustermgr.accounts.services.holders import Holder, name_of
 from clustermgr.accounts.services.rights_overview import Held, Overview

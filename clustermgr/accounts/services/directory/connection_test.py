@@ -18,7 +18,7 @@ from clustermgr.accounts.services.directory import accounts, certificates, restr
 from clustermgr.accounts.services.directory.connection import LIMIT_SECONDS, Connection
 from clustermgr.accounts.services.directory.problems import DirectoryError, Problem, explanation
 from clustermgr.accounts.services.directory.searches import Person
-from clustermgr.accounts.words import right_text
+from clustermgr.accounts.services.right_words import right_text
 from clusters.access import company_accounts
 from clusters.models import CompanyAccount
 from clusters.presenters.words.states import StateMark

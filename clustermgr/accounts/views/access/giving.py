@@ -15,8 +15,8 @@ from clustermgr.accounts.presenters.right_effect import effect_of, remaining
 from clustermgr.accounts.services import administrators, given_rights, giving
 from clustermgr.accounts.services.given_rights import AccessRole, Right
 from clustermgr.accounts.services.holders import Holder, name_of
+from clustermgr.accounts.services.right_words import last_administrator, right_text
 from clustermgr.accounts.services.rights_overview import Held, Overview
-from clustermgr.accounts.words import last_administrator, right_text
 from clusters.access import signin
 from clusters.views.access_frame import identity_error, manages_access, render_access_page
 from clusters.views.frame import UserRequest

@@ -19,9 +19,9 @@ from django.views.decorators.http import require_http_methods
 from clustermgr.accounts.domain.directories import identifies_group
 from clustermgr.accounts.services import given_rights
 from clustermgr.accounts.services.directory import configuration, group_lookup
+from clustermgr.accounts.services.right_words import right_text, some_of
 from clustermgr.accounts.services.rights_overview import is_member
 from clustermgr.accounts.views.access.sources import source_names
-from clustermgr.accounts.words import right_text, some_of
 from clusters.access import company_accounts, signin
 from clusters.domain.text.company_names import comparable_group
 from clusters.models import CompanyAccount, DirectoryGroup
