@@ -15,8 +15,8 @@ from statistics import median
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.report import ROOT, add_json, show
-from benchmarks.server import REQUEST_SECONDS, Server
+from benchmarks.support.report import ROOT, add_json, show
+from benchmarks.support.server import REQUEST_SECONDS, Server
 
 NODES = 16
 ROUND_SECONDS = 0.3  # of processor time, which Linux counts in steps of 10 ms
@@ -38,11 +38,11 @@ Headers = Mapping[str, str]
 
 
 class ServerWithPeer(Server):
-    """A console that also has the addresses of `benchmarks.api_peer`."""
+    """A console that also has the addresses of `benchmarks.peers.api`."""
 
     @property
     def _environment(self) -> dict[str, str]:
-        return super()._environment | {"DJANGO_SETTINGS_MODULE": "benchmarks.api_peer.settings"}
+        return super()._environment | {"DJANGO_SETTINGS_MODULE": "benchmarks.peers.api.settings"}
 
     def create_token(self) -> str:
         file = self._folder / "token"

@@ -11,9 +11,9 @@ from statistics import median, quantiles
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.bench_scale import TIMES, paced, page, timed
-from benchmarks.browser import browser_seconds, chromium, open_page, page_delays
 from benchmarks.console import Console
-from benchmarks.report import Figures, arguments, report
+from benchmarks.support.browser import browser_seconds, chromium, open_page, page_delays
+from benchmarks.support.report import Figures, arguments, report
 
 NODES, MACHINES = 64, 8000
 BOARD = "/clusters/big/nodes/?view=board"

@@ -8,9 +8,9 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.browser import browser_seconds, chromium, open_page
 from benchmarks.console import Console
-from benchmarks.report import Figures, arguments, report
+from benchmarks.support.browser import browser_seconds, chromium, open_page
+from benchmarks.support.report import Figures, arguments, report
 
 PAGE = "/clusters/bench/roles/"
 SETTLE_SECONDS = 5

@@ -14,10 +14,10 @@ from statistics import median, quantiles
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.browser import chromium, open_page, page_delays
-from benchmarks.commits import Commits
-from benchmarks.report import Figures, arguments, report
-from benchmarks.server import Server, Visitor
+from benchmarks.support.browser import chromium, open_page, page_delays
+from benchmarks.support.commits import Commits
+from benchmarks.support.report import Figures, arguments, report
+from benchmarks.support.server import Server, Visitor
 
 CLUSTERS, NODES, MACHINES = 100, 8, 100
 PAGES = {

@@ -24,7 +24,7 @@ import django
 django.setup()
 
 # ruff: noqa: E402 (Django is set up before the models are imported)
-from benchmarks.report import Figures, add_json, show
+from benchmarks.support.report import Figures, add_json, show
 from clustermgr.backends.simulator.machines import samples
 from clustermgr.history.presenters.comparison.lines import Comparison, comparison_sheet
 from clustermgr.history.presenters.comparison.moments import read_moments

@@ -9,8 +9,8 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.report import Figures, arguments, report
-from benchmarks.server import Server, Visitor
+from benchmarks.support.report import Figures, arguments, report
+from benchmarks.support.server import Server, Visitor
 
 NODES, MACHINES = 64, 8000
 SETTLE_SECONDS = 5

@@ -19,14 +19,14 @@ from secrets import token_hex
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.report import ROOT, Figures, add_json, show
-from benchmarks.server import ADD_CLUSTERS, Server, Visitor
-from benchmarks.sockets import Crowd, live_address
+from benchmarks.support.report import ROOT, Figures, add_json, show
+from benchmarks.support.server import ADD_CLUSTERS, Server, Visitor
+from benchmarks.support.sockets import Crowd, live_address
 
 FACTOR = 10
 SMALL = {"clusters": 10, "browsers": 100, "events": 20_000, "incidents": 500, "users": 500}
 NODES, MACHINES = 4, 40
-FILL = "from benchmarks.stored_records import fill; fill({events}, {incidents}, {users})"
+FILL = "from benchmarks.support.stored_records import fill; fill({events}, {incidents}, {users})"
 
 PAGES = {
     "start page": "/",

@@ -16,8 +16,8 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.long_history import DAYS, add_cluster, add_history, milliseconds, run
-from benchmarks.report import Figures
+from benchmarks.support.long_history import DAYS, add_cluster, add_history, milliseconds, run
+from benchmarks.support.report import Figures
 
 TARGET_MS = 300
 PAGES = {"roles": "roles/", "cluster": "", "board": "nodes/?view=board", "machine": "roles/{role}", "events": "events/"}

@@ -21,9 +21,9 @@ from urllib.parse import quote
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.console import ROOT, Console
-from benchmarks.nchan import SUBSCRIBE, Nchan, is_installed
-from benchmarks.report import arguments, report
-from benchmarks.sockets import Crowd
+from benchmarks.peers.nchan import SUBSCRIBE, Nchan, is_installed
+from benchmarks.support.report import arguments, report
+from benchmarks.support.sockets import Crowd
 
 SOCKETS = 500
 ROUNDS = 30
@@ -132,7 +132,7 @@ def measure(checkout: Path) -> dict[str, float]:
     with ExitStack() as servers:
         console = servers.enter_context(Console(root=checkout))
         stock = servers.enter_context(Console(stock=True, root=checkout))
-        command = [sys.executable, "-m", "benchmarks.broadcast"]
+        command = [sys.executable, "-m", "benchmarks.peers.broadcast"]
         websockets = subprocess.Popen(command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         servers.enter_context(websockets)
         servers.callback(websockets.terminate)

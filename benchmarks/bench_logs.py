@@ -16,9 +16,9 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.report import ROOT, Figures, add_json, show
-from benchmarks.server import REQUEST_SECONDS, Server, Visitor
-from benchmarks.windows_lab import WindowsLab
+from benchmarks.support.report import ROOT, Figures, add_json, show
+from benchmarks.support.server import REQUEST_SECONDS, Server, Visitor
+from benchmarks.support.windows_lab import WindowsLab
 
 MB = 1024 * 1024
 PAGE = "/clusters/bench001/logs/"

@@ -1,6 +1,6 @@
 """Measures how long it takes to observe a Pacemaker cluster of 16 nodes with 500 machines, and one of 64 with 2,000.
 
-For the first, `crm_mon` and `cibadmin` read a configuration from `benchmarks.cib`, and the console reads their output:
+For the first, `crm_mon` and `cibadmin` read a configuration from `benchmarks.support.cib`, and the console reads their output:
 - first: after the start;
 - calm: the median without changes, so that the console does not read the configuration again;
 - changed: after the status of a resource has changed;
@@ -31,11 +31,11 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.cib import cib
-from benchmarks.cib_daemon import can_start_daemon
-from benchmarks.large_cluster import measure_large_cluster
-from benchmarks.notifications import measure_notifications
-from benchmarks.report import add_json, flatten, show
+from benchmarks.support.cib import cib
+from benchmarks.support.cib_daemon import can_start_daemon
+from benchmarks.support.large_cluster import measure_large_cluster
+from benchmarks.support.notifications import measure_notifications
+from benchmarks.support.report import add_json, flatten, show
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.observing.observer import Observer
 from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP, STATUS

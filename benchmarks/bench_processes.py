@@ -21,10 +21,10 @@ from zlib import crc32
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.installation import Installation
-from benchmarks.report import ROOT, Figures, add_json, show
-from benchmarks.server import ADD_CLUSTERS, Visitor
-from benchmarks.sockets import Crowd, live_address
+from benchmarks.support.installation import Installation
+from benchmarks.support.report import ROOT, Figures, add_json, show
+from benchmarks.support.server import ADD_CLUSTERS, Visitor
+from benchmarks.support.sockets import Crowd, live_address
 
 CLUSTERS, NODES, MACHINES = 50, 4, 40
 BROWSERS = 1000

@@ -16,7 +16,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
 
-from benchmarks.report import Figures, add_json, show
+from benchmarks.support.report import Figures, add_json, show
 from clustermgr.backends.simulator.machines import samples
 from clustermgr.rehearsals.domain.results import Verdict
 from clustermgr.rehearsals.services.low_priority import call_with_low_priority

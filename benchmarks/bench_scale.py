@@ -15,7 +15,7 @@ from urllib.request import Request, urlopen
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.console import Console
-from benchmarks.report import arguments, flatten, report
+from benchmarks.support.report import arguments, flatten, report
 
 SIZES = {"small": (64, 80), "big": (64, 8000)}
 TIMES = 7

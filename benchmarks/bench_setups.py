@@ -17,7 +17,7 @@ from uuid import NAMESPACE_OID, uuid5
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.report import Figures, add_json, show
+from benchmarks.support.report import Figures, add_json, show
 from clustermgr.backends.simulator.copies.from_state import engine_from_state
 from clustermgr.backends.simulator.engine import checkpoint
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, samples

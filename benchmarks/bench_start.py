@@ -23,8 +23,8 @@ from urllib.request import HTTPCookieProcessor, ProxyHandler, build_opener
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.report import ROOT, add_json, show
-from benchmarks.server import REQUEST_SECONDS, START_SECONDS, STOP_SECONDS, processor_seconds
+from benchmarks.support.report import ROOT, add_json, show
+from benchmarks.support.server import REQUEST_SECONDS, START_SECONDS, STOP_SECONDS, processor_seconds
 
 POLL_SECONDS = 0.01
 TARGETS = {"sign-in page, s": 3, "then the start page, s": 3}

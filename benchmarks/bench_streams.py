@@ -18,8 +18,8 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.console import Console
-from benchmarks.report import Figures, add_json, show
-from benchmarks.sockets import ARRIVE_WITHIN_SECONDS, Crowd, live_address
+from benchmarks.support.report import Figures, add_json, show
+from benchmarks.support.sockets import ARRIVE_WITHIN_SECONDS, Crowd, live_address
 
 NODES, MACHINES, CLIENTS = 16, 1000, 200
 IDLE_SECONDS = 90  # every page and every token is checked at least once in this time

@@ -12,8 +12,8 @@ from statistics import median
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.long_history import DAYS, add_cluster, add_history, milliseconds, run
-from benchmarks.report import Figures
+from benchmarks.support.long_history import DAYS, add_cluster, add_history, milliseconds, run
+from benchmarks.support.report import Figures
 
 OPERATIONS = 10_000
 

@@ -12,10 +12,10 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.browser import chromium, open_page, page_delays
 from benchmarks.console import Console
-from benchmarks.report import Figures, arguments, report
-from benchmarks.sockets import Crowd, live_address
+from benchmarks.support.browser import chromium, open_page, page_delays
+from benchmarks.support.report import Figures, arguments, report
+from benchmarks.support.sockets import Crowd, live_address
 
 NODES, MACHINES = 64, 8000
 SOCKETS = 1000

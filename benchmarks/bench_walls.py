@@ -13,8 +13,8 @@ from statistics import median, quantiles
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.console import Console
-from benchmarks.report import Figures, arguments, report
-from benchmarks.sockets import ARRIVE_WITHIN_SECONDS, Crowd, live_address
+from benchmarks.support.report import Figures, arguments, report
+from benchmarks.support.sockets import ARRIVE_WITHIN_SECONDS, Crowd, live_address
 
 NODES, MACHINES = 64, 8000
 SCREENS, WALLS, USERS = 100, 10, 50

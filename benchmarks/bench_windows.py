@@ -15,10 +15,10 @@ from statistics import mean, median
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from benchmarks.browser import chromium, open_page, page_delays
-from benchmarks.report import ROOT, Figures, add_json, show
-from benchmarks.server import Server, Visitor
-from benchmarks.windows_lab import WindowsLab
+from benchmarks.support.browser import chromium, open_page, page_delays
+from benchmarks.support.report import ROOT, Figures, add_json, show
+from benchmarks.support.server import Server, Visitor
+from benchmarks.support.windows_lab import WindowsLab
 
 SIZES = {"large": (1, 64, 8000), "many": (50, 4, 40)}  # clusters, and nodes and machines of each
 SETTLE_SECONDS = 40  # after a start, all logs are read, and every cluster is cleaned up and checked for incidents

@@ -4,9 +4,9 @@ from collections import Counter
 
 from benchmarks.bench_processes import place_of
 from benchmarks.bench_walls import SCREENS, TARGETS, VIEWERS, compared
-from benchmarks.browser import delays
-from benchmarks.report import flatten, table
-from benchmarks.sizes import changed, cluster_of
+from benchmarks.support.browser import delays
+from benchmarks.support.report import flatten, table
+from benchmarks.support.sizes import changed, cluster_of
 from clusters.domain.items import Role
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from xml.etree.ElementTree import Element, SubElement, fromstring, tostring
 
-from benchmarks.cib import LAST_CHANGE, cib
+from benchmarks.support.cib import LAST_CHANGE, cib
 from clustermgr.backends.pacemaker.observing.large_clusters import FENCINGS, LargeCluster
 from clustermgr.backends.pacemaker.observing.queries import STAMP, query_cib, query_monitor
 from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, read_stamp

@@ -5,7 +5,7 @@ from websockets.extensions.permessage_deflate import ClientPerMessageDeflateFact
 from websockets.frames import Frame, Opcode
 from websockets.sync.client import connect
 
-from benchmarks.sockets import live_address
+from benchmarks.support.sockets import live_address
 from clustermgr.server.web_server.websocket_messages import MIN_COMPRESSED_CHARACTERS, encode, encode_compressed
 
 PATIENCE_SECONDS = 120

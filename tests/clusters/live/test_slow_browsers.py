@@ -4,9 +4,9 @@ import re
 import socket
 
 import pytest
-
 from benchmarks.console import Console
-from benchmarks.sockets import Client, live_address
+
+from benchmarks.support.sockets import Client, live_address
 
 PATIENCE_SECONDS = 300  # only a fault takes so long, or a very busy computer
 MORE_THAN_SOCKET_BUFFERS = 6 << 20

@@ -8,7 +8,7 @@ from django.utils import timezone
 from pytest_django.fixtures import Settings
 
 from benchmarks.bench_growth import PAGES
-from benchmarks.stored_records import add_events, add_incidents, add_users
+from benchmarks.support.stored_records import add_events, add_incidents, add_users
 from clustermgr.walls.models import Wall
 from clusters.access import tokens
 from clusters.domain.items import ClusterInfo, Node

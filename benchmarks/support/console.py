@@ -15,9 +15,9 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from benchmarks.server import processor_seconds
+from benchmarks.support.server import processor_seconds
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 ANSWER_WITHIN_SECONDS = 300
 
 
@@ -102,8 +102,8 @@ def main(port: int, lean: bool) -> None:
     call_command("migrate", verbosity=0)
     call_command("collectstatic", interactive=False, verbosity=0)
     console = import_string(settings.ASGI_APPLICATION)
-    settings.ROOT_URLCONF = "benchmarks.urls"
-    commands = import_string("benchmarks.console_commands.Commands")()
+    settings.ROOT_URLCONF = "benchmarks.support.urls"
+    commands = import_string("benchmarks.support.console_commands.Commands")()
 
     async def application(scope: Any, receive: Any, send: Any) -> None:
         await (commands.plain_socket if scope["path"] == "/plain/" else console)(scope, receive, send)

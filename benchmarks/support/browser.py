@@ -9,7 +9,7 @@ from typing import Any
 
 from playwright.sync_api import BrowserContext, Page, sync_playwright
 
-from benchmarks.server import processor_seconds
+from benchmarks.support.server import processor_seconds
 
 RECORD_POSITIONS = """
 window.positions = [];

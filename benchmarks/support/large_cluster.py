@@ -13,9 +13,9 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
-from benchmarks.cib import with_operation
-from benchmarks.cib_daemon import DEADLINE_SECONDS, Daemon, DaemonNode, cib_daemon
-from benchmarks.notifications import LOG_LINE, MAX_DELAY_SECONDS, Watcher
+from benchmarks.support.cib import with_operation
+from benchmarks.support.cib_daemon import DEADLINE_SECONDS, Daemon, DaemonNode, cib_daemon
+from benchmarks.support.notifications import LOG_LINE, MAX_DELAY_SECONDS, Watcher
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.observing.queries import CIB
 from clustermgr.backends.pacemaker.parsing.cib import read_cib

@@ -22,9 +22,9 @@ from django.template.loader import render_to_string
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from benchmarks.readings import recorded
-from benchmarks.screens import connected
-from benchmarks.sizes import changed, cluster_of, without_migrations
+from benchmarks.support.readings import recorded
+from benchmarks.support.screens import connected
+from benchmarks.support.sizes import changed, cluster_of, without_migrations
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.machines.samples import large
 from clusters.access import permissions, session_keys, tokens

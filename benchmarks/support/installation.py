@@ -17,7 +17,7 @@ from urllib.parse import quote
 
 import psycopg
 
-from benchmarks.server import START_SECONDS, STOP_SECONDS, TICKS_PER_SECOND, processor_seconds
+from benchmarks.support.server import START_SECONDS, STOP_SECONDS, TICKS_PER_SECOND, processor_seconds
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,7 @@ from clustermgr.settings import *  # noqa: F403
 from clustermgr.settings import MIDDLEWARE
 
 MIDDLEWARE.insert(
-    MIDDLEWARE.index("clustermgr.server.middleware.api.serve_api"), "benchmarks.api_peer.middleware.serve_peer"
+    MIDDLEWARE.index("clustermgr.server.middleware.api.serve_api"), "benchmarks.peers.api.middleware.serve_peer"
 )
 REST_FRAMEWORK = {
     "DEFAULT_RENDERER_CLASSES": ["rest_framework.renderers.JSONRenderer"],

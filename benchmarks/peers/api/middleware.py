@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from django.http import HttpRequest, HttpResponseBase
 
-from benchmarks.api_peer.views import VIEWS
+from benchmarks.peers.api.views import VIEWS
 from clusters.api.reading import texts
 from clusters.domain.items import key_of
 from vms.domain.items import VirtualMachine

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from itertools import count
 from random import Random
 
-from benchmarks.report import Figures, add_json, show
+from benchmarks.support.report import Figures, add_json, show
 
 NODES, MACHINES, CHANGES, DAYS = 64, 8000, 200_000, 89
 

@@ -5,7 +5,7 @@ import subprocess
 import sys
 from typing import Any
 
-from benchmarks.report import ROOT
+from benchmarks.support.report import ROOT
 
 STOP_SECONDS = 30
 ADD_CLUSTERS = """

@@ -4,7 +4,7 @@ import threading
 import time
 from contextlib import closing
 
-from benchmarks.server import Server
+from benchmarks.support.server import Server
 
 PAUSE_SECONDS = 0.002
 
