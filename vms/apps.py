@@ -35,7 +35,6 @@ class VmsConfig(extending.App):
         from vms.domain.rights import add_rights
         from vms.domain.rules import add_rules
         from vms.presenters import action_pages, balancing, checkpoints, command_lines, details  # noqa: F401 (add texts and tabs when imported)
-        from vms.screens import region  # noqa: F401 (likewise)
         from vms.words import (  # noqa: F401 (add texts and tabs when imported)
             comparison,
             events,

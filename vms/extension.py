@@ -1,5 +1,14 @@
 """What virtual machines add to the core."""
 
 from clusters.extending import Extension
+from clusters.live.page_views import LIVE_PAGES
+from clusters.live.regions import REGIONS
+from vms import live
 
-EXTENSION = Extension(api=("vms.api",))
+EXTENSION = Extension(
+    pages=(
+        LIVE_PAGES.plus_new(live.PAGES),
+        REGIONS.plus_new(live.REGIONS),
+    ),
+    api=("vms.api",),
+)

@@ -46,7 +46,8 @@ from clusters.presenters.pages.start import present_line
 
 GROUP = "plain"
 
-page_views.register("bench", lambda cluster, kwargs, query: ((PageRegion("line", cluster),), None), framed=False)
+ONE_LINE = page_views.LivePage(lambda cluster, kwargs, query: ((PageRegion("line", cluster),), None), framed=False)
+page_views.LIVE_PAGES.plus_new({"bench": ONE_LINE}).install()
 
 
 class Plain(AsyncWebsocketConsumer):

@@ -1,7 +1,9 @@
 """What the app for the audit log adds to the core."""
 
 from clusters.extending import Extension
+from clusters.live.page_views import LIVE_PAGES, ONLY_STRIP
 
 EXTENSION = Extension(
+    pages=(LIVE_PAGES.plus_new({"audit": ONLY_STRIP}),),
     api=("clustermgr.auditlog.api",),
 )

@@ -2,5 +2,8 @@
 
 from clustermgr.history.presenters.comparison import around  # noqa: F401
 from clusters.extending import Extension
+from clusters.live.page_views import LIVE_PAGES, ONLY_STRIP
 
-EXTENSION = Extension()
+EXTENSION = Extension(
+    pages=(LIVE_PAGES.plus_new({"compare": ONLY_STRIP}),),
+)

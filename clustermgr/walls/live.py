@@ -17,8 +17,7 @@ from clustermgr.walls.presenters.settings import WallSettings, decode, settings_
 from clustermgr.walls.presenters.strips import present_strips
 from clustermgr.walls.services.access import audience_of, cluster_ids, find_wall
 from clusters.access.permissions import Audience
-from clusters.live import regions
-from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View
+from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View, by_name
 from clusters.models import Cluster
 
 
@@ -52,7 +51,7 @@ def context_of_wall(view: View, clusters: list[Cluster]) -> dict[str, Any]:
     """Return the context of the templates of all regions."""
     context: dict[str, Any] = {}
     for region in view.regions:
-        context |= regions.REGIONS[region.region].context(clusters, region, view.audience) or {}
+        context |= WALL_REGIONS[region.region].context(clusters, region, view.audience) or {}
     return context
 
 
@@ -75,7 +74,7 @@ def _split_board(context: Mapping[str, Any]) -> Split:
     return Split(("walls/display/_board.html", "board", board), shape, (summary, *pieces))
 
 
-regions.register(
+WALL_REGIONS = by_name(
     Region("wall-counts", "walls/display/_counts.html", EVERY_KIND, _presented("heading", present_heading)),
     Region("wall-strips", "walls/display/_strips.html", EVERY_KIND, _presented("strips", present_strips)),
     Region("wall-problems", "walls/display/_problems.html", EVERY_KIND, _presented("problems", present_problems)),

@@ -5,8 +5,7 @@ from typing import Any
 
 from clusters.access.permissions import Audience
 from clusters.ledger.changes_since import SOURCE
-from clusters.live import regions
-from clusters.live.regions import PageRegion, Region, Split
+from clusters.live.regions import PageRegion, Region, Split, by_name
 from clusters.models import Cluster
 from clusters.presenters.board.board import NodeBoard, count_text, present_board
 
@@ -34,7 +33,7 @@ def _split(context: Mapping[str, Any]) -> Split:
     return Split(("clusters/board/_board.html", "board", board), shape, pieces)
 
 
-regions.register(
+BOARD_REGIONS = by_name(
     Region("node-board", "clusters/board/_board.html", KINDS, _board, split=_split),
     Region("node-count", "clusters/board/_count.html", KINDS, _count),
 )

@@ -1,7 +1,7 @@
 """Defines regions: the parts of a page that the server replaces when their cluster changes.
 
 A region depends only on the state of its cluster, the language and the permissions, not on the time or the user.
-Therefore it is rendered once for all browsers. `clusters.live.page_views` registers them.
+Therefore it is rendered once for all browsers. Each app adds its own to `REGIONS`.
 """
 
 from collections import defaultdict
@@ -10,13 +10,20 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from django.db.models import Manager
+
 from clusters.access.permissions import Audience
+from clusters.domain.values.tables import Table
 from clusters.ledger.changes_since import Changed
 from clusters.live.list_window import PageList
+from clusters.models import Cluster
 
 EVERY_KIND = frozenset({"*"})
 
 ALL_CLUSTERS = 0
+
+GONE = "clusters/details/_gone.html"
+"""The template for an object that no longer exists."""
 
 Context = Callable[[Any, "PageRegion", Audience], Mapping[str, Any] | None]
 """Returns the context of a region's template, or None if the object no longer exists. The first argument is the
@@ -119,11 +126,24 @@ class View:
         return dict(found)
 
 
-REGIONS: dict[str, Region] = {}
+REGIONS: Table[str, Region] = Table()
 
 
-def register(*regions: Region) -> None:
-    """Add regions. Raises ValueError if a name is already used."""
-    for region in regions:
-        if REGIONS.setdefault(region.name, region) is not region:
-            raise ValueError(f"two regions are called {region.name}")
+def by_name(*regions: Region) -> dict[str, Region]:
+    """Return these regions as entries of `REGIONS`."""
+    return {region.name: region for region in regions}
+
+
+def presented(name: str, present: Callable[[Any], object]) -> Context:
+    """Return the context of a region whose template finds the result of `present` under this name."""
+    return lambda shown, region, audience: {name: present(shown)}
+
+
+def stored_row(name: str, rows: Manager[Any], present: Callable[[Cluster, Any], object]) -> Context:
+    """Return the context of a region that shows one of these rows."""
+
+    def context(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any] | None:
+        row = rows.filter(cluster=cluster, pk=int(region.subject)).first()
+        return {name: present(cluster, row)} if row else None
+
+    return context

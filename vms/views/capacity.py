@@ -7,7 +7,6 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from clusters.live import page_views
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
 from clusters.views.visit import Visit
 from vms.forms.capacity import CapacityForm
@@ -33,6 +32,3 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     answer = render(request, "vms/capacityupdate.html", context | {"is_update": True})
     answer["HX-Replace-Url"] = f"{request.path}?{query.urlencode()}"
     return answer
-
-
-page_views.register("capacity", page_views.only_strip, framed=False)

@@ -10,7 +10,6 @@ from django.views.decorators.http import require_safe
 from clusters.domain.actions import registry
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
-from clusters.live import page_views
 from clusters.presenters.details.places import selected
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
@@ -36,6 +35,3 @@ def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
         "token": uuid4().hex,
     }
     return render_page(request, visit, "vms/evacuation.html", crumbs, context)
-
-
-page_views.register("evacuation", page_views.only_strip, framed=False)

@@ -12,7 +12,6 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.items import Node
 from clusters.domain.requests.form_tokens import form_token
 from clusters.ledger import notify
-from clusters.live import page_views
 from clusters.operations import services
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.as_command import commands_context
@@ -82,6 +81,3 @@ def _commands(request: UserRequest, visit: Visit, new: NewMachine) -> dict[str, 
     return commands_context(
         request, visit, [new.call] if new.call else [], note if request.POST.get("password") else ""
     )
-
-
-page_views.register("new-machine", page_views.only_strip, framed=False)

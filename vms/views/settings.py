@@ -14,7 +14,6 @@ from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.requests.form_tokens import form_token
 from clusters.ledger import notify
-from clusters.live import page_views
 from clusters.operations import services
 from clusters.presenters.words import states
 from clusters.presenters.words.sentences import sentence
@@ -128,6 +127,3 @@ def _show(request: UserRequest, visit: Visit, form: MachineSettingsForm, status:
         "refusal": sentence(Refusals(visit.state).everything or (denied if visit.has_actions else None), visit.names),
     }
     return render_page(request, visit, "vms/settings.html", _crumbs(visit, form.vm), context, status)
-
-
-page_views.register("machine-settings", page_views.only_strip, framed=False)

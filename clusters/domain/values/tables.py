@@ -32,6 +32,16 @@ class Table(dict[K, V]):
         """Return the addition of these entries. They replace entries with the same key."""
         return Addition(partial(dict.update, self, entries))
 
+    def plus_new(self, entries: Mapping[K, V]) -> Addition:
+        """Return the same for keys that must be unique: the start fails with ValueError if one has another value."""
+
+        def install() -> None:
+            for key, value in entries.items():
+                if dict.setdefault(self, key, value) is not value:
+                    raise ValueError(f"two entries are called {key}")
+
+        return Addition(install)
+
 
 class Rows(list[V]):
     """Values in an order."""

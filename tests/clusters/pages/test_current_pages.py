@@ -26,7 +26,7 @@ def test_each_page_of_a_cluster_is_live_or_asks_again(
         page = answer.content.decode() if answer.status_code == 200 and not answer.streaming else ""
         if "<main" not in page:
             continue
-        has_regions = name in page_views._PAGES and page_views._PAGES[name][0] is not page_views.only_strip
+        has_regions = page_views.LIVE_PAGES.get(name, page_views.ONLY_STRIP) is not page_views.ONLY_STRIP
         if 'id="at"' not in page or not (has_regions or re.search(rf'<main[^>]*data-current="{cluster.pk}"', page)):
             old.append(name)
     assert old == []

@@ -28,6 +28,7 @@ SECRET = "classified"
 PAGE_MODULES = (
     "clusters.presenters",
     "clusters.views",
+    "clusters.live.core_regions",
     "clusters.live.page_views",
     "clusters.live.updates",
     "vms.presenters.details",
