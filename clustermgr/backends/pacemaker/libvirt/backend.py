@@ -26,8 +26,8 @@ from clustermgr.backends.pacemaker.libvirt.acting.shutdowns import Shutdowns, de
 from clustermgr.backends.pacemaker.libvirt.definitions import used_transport
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
-from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS, HostQueries
-from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS, EVENTS, HostQueries, is_relevant
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH
 from clustermgr.backends.pacemaker.libvirt.machines import (
     Host,
     Subject,
@@ -55,7 +55,7 @@ from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachin
 from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO, Storage
 from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
 from clustermgr.backends.pacemaker.observing.fan_out import FanOut
-from clustermgr.backends.pacemaker.observing.notifications import MAX_RUN_SECONDS, Notifications
+from clustermgr.backends.pacemaker.observing.notifications import Notifications
 from clustermgr.backends.pacemaker.observing.queries import query_monitor
 from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View
@@ -74,8 +74,6 @@ from clusters.domain.states import RoleState, RoleType
 from vms.domain.commands import COMMANDS, AddMachine, RefreshConfiguration, SetOfflineAction, TurnOffMachine
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
-EVENTS = ("timeout", str(MAX_RUN_SECONDS), *VIRSH_READ, "event", "--loop", "--all")
-SHOWN_EVENTS = ("'lifecycle'", "'migration-iteration'", "'job-completed'", "'reboot'", "'io-error'", "'control-error'")
 DEADLINE_SECONDS = 8.0
 
 
@@ -383,11 +381,6 @@ class Libvirt:
         await self._offers.close()
         await self._aborts.close()
         await self._cluster.close()
-
-
-def is_relevant(line: str) -> bool:
-    """Return whether an event may change a page. Many events do not, such as changes of clock and memory."""
-    return any(word in line for word in SHOWN_EVENTS)
 
 
 def _by_id(hosts: Mapping[str, Host], ids: Mapping[str, str], since: datetime = LONG_AGO) -> dict[str, Host]:

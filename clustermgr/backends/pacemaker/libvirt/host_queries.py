@@ -12,6 +12,7 @@ from clustermgr.backends.pacemaker.libvirt.readings.guest_addresses import Guest
 from clustermgr.backends.pacemaker.libvirt.readings.host_loads import RegularQuery, query_load, query_transferred
 from clustermgr.backends.pacemaker.libvirt.storage import CONFIGURATION_AGE, LONG_AGO, MAX_CONFIGURATIONS, read_machine
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
+from clustermgr.backends.pacemaker.observing.notifications import MAX_RUN_SECONDS
 from clustermgr.backends.pacemaker.state import failure_causes
 from clusters.contract.ssh.errors import LibvirtStopped, ProgramFailed, TransportError
 from clusters.contract.ssh.transport import Transport
@@ -20,6 +21,8 @@ from vms.domain.items import Power
 # --nowait, because on the target of a migration domstats would wait until the migration has ended.
 DOMSTATS = (*VIRSH_READ, "domstats", "--nowait", "--state", "--balloon", "--vcpu")
 DEADLINE_SECONDS = 8.0
+EVENTS = ("timeout", str(MAX_RUN_SECONDS), *VIRSH_READ, "event", "--loop", "--all")
+SHOWN_EVENTS = ("'lifecycle'", "'migration-iteration'", "'job-completed'", "'reboot'", "'io-error'", "'control-error'")
 DEVICE_EVENTS = ("'device-added'", "'device-removed'", "'agent-lifecycle'")
 
 
@@ -113,3 +116,8 @@ async def _job(transport: Transport, name: str) -> Job | None:
         return read_job((await transport.run(argv, DEADLINE_SECONDS)).out)
     except TransportError:
         return None
+
+
+def is_relevant(line: str) -> bool:
+    """Return whether an event may change a page. Many events do not, such as changes of clock and memory."""
+    return any(word in line for word in SHOWN_EVENTS)

@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
-from clustermgr.backends.pacemaker.libvirt.backend import Libvirt, is_relevant
+from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.host_queries import is_relevant
 from clustermgr.backends.pacemaker.observing import notifications as module
 from clustermgr.backends.pacemaker.observing.notifications import Notifications, ObservationTrigger, reports_change
 from clusters.contract.ssh.errors import NotReached, ProgramMissing
