@@ -1,6 +1,6 @@
 """Measures how long it takes to observe a Pacemaker cluster of 16 nodes with 500 machines, and one of 64 with 2,000.
 
-For the first, `crm_mon` and `cibadmin` read a configuration from `benchmarks.support.cib`, and the console reads their output:
+For the first, `crm_mon` and `cibadmin` read a generated configuration, and the console reads their output:
 - first: after the start;
 - calm: the median without changes, so that the console does not read the configuration again;
 - changed: after the status of a resource has changed;

@@ -9,7 +9,7 @@ from benchmarks.support.report import ROOT
 
 STOP_SECONDS = 30
 ADD_CLUSTERS = """
-from clustermgr.connections import credentials
+from clusters.credentials import of_clusters as credentials
 from clusters.operations import services
 for number, lab in enumerate({clusters!r}, start=1):
     cluster = services.add_cluster(f"bench{{number:03}}", lab["name"], "windows", options=lab["options"])

@@ -3,9 +3,9 @@
 from collections.abc import Callable
 
 import pytest
-from benchmarks.console import Console
 from playwright.sync_api import Locator, Page, Request, Route, WebSocketRoute, expect
 
+from benchmarks.console import Console
 from tests.clusters.live.page_clock import stop_clock
 from tests.support.delayed_responses import DelayedResponse
 

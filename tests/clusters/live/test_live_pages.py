@@ -3,9 +3,9 @@
 import time
 
 import pytest
-from benchmarks.console import Console
 from playwright.sync_api import Page, expect
 
+from benchmarks.console import Console
 from tests.clusters.live.page_clock import stop_clock
 
 pytestmark = pytest.mark.browser

@@ -4,8 +4,8 @@ import re
 import socket
 
 import pytest
-from benchmarks.console import Console
 
+from benchmarks.console import Console
 from benchmarks.support.sockets import Client, live_address
 
 PATIENCE_SECONDS = 300  # only a fault takes so long, or a very busy computer

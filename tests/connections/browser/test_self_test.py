@@ -16,7 +16,7 @@ from tests.winlab.lab import Lab
 pytestmark = pytest.mark.browser
 ADD_CLUSTER = """
 from django.contrib.auth.models import User
-from clustermgr.connections import credentials
+from clusters.credentials import of_clusters as credentials
 from clusters.models import Cluster
 from clusters.operations import services
 User.objects.create_superuser("admin", password="admin")

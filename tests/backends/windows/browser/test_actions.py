@@ -29,7 +29,7 @@ vm erp01 on=N3 memory=4g csv=vol1
 ok
 """
 SET_UP = """
-from clustermgr.connections import credentials
+from clusters.credentials import of_clusters as credentials
 from clusters.models import Cluster
 from clusters.operations import services
 for demo in Cluster.objects.all():

@@ -32,7 +32,7 @@ SET_UP = """
 from django.utils import timezone
 from clustermgr.alerts import addresses
 from clustermgr.alerts.services.channels import SERVICES
-from clustermgr.connections import credentials
+from clusters.credentials import of_clusters as credentials
 from clusters.models import AlertAddress, Cluster, Wall
 from clusters.operations import services
 for demo in Cluster.objects.all():

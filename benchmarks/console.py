@@ -2,6 +2,7 @@
 
 Instead of controllers, commands change its clusters: each is a line of JSON on its standard input, and is answered by a
 line of JSON. Commits therefore happen inside the server, like those of controllers.
+It is not in `support`, because `--beside` starts it by this name in checkouts of other versions, too.
 """
 
 import asyncio
@@ -17,7 +18,7 @@ from typing import Any
 
 from benchmarks.support.server import processor_seconds
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parent.parent
 ANSWER_WITHIN_SECONDS = 300
 
 
