@@ -26,7 +26,6 @@ class ClustersConfig(extending.App):
         from clusters.operations import replaced_roles
         from clusters.presenters.details import places, roles  # noqa: F401 (words, tabs)
         from clusters.presenters.operations import details  # noqa: F401 (words, tabs)
-        from clusters.presenters.words import catalogue, role_actions  # noqa: F401 (words, tabs)
         from clusters.views.key_converter import KeyConverter
 
         super().ready()

@@ -34,16 +34,7 @@ class VmsConfig(extending.App):
         from vms.domain.identities import add_identities
         from vms.domain.rights import add_rights
         from vms.domain.rules import add_rules
-        from vms.presenters import action_pages, balancing, checkpoints, command_lines, details  # noqa: F401 (add texts and tabs when imported)
-        from vms.words import (  # noqa: F401 (add texts and tabs when imported)
-            comparison,
-            events,
-            lifecycle_actions,
-            lifecycle_sentences,
-            loss_sentences,
-            repairs,
-            sentences,
-        )
+        from vms.presenters import action_pages, balancing, checkpoints, details  # noqa: F401 (add texts and tabs when imported)
 
         super().ready()
         _add_actions()

@@ -2,12 +2,14 @@
 
 from django.db.models.signals import post_delete, pre_delete
 
+from clustermgr.accounts import admin
 from clustermgr.accounts.services.factors import stored as stored_factors
 from clustermgr.accounts.services.openid import provider_secrets
 from clusters.extending import Extension, on
 from clusters.models import CompanyAccount
 
 EXTENSION = Extension(
+    texts=admin.TEXTS,
     signals=(
         on(post_delete, stored_factors.delete_secret, sender="mfa.Authenticator"),
         on(pre_delete, provider_secrets.give_up_with_account, sender=CompanyAccount),

@@ -10,36 +10,42 @@ from django.utils.translation import gettext_lazy as lazy
 from clustermgr.accounts.admin.users import ConsoleRecords
 from clustermgr.alerts import models
 from clustermgr.alerts.services.channels import EVENT_SELECTION, SERVICES
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS
 
-FIELDS |= {
-    "least_level": lazy("lowest level"),
-    "all_clusters": lazy("all clusters"),
-    "service": lazy("service"),
-    "shown": lazy("address"),
-    "language": lazy("language"),
-    "rule": lazy("rule"),
-    "threshold": lazy("threshold"),
-    "only_after_min": lazy("only after (minutes)"),
-    "begins": lazy("from"),
-    "ends": lazy("until"),
-    "begins_at": lazy("from"),
-    "ends_at": lazy("until"),
-    "critical_passes": lazy("send critical alerts"),
-    "created_by_name": lazy("added by"),
-    "subject": lazy("subject"),
-    "sent_at": lazy("delivered at"),
-    "due_at": lazy("next attempt"),
-    "attempts": lazy("attempts"),
-    "error": lazy("error"),
-}
-call(models.AlertAddress, lazy("alert address"), lazy("alert addresses"))
-call(models.AlertRule, lazy("changed alert rule"), lazy("changed alert rules"))
-call(models.QuietHours, lazy("quiet hours"), lazy("quiet hours"))
-call(models.Silence, lazy("silence for maintenance"), lazy("silences for maintenance"))
-call(models.AlertMessage, lazy("alert message"), lazy("alert messages"))
+TEXTS = (
+    FIELDS.plus(
+        {
+            "least_level": lazy("lowest level"),
+            "all_clusters": lazy("all clusters"),
+            "service": lazy("service"),
+            "shown": lazy("address"),
+            "language": lazy("language"),
+            "rule": lazy("rule"),
+            "threshold": lazy("threshold"),
+            "only_after_min": lazy("only after (minutes)"),
+            "begins": lazy("from"),
+            "ends": lazy("until"),
+            "begins_at": lazy("from"),
+            "ends_at": lazy("until"),
+            "critical_passes": lazy("send critical alerts"),
+            "created_by_name": lazy("added by"),
+            "subject": lazy("subject"),
+            "sent_at": lazy("delivered at"),
+            "due_at": lazy("next attempt"),
+            "attempts": lazy("attempts"),
+            "error": lazy("error"),
+        }
+    ),
+    model_names(
+        models.AlertAddress, lazy("alert address"), lazy("alert addresses"), except_fields=["created_at", "key_id"]
+    ),
+    model_names(models.AlertRule, lazy("changed alert rule"), lazy("changed alert rules")),
+    model_names(models.QuietHours, lazy("quiet hours"), lazy("quiet hours")),
+    model_names(models.Silence, lazy("silence for maintenance"), lazy("silences for maintenance")),
+    model_names(models.AlertMessage, lazy("alert message"), lazy("alert messages"), except_fields=["created_at"]),
+)
 
 
 @admin.register(models.AlertAddress)

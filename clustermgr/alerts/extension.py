@@ -2,10 +2,11 @@
 
 from django.db.models.signals import post_save
 
-from clustermgr.alerts import words  # noqa: F401
+from clustermgr.alerts import admin, words
 from clusters.domain.audit.events import AuditEvent
 from clusters.extending import Extension, on
 from clusters.models import AuditEntry
+from clusters.presenters.words.sentences import catalogue_plus
 
 
 def _report_entry(instance: AuditEntry, created: bool, raw: bool, **also: object) -> None:
@@ -18,6 +19,7 @@ def _report_entry(instance: AuditEntry, created: bool, raw: bool, **also: object
 
 
 EXTENSION = Extension(
+    texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
     signals=(on(post_save, _report_entry, sender=AuditEntry),),
     api=("clustermgr.alerts.api",),
 )

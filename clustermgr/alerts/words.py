@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 ALERTS = {
     "alert-answer": lazy("The server answered: %(answer)s"),
@@ -31,4 +31,4 @@ ALERTS = {
     "alert-mail-tls": lazy("The encrypted connection to the mail server %(server)s failed: %(reason)s"),
 }
 
-add({**ALERTS})
+SENTENCES = Sentences(ALERTS)

@@ -4,12 +4,14 @@ from django.contrib import admin
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters import models
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import ReadOnly, SeenBySuperusers
 
-call(models.Approval, lazy("request for approval"), lazy("requests for approval"))
-call(models.ApprovalRule, lazy("cluster with approval"), lazy("clusters with approval"))
-call(models.GeneralApprovalRule, lazy("approval for all clusters"), lazy("approval for all clusters"))
+TEXTS = (
+    model_names(models.Approval, lazy("request for approval"), lazy("requests for approval")),
+    model_names(models.ApprovalRule, lazy("cluster with approval"), lazy("clusters with approval")),
+    model_names(models.GeneralApprovalRule, lazy("approval for all clusters"), lazy("approval for all clusters")),
+)
 
 
 @admin.register(models.Approval)

@@ -1,9 +1,11 @@
 """What the app for approvals adds to the core."""
 
-from clustermgr.approvals.words import sentences  # noqa: F401
+from clustermgr.approvals import admin
+from clustermgr.approvals.words import sentences
 from clusters.extending import Extension, on
 from clusters.models import Approval
 from clusters.operations import approvals
+from clusters.presenters.words.sentences import catalogue_plus
 
 
 def _report_request(approval: Approval, **also: object) -> None:
@@ -13,6 +15,7 @@ def _report_request(approval: Approval, **also: object) -> None:
 
 
 EXTENSION = Extension(
+    texts=(*catalogue_plus(sentences.SENTENCES), *admin.TEXTS),
     signals=(on(approvals.requested, _report_request),),
     api=("clustermgr.approvals.api",),
 )

@@ -6,14 +6,16 @@ from django.contrib import admin
 from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import SeenBySuperusers
 from clusters.models import AuditChain, AuditEntry, AuditReceiver, RefusalCount
 
-call(AuditEntry, lazy("audit entry"), lazy("audit entries"))
-call(AuditChain, lazy("last seal"), lazy("last seals"))
-call(AuditReceiver, lazy("receiver of the audit log"), lazy("receivers of the audit log"))
-call(RefusalCount, lazy("counter of refusals"), lazy("counters of refusals"))
+TEXTS = (
+    model_names(AuditEntry, lazy("audit entry"), lazy("audit entries")),
+    model_names(AuditChain, lazy("last seal"), lazy("last seals")),
+    model_names(AuditReceiver, lazy("receiver of the audit log"), lazy("receivers of the audit log")),
+    model_names(RefusalCount, lazy("counter of refusals"), lazy("counters of refusals")),
+)
 
 
 @admin.register(AuditEntry, AuditChain, RefusalCount)

@@ -4,10 +4,10 @@ from django.contrib import admin
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.connections import models
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import ReadOnly, SeenBySuperusers
 
-call(models.SelfTestRun, lazy("self-test"), lazy("self-tests"))
+TEXTS = (model_names(models.SelfTestRun, lazy("self-test"), lazy("self-tests")),)
 
 
 @admin.register(models.SelfTestRun)

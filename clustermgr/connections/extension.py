@@ -1,6 +1,8 @@
 """What the app for connections adds to the core."""
 
-from clustermgr.connections.words import connection_tests, self_test  # noqa: F401
+from clustermgr.connections import admin, words
 from clusters.extending import Extension
 
-EXTENSION = Extension()
+EXTENSION = Extension(
+    texts=(*words.TEXTS, *admin.TEXTS),
+)

@@ -4,11 +4,13 @@ from django.contrib import admin
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.maintenance import models
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import ReadOnly
 
-call(models.PatchingRun, lazy("patching run"), lazy("patching runs"))
-call(models.ValidationRun, lazy("validation report"), lazy("validation reports"))
+TEXTS = (
+    model_names(models.PatchingRun, lazy("patching run"), lazy("patching runs")),
+    model_names(models.ValidationRun, lazy("validation report"), lazy("validation reports")),
+)
 
 
 class RunAdmin(ReadOnly):

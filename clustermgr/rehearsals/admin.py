@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.rehearsals import models
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import ReadOnly, SeenBySuperusers, show
 
 
@@ -11,10 +11,12 @@ class DrillAdmin(ReadOnly, SeenBySuperusers):
     """Other users see the same on the page of each cluster."""
 
 
-call(models.DrillRun, lazy("run of rehearsals"), lazy("runs of rehearsals"))
-call(models.NightlyDrill, lazy("nightly rehearsal"), lazy("nightly rehearsals"))
-call(models.Recording, lazy("recorded rehearsal"), lazy("recorded rehearsals"))
-call(models.AcceptedLoss, lazy("accepted loss"), lazy("accepted losses"))
+TEXTS = (
+    model_names(models.DrillRun, lazy("run of rehearsals"), lazy("runs of rehearsals")),
+    model_names(models.NightlyDrill, lazy("nightly rehearsal"), lazy("nightly rehearsals")),
+    model_names(models.Recording, lazy("recorded rehearsal"), lazy("recorded rehearsals")),
+    model_names(models.AcceptedLoss, lazy("accepted loss"), lazy("accepted losses")),
+)
 
 for _model, _columns in (
     (models.DrillRun, "cluster requested_by_name requested_at ended_at"),

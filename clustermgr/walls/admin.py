@@ -12,7 +12,7 @@ from clustermgr.accounts.admin.users import ConsoleRecords
 from clustermgr.walls import models
 from clustermgr.walls.forms import LANGUAGES, TIME_ZONES, WallForm
 from clustermgr.walls.services import screens, settings
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS
 
@@ -21,19 +21,23 @@ if TYPE_CHECKING:
 else:
     FormOfWall = ModelForm
 
-FIELDS |= {
-    "all_clusters": lazy("all clusters"),
-    "masked": lazy("names masked"),
-    "language": lazy("language"),
-    "wall": lazy("wall"),
-    "seen_at": lazy("last seen"),
-    "paired_at": lazy("connected since"),
-    "access_until": lazy("access until"),
-    "revoked_at": lazy("revoked at"),
-}
-call(models.Wall, lazy("wall"), lazy("walls"))
-call(models.Screen, lazy("screen"), lazy("screens"))
-call(models.PairingCode, lazy("code of a new screen"), lazy("codes of new screens"))
+TEXTS = (
+    FIELDS.plus(
+        {
+            "all_clusters": lazy("all clusters"),
+            "masked": lazy("names masked"),
+            "language": lazy("language"),
+            "wall": lazy("wall"),
+            "seen_at": lazy("last seen"),
+            "paired_at": lazy("connected since"),
+            "access_until": lazy("access until"),
+            "revoked_at": lazy("revoked at"),
+        }
+    ),
+    model_names(models.Wall, lazy("wall"), lazy("walls")),
+    model_names(models.Screen, lazy("screen"), lazy("screens")),
+    model_names(models.PairingCode, lazy("code of a new screen"), lazy("codes of new screens")),
+)
 
 
 class WallRow(FormOfWall):

@@ -7,3 +7,5 @@ from clusters.admin import access, credentials, identities, names, observed, pro
 
 # Importing these modules registers their pages.
 __all__ = ("access", "credentials", "identities", "names", "observed", "processes", "records")
+
+TEXTS = (*names.TEXTS, *credentials.TEXTS, *identities.TEXTS, *processes.TEXTS)

@@ -4,18 +4,22 @@ from django.contrib import admin
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters import models
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import ReadOnly, SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS
 
-FIELDS |= {
-    "public": lazy("public key"),
-    "fingerprint": lazy("fingerprint"),
-    "created_at": lazy("set at"),
-    "refused_at": lazy("refused at"),
-    "key_id": lazy("encrypted with key"),
-}
-call(models.Credential, lazy("credential"), lazy("credentials"))
+TEXTS = (
+    FIELDS.plus(
+        {
+            "public": lazy("public key"),
+            "fingerprint": lazy("fingerprint"),
+            "created_at": lazy("set at"),
+            "refused_at": lazy("refused at"),
+            "key_id": lazy("encrypted with key"),
+        }
+    ),
+    model_names(models.Credential, lazy("credential"), lazy("credentials")),
+)
 
 
 @admin.register(models.Credential)

@@ -7,7 +7,7 @@ from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters import models
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import ReadOnly, SeenBySuperusers, show
 
 
@@ -21,8 +21,10 @@ class ProcessAdmin(ReadOnly, SeenBySuperusers):
         return rows if self.has_view_permission(request) else rows.none()
 
 
-call(models.Process, lazy("process"), lazy("processes"))
-call(models.StaticFile, lazy("shared static file"), lazy("shared static files"))
+TEXTS = (
+    model_names(models.Process, lazy("process"), lazy("processes")),
+    model_names(models.StaticFile, lazy("shared static file"), lazy("shared static files")),
+)
 
 show(models.Process, ProcessAdmin, "computer pid address version stored_format started_at seen_at")
 show(models.StaticFile, ProcessAdmin, "name used_at", exclude=("body",))

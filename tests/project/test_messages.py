@@ -1,19 +1,20 @@
 """Every message of the product has a text, and every text is used."""
 
-import ast
 import re
 from collections import defaultdict
 from functools import cache
+from importlib import import_module
 from pathlib import Path
 
 import pytest
+from django.conf import settings
 from django.utils import translation
 
 from clustermgr.backends.simulator.engine.event_levels import level_of
 from clustermgr.backends.simulator.tables import CLUSTER
 from clusters.domain.log import Level
 from clusters.domain.messages import say
-from clusters.presenters.words import catalogue, values
+from clusters.presenters.words import values
 from clusters.presenters.words.catalogue.eventlog import EVENTS
 from clusters.presenters.words.sentences import CATALOGUE, PARAMETER_TEXTS, sentence
 from tests.project.message_codes import MessageUse, events, messages
@@ -46,16 +47,15 @@ def test_every_resource_type_of_the_simulator_has_a_name() -> None:
     assert set(CLUSTER.resource_types) <= set(values.RESOURCE_TYPES)
 
 
-def test_the_catalogue_loads_all_its_files() -> None:
-    source = Path(catalogue.__file__)
-    imported = {
-        name.name
-        for node in ast.walk(ast.parse(source.read_text()))
-        if isinstance(node, ast.ImportFrom)
-        for name in node.names
-    }
-    with_sentences = {path.stem for path in source.parent.glob("*.py") if "\nadd(" in path.read_text()}
-    assert imported == set(catalogue.__all__) == with_sentences
+def test_the_extensions_add_every_file_of_sentences() -> None:
+    root = Path(settings.BASE_DIR)
+    files = (path for package in ("clusters", "vms", "clustermgr") for path in root.glob(f"{package}/**/words/**/*.py"))
+    modules = [
+        import_module(".".join(path.relative_to(root).with_suffix("").parts))
+        for path in (*files, *root.glob("clustermgr/**/words.py"))
+        if "\nSENTENCES = Sentences(" in path.read_text()
+    ]
+    assert {code for module in modules for code in module.SENTENCES.by_code} == CATALOGUE.keys()
 
 
 def test_every_text_is_used() -> None:

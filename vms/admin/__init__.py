@@ -8,7 +8,7 @@ from django.urls import URLPattern, path
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.admin.bulk import AdminActions, action_named, admin_actions
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.observed import ObservedAdmin, show
 from clusters.admin.readonly import ReadOnly, WithoutCopies
 from clusters.presenters.words.fields import FIELDS
@@ -62,10 +62,14 @@ show(GuestService, "guest_cluster state owner restarts failovers", "state guest_
 show(StoredFile, "type volume size_mb guest_os cloud_init", "type volume")
 show(UnclusteredMachine, "node config", "node")
 show(HostOffer, "switches firmware machine_types", "")
-call(VirtualMachine, lazy("virtual machine"), lazy("virtual machines"))
-call(GuestService, lazy("service in a guest"), lazy("services in guests"))
-call(StoredFile, lazy("disk image or medium"), lazy("disk images and media"))
-call(UnclusteredMachine, lazy("virtual machine outside the cluster"), lazy("virtual machines outside the cluster"))
-call(HostOffer, lazy("host equipment"), lazy("equipment of hosts"))
-call(ScreenTicket, lazy("ticket for a screen"), lazy("tickets for screens"))
-FIELDS.update({"is_used": lazy("used"), "valid_until": lazy("valid until")})
+TEXTS = (
+    model_names(VirtualMachine, lazy("virtual machine"), lazy("virtual machines"), except_fields=["blackout_ms"]),
+    model_names(GuestService, lazy("service in a guest"), lazy("services in guests")),
+    model_names(StoredFile, lazy("disk image or medium"), lazy("disk images and media")),
+    model_names(
+        UnclusteredMachine, lazy("virtual machine outside the cluster"), lazy("virtual machines outside the cluster")
+    ),
+    model_names(HostOffer, lazy("host equipment"), lazy("equipment of hosts")),
+    model_names(ScreenTicket, lazy("ticket for a screen"), lazy("tickets for screens")),
+    FIELDS.plus({"is_used": lazy("used"), "valid_until": lazy("valid until")}),
+)

@@ -1,4 +1,4 @@
-"""Describes the commands of virtual machines in the words of their pages. Importing this module adds them."""
+"""Describes the commands of virtual machines in the words of their pages."""
 
 from collections.abc import Iterator
 
@@ -80,16 +80,7 @@ def _memory(megabytes: int, names: Names) -> str:
     return memory_text(str(megabytes))
 
 
-OWN_LINES |= {
-    commands.SetMachine: _machine,
-    commands.SetOfflineAction: _settings,
-    commands.ChangeOutside: _settings,
-    commands.MoveStorage: _storage,
-}
-IN_TITLE[commands.ShutDownMachine] = ("forced",)
-OTHER_NAMES[commands.EvacuateVolume, "target"] = "volume"
-EXTRA_FIELDS[commands.DiscardMachine] = {"volume": FieldWords(lazy("Volume"), as_names)}
-EXTRA_FIELDS[commands.CreateMachine] = {
+NEW_MACHINE = {
     "source": FieldWords(lazy("Disk"), lambda value, names: str(SOURCES[value])),
     "image": FieldWords(lazy("File")),
     "volume": FieldWords(lazy("Volume"), as_names),
@@ -107,3 +98,21 @@ EXTRA_FIELDS[commands.CreateMachine] = {
     "password_hash": FieldWords(lazy("Password"), _secret),
     "system": FieldWords(lazy("Operating system"), lambda value, names: str(SYSTEMS[value])),
 }
+TEXTS = (
+    OWN_LINES.plus(
+        {
+            commands.SetMachine: _machine,
+            commands.SetOfflineAction: _settings,
+            commands.ChangeOutside: _settings,
+            commands.MoveStorage: _storage,
+        }
+    ),
+    IN_TITLE.plus({commands.ShutDownMachine: ("forced",)}),
+    OTHER_NAMES.plus({(commands.EvacuateVolume, "target"): "volume"}),
+    EXTRA_FIELDS.plus(
+        {
+            commands.DiscardMachine: {"volume": FieldWords(lazy("Volume"), as_names)},
+            commands.CreateMachine: NEW_MACHINE,
+        }
+    ),
+)

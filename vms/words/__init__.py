@@ -1,1 +1,41 @@
 """The texts of virtual machines, in Microsoft's terms."""
+
+from clusters.presenters.actions.current_values import KNOWN, READS, UNREAD
+from clusters.presenters.words.actions import ACTIONS, CHOICES, OPERATIONS, QUESTIONS
+from clusters.presenters.words.catalogue.eventlog import EVENTS
+from clusters.presenters.words.comparison import PARTS
+from clusters.presenters.words.events import CATEGORIES, LOGS, SOURCES
+from clusters.presenters.words.fields import FIELDS, VALUES
+from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.submenus import HINTS, SECTIONS
+from vms.words import (
+    actions,
+    comparison,
+    events,
+    hardware,
+    lifecycle_actions,
+    lifecycle_sentences,
+    loss_sentences,
+    repairs,
+    sentences,
+)
+
+TEXTS = (
+    *catalogue_plus(lifecycle_sentences.SENTENCES, loss_sentences.SENTENCES, repairs.SENTENCES, sentences.SENTENCES),
+    ACTIONS.plus(actions.ACTIONS | lifecycle_actions.ACTIONS | repairs.ACTIONS),
+    OPERATIONS.plus(actions.OPERATIONS | lifecycle_actions.OPERATIONS | repairs.OPERATIONS),
+    QUESTIONS.plus(actions.QUESTIONS | lifecycle_actions.QUESTIONS),
+    CHOICES.plus(actions.CHOICES),
+    SECTIONS.plus(actions.SECTIONS),
+    HINTS.plus(actions.HINTS),
+    KNOWN.plus(actions.KNOWN | lifecycle_actions.KNOWN),
+    READS.plus(actions.READS | lifecycle_actions.READS),
+    UNREAD.plus(actions.UNREAD),
+    FIELDS.plus(hardware.FIELDS | events.FIELDS),
+    VALUES.plus(actions.VALUES | hardware.VALUES),
+    PARTS.plus(comparison.PARTS),
+    EVENTS.plus(events.EVENTS),
+    LOGS.plus(events.LOGS),
+    SOURCES.plus(events.SOURCES),
+    CATEGORIES.plus(events.CATEGORIES),
+)

@@ -1,13 +1,16 @@
-"""Texts of virtual machines, in Microsoft's terms. They are added to those of `clusters`."""
+"""Texts of virtual machines, in Microsoft's terms."""
+
+from collections.abc import Sequence
 
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.actions.current_values import KNOWN, READS, UNREAD, Read
-from clusters.presenters.words import actions, states
+from clusters.domain.keys import Key
+from clusters.domain.state import State
+from clusters.presenters.actions.current_values import Read
+from clusters.presenters.words import states
 from clusters.presenters.words.action_texts import ActionText, ChoiceText, QuestionText
-from clusters.presenters.words.fields import VALUES, state_from, text_from
-from clusters.presenters.words.submenus import HINTS, SECTIONS
+from clusters.presenters.words.fields import state_from, text_from
 from vms.domain.actions import settings
 from vms.domain.items import OfflineAction, VirtualMachine
 from vms.domain.offline import EFFECTS
@@ -40,7 +43,7 @@ SETTINGS: dict[str, Promise] = {
     "memory_mb": lazy("memory (MB)"), "cpus": lazy("processors"), "disk": lazy("disk"), "network": lazy("network"),
 }  # fmt: skip
 
-actions.OPERATIONS |= {
+OPERATIONS = {
     "live-migrate": lazy("Live migration"),
     "quick-migrate": lazy("Quick migration"),
     "cancel-migration": lazy("Cancel live migration"),
@@ -85,12 +88,25 @@ _LABELS_AND_VERBS = {
     "refresh-configuration": (lazy("Refresh configuration"), lazy("Refresh the configuration of %(what)s")),
     "reset-monitored": (lazy("Reset monitored state"), lazy("Reset the monitored state of %(what)s")),
 }
-actions.ACTIONS |= {name: ActionText(label=label, verb=verb) for name, (label, verb) in _LABELS_AND_VERBS.items()}
-SECTIONS |= {
+ACTIONS = {
+    **{name: ActionText(label=label, verb=verb) for name, (label, verb) in _LABELS_AND_VERBS.items()},
+    "cancel-migration": ActionText(
+        label=lazy("Cancel live migration"),
+        verb=lazy("Cancel the live migration of %(what)s"),
+        button=lazy("Cancel migration"),
+        keep=lazy("Keep migrating"),
+    ),
+    "change-outside": ActionText(
+        label=lazy("Change settings outside"),
+        verb=lazy("Change settings of %(what)s outside"),
+        hint=lazy("as Hyper-V Manager would"),
+    ),
+}
+SECTIONS = {
     "configure-machine": lazy("Disks, network adapters, notes…"),
     "set-monitoring": lazy("Monitoring"),
 }
-HINTS |= {
+HINTS = {
     "shut-down": lazy("Closes the applications first"),
     "save": lazy("Keeps the memory on disk, and continues from there"),
     "pause-machine": lazy("The virtual machine stops responding"),
@@ -104,18 +120,7 @@ HINTS |= {
     "remove-machine": lazy("The virtual machine continues without failover"),
     "delete-machine": lazy("Also deletes its disks"),
 }
-actions.ACTIONS["cancel-migration"] = ActionText(
-    label=lazy("Cancel live migration"),
-    verb=lazy("Cancel the live migration of %(what)s"),
-    button=lazy("Cancel migration"),
-    keep=lazy("Keep migrating"),
-)
-actions.ACTIONS["change-outside"] = ActionText(
-    label=lazy("Change settings outside"),
-    verb=lazy("Change settings of %(what)s outside"),
-    hint=lazy("as Hyper-V Manager would"),
-)
-actions.QUESTIONS |= {
+QUESTIONS = {
     "config": QuestionText(
         lazy("Virtual machine"), none=lazy("The path of its libvirt XML file, on storage that all nodes reach.")
     ),
@@ -132,23 +137,34 @@ _OFFLINE_HINTS = {
     3: lazy("The guest shuts down without waiting for applications."),
     0: lazy("The power is cut without warning the guest."),
 }
-for _action, _label in OFFLINE_ACTIONS.items():
-    actions.CHOICES["action", str(_action)] = ChoiceText(
-        _label, _OFFLINE_HINTS[_action], EFFECTS[OfflineAction(_action)].loses
-    )
+CHOICES = {
+    ("action", str(action)): ChoiceText(label, _OFFLINE_HINTS[action], EFFECTS[OfflineAction(action)].loses)
+    for action, label in OFFLINE_ACTIONS.items()
+}
 
-READS["set-offline-action", "action"] = _machine_field("offline_action")
-for _name, _fields in (
-    ("set-machine", settings.SETTINGS), ("change-outside", settings.SETTINGS), ("set-monitoring", settings.MONITORING),
-):  # fmt: skip
-    READS |= {(_name, field): _machine_field(field) for field in _fields}
-UNREAD["set-monitoring", "protected_network"] = lambda state, key: (
-    _machine_field("is_hardware_known")(state, key) is False
-)
-KNOWN[("break-guest-service", "service")] = lambda state, key: [
-    (name, name) for vm in (state.find(VirtualMachine, key.id),) if vm for name in vm.monitored_services
-]
-VALUES |= {
+
+def _is_hardware_unread(state: State, key: Key) -> bool:
+    machine = state.find(VirtualMachine, key.id)
+    return machine is not None and not machine.is_hardware_known
+
+
+def _monitored_services(state: State, key: Key) -> Sequence[tuple[str, str]]:
+    machine = state.find(VirtualMachine, key.id)
+    return [(name, name) for name in machine.monitored_services] if machine else []
+
+
+_FIELDS_OF_ACTIONS = {
+    "set-machine": settings.SETTINGS,
+    "change-outside": settings.SETTINGS,
+    "set-monitoring": settings.MONITORING,
+}
+READS = {
+    ("set-offline-action", "action"): _machine_field("offline_action"),
+    **{(name, field): _machine_field(field) for name, fields in _FIELDS_OF_ACTIONS.items() for field in fields},
+}
+UNREAD = {("set-monitoring", "protected_network"): _is_hardware_unread}
+KNOWN = {("break-guest-service", "service"): _monitored_services}
+VALUES = {
     ("vm", "power"): state_from(states.ROLE),
     ("vm", "offline_action"): text_from(OFFLINE_ACTIONS),
     ("vm", "heartbeat"): text_from(HEARTBEATS),

@@ -1,9 +1,12 @@
-"""The texts of the parts of virtual machines in comparisons. Importing this module adds them."""
+"""The texts of the parts of virtual machines in comparisons."""
+
+from collections.abc import Callable
+from typing import Any
 
 from django.utils.translation import gettext as _
 
 from clusters.presenters.words import values
-from clusters.presenters.words.comparison import PARTS, Wording
+from clusters.presenters.words.comparison import Wording
 from vms.domain.hardware import BootDevice, NetworkAdapter, VirtualDisk
 from vms.words.hardware import BOOT_DEVICES, VLAN_MODES, vlan_text
 
@@ -18,4 +21,8 @@ def _adapter(adapter: NetworkAdapter, wording: Wording) -> str:
     return f"{adapter.switch or _('Not connected')} ({', '.join(filter(None, (vlan, adapter.mac)))})"
 
 
-PARTS |= {VirtualDisk: _disk, NetworkAdapter: _adapter, BootDevice: lambda device, wording: str(BOOT_DEVICES[device])}
+PARTS: dict[type, Callable[[Any, Wording], str]] = {
+    VirtualDisk: _disk,
+    NetworkAdapter: _adapter,
+    BootDevice: lambda device, wording: str(BOOT_DEVICES[device]),
+}

@@ -1,18 +1,14 @@
-"""Names and descriptions of the events of virtual machines. Importing this module adds them to those of `clusters`."""
+"""Names and descriptions of the events of virtual machines."""
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.catalogue.eventlog import EVENTS
-from clusters.presenters.words.events import CATEGORIES, LOGS, SOURCES
-from clusters.presenters.words.fields import FIELDS
+FIELDS = {"vm": lazy("virtual machine"), "blackout_ms": lazy("blackout")}
 
-FIELDS.update({"vm": lazy("virtual machine"), "blackout_ms": lazy("blackout")})
+LOGS = {"machines": lazy("Virtual machines")}
+SOURCES = {"hypervisor": lazy("Hypervisor")}
+CATEGORIES = {"machines": lazy("Virtual machines"), "migrations": lazy("Live migrations")}
 
-LOGS["machines"] = lazy("Virtual machines")
-SOURCES["hypervisor"] = lazy("Hypervisor")
-CATEGORIES |= {"machines": lazy("Virtual machines"), "migrations": lazy("Live migrations")}
-
-EVENTS |= {
+EVENTS = {
     1250: (lazy("Application in VM critical"), lazy("An application or service in the guest of %(vm)s is critical.")),
     1255: (lazy("Protected network lost"), lazy("%(vm)s lost its protected network %(network)s.")),
     13002: (lazy("Virtual machine created"), lazy("%(vm)s was created.")),

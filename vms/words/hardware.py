@@ -1,9 +1,9 @@
-"""Texts about the hardware and settings of virtual machines. Importing this module adds the names of their fields."""
+"""Texts about the hardware and settings of virtual machines."""
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.fields import FIELDS, VALUES, text_from
+from clusters.presenters.words.fields import text_from
 from vms.domain.hardware import BootDevice, Firmware, GuestSystem, SecureBoot, VlanMode
 from vms.domain.items import StartAction, StopAction
 
@@ -24,11 +24,11 @@ STOP_ACTIONS = {
     StopAction.SAVE: lazy("Save"), StopAction.SHUT_DOWN: lazy("Shut down"), StopAction.TURN_OFF: lazy("Turn off"),
 }  # fmt: skip
 
-VALUES |= {
+VALUES = {
     ("vm", "secure_boot"): text_from(SECURE_BOOT), ("vm", "start_action"): text_from(START_ACTIONS),
     ("vm", "stop_action"): text_from(STOP_ACTIONS),
 }  # fmt: skip
-FIELDS |= {
+FIELDS = {
     "monitor_heartbeat": lazy("heartbeat monitoring"), "monitor_applications": lazy("application monitoring"),
     "monitored_services": lazy("monitored services"), "protected_network": lazy("protected network"),
     "guest_os": lazy("operating system"), "disks": lazy("disks"), "adapters": lazy("network adapters"),

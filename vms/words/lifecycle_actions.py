@@ -1,7 +1,4 @@
-"""Texts of the actions that create, configure, pause and delete virtual machines, and of their checkpoints and storage.
-
-Importing this module adds them to those of `clusters`.
-"""
+"""Texts of the actions that create, configure, pause and delete virtual machines, their checkpoints and storage."""
 
 from collections.abc import Sequence
 
@@ -10,13 +7,12 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
-from clusters.presenters.actions.current_values import KNOWN, READS
-from clusters.presenters.words import actions
+from clusters.presenters.actions.current_values import Read
 from clusters.presenters.words.action_texts import ActionText, QuestionText
 from vms.domain.conditions import other_volumes
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
-actions.OPERATIONS |= {
+OPERATIONS = {
     "create-vm": lazy("Create a virtual machine"),
     "discard-vm": lazy("Delete an incomplete virtual machine"),
     "delete-vm": lazy("Delete with disks"),
@@ -50,8 +46,8 @@ _LABELS_AND_VERBS = {
     "move-storage": (lazy("Virtual machine storage"), lazy("Move the storage of %(what)s to another volume")),
     "evacuate-volume": (lazy("Evacuate the volume"), lazy("Move all virtual machines from %(what)s to other volumes")),
 }
-actions.ACTIONS |= {name: ActionText(label=label, verb=verb) for name, (label, verb) in _LABELS_AND_VERBS.items()}
-actions.QUESTIONS |= {
+ACTIONS = {name: ActionText(label=label, verb=verb) for name, (label, verb) in _LABELS_AND_VERBS.items()}
+QUESTIONS = {
     "machine": QuestionText(lazy("Name of the virtual machine")),
     "size_mb": QuestionText(lazy("Size of the disk (MB)")),
     "volume": QuestionText(lazy("Volume")),
@@ -77,11 +73,20 @@ def _unclustered(state: State, key: Key) -> Sequence[tuple[str, str]]:
     return [(machine.config, machine.name) for machine in state.all(UnclusteredMachine) if machine.config]
 
 
-for _action in ("apply-checkpoint", "delete-checkpoint", "rename-checkpoint"):
-    KNOWN[_action, "checkpoint"] = _checkpoints
-for _action in ("move-storage", "evacuate-volume"):
-    KNOWN[_action, "volume"] = lambda state, key: [(disk.id, disk.name) for disk in other_volumes(state, key)]
-KNOWN["add-machine", "config"] = _unclustered
-READS["create-checkpoint", "memory"] = lambda state, key: True
-READS["configure-machine", "notes"] = lambda state, key: getattr(state.find(VirtualMachine, key.id), "notes", "")
-READS["configure-machine", "tags"] = lambda state, key: getattr(state.find(VirtualMachine, key.id), "tags", ())
+def _volumes(state: State, key: Key) -> Sequence[tuple[str, str]]:
+    return [(disk.id, disk.name) for disk in other_volumes(state, key)]
+
+
+KNOWN = {
+    ("apply-checkpoint", "checkpoint"): _checkpoints,
+    ("delete-checkpoint", "checkpoint"): _checkpoints,
+    ("rename-checkpoint", "checkpoint"): _checkpoints,
+    ("move-storage", "volume"): _volumes,
+    ("evacuate-volume", "volume"): _volumes,
+    ("add-machine", "config"): _unclustered,
+}
+READS: dict[tuple[str, str], Read] = {
+    ("create-checkpoint", "memory"): lambda state, key: True,
+    ("configure-machine", "notes"): lambda state, key: getattr(state.find(VirtualMachine, key.id), "notes", ""),
+    ("configure-machine", "tags"): lambda state, key: getattr(state.find(VirtualMachine, key.id), "tags", ()),
+}

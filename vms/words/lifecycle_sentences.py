@@ -1,13 +1,10 @@
-"""Sentences about creating, configuring, pausing and deleting virtual machines, and about checkpoints and storage.
-
-Importing this module adds them to the catalogue of `clusters`.
-"""
+"""Sentences about creating, configuring, pausing and deleting virtual machines, and about checkpoints and storage."""
 
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
 from clusters.presenters.words.catalogue.refusals import memory
-from clusters.presenters.words.sentences import add, reasons
+from clusters.presenters.words.sentences import Sentences, reasons
 
 REFUSALS = {
     "name-missing": lazy("Enter a name for the virtual machine."),
@@ -136,7 +133,7 @@ CONSEQUENCES = {
 }
 
 
-add({**REFUSALS, **PROGRESS, **ENDINGS, **INTERRUPTED, **CONSEQUENCES}, {
+SENTENCES = Sentences({**REFUSALS, **PROGRESS, **ENDINGS, **INTERRUPTED, **CONSEQUENCES}, {
     **{(code, "reason"): reasons for code in ENDINGS},
     **{("memory-outside-limits", name): memory for name in ("memory_mb", "least_mb", "most_mb")},
     ("disk-cannot-shrink", "size_mb"): memory,

@@ -1,10 +1,10 @@
-"""What a command takes from a virtual machine. Importing this module adds the sentences."""
+"""What a command takes from a virtual machine."""
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import Sentences, add
+from clusters.presenters.words.sentences import Sentences
 
-LOSSES: Sentences = {
+LOSSES = {
     "offline-action-turns-off": lazy("%(names)s: the offline action is Turn off. Data can be lost, as in a power cut."),
     "offline-action-will-turn-off": lazy(
         "%(names)s: Take offline and Move are then like a power cut. Data can be lost."
@@ -21,4 +21,4 @@ LOSSES: Sentences = {
     "checkpoints-not-restorable": lazy("The checkpoints that continue it are deleted, too, and cannot be restored."),
 }
 
-add(LOSSES)
+SENTENCES = Sentences(LOSSES)

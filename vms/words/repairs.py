@@ -1,13 +1,12 @@
-"""Texts about repairing virtual machines: what is corrected. Importing this module adds them to those of `clusters`."""
+"""Texts about repairing virtual machines: what is corrected."""
 
 from collections.abc import Iterable
 
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words import actions
 from clusters.presenters.words.action_texts import ActionText
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 CORRECTIONS: dict[str, Promise] = {
     "mac-addresses": lazy("MAC addresses"),
@@ -44,9 +43,9 @@ def corrections(codes: Iterable[str]) -> str:
     return ", ".join(str(CORRECTIONS.get(code, code)) for code in codes)
 
 
-actions.OPERATIONS["repair-vm"] = lazy("Repair")
-actions.ACTIONS["repair-machine"] = ActionText(label=lazy("Repair"), verb=lazy("Repair %(what)s"))
-add({
+OPERATIONS = {"repair-vm": lazy("Repair")}
+ACTIONS = {"repair-machine": ActionText(label=lazy("Repair"), verb=lazy("Repair %(what)s"))}
+SENTENCES = Sentences({
     **BEFORE,
     "repaired": lazy("Corrected: %(what)s."),
     "nothing-to-repair": lazy("The virtual machine needs no repair."),

@@ -1,9 +1,9 @@
-"""Sentences about virtual machines. Importing this module adds them to the catalogue of `clusters`."""
+"""Sentences about virtual machines."""
 
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words.catalogue.refusals import memory, status
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 from vms.domain.items import OfflineAction
 from vms.words.actions import OFFLINE_ACTIONS, SETTINGS
 
@@ -227,7 +227,8 @@ def settings(names: str) -> str:
     return ", ".join(str(SETTINGS.get(name, name)) for name in names.split(","))
 
 
-add({**CONFLICTS, **SCREENS, **REFUSALS, **CONSEQUENCES, **EVIDENCE, **SOURCES, **ENDINGS, **CHANGES, **FAILURES}, {
+_BY_CODE = CONFLICTS | SCREENS | REFUSALS | CONSEQUENCES | EVIDENCE | SOURCES | ENDINGS | CHANGES | FAILURES
+SENTENCES = Sentences(_BY_CODE, {
     ("changed-memory", "before"): memory, ("changed-memory", "after"): memory,
     ("changed-setting", "setting"): settings,
     ("invalid-state", "power"): status,

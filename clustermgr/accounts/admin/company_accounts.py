@@ -7,18 +7,25 @@ from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.accounts import models
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import SeenBySuperusers
 from clusters.models import CompanyAccount, DirectoryGroup, Secret
 
-call(CompanyAccount, lazy("company account"), lazy("company accounts"))
-call(DirectoryGroup, lazy("mapped group"), lazy("mapped groups"))
-call(models.Directory, lazy("directory"), lazy("directories"))
-call(models.OpenIdProvider, lazy("OpenID provider"), lazy("OpenID providers"))
-call(models.OpenIdRenewal, lazy("renewal of a sign-in"), lazy("renewals of sign-ins"))
-call(models.OpenIdRevocation, lazy("refresh token to revoke"), lazy("refresh tokens to revoke"))
-call(models.OpenIdLinkRequest, lazy("request to link accounts"), lazy("requests to link accounts"))
-call(Secret, lazy("stored secret"), lazy("stored secrets"))
+TEXTS = (
+    model_names(CompanyAccount, lazy("company account"), lazy("company accounts")),
+    model_names(DirectoryGroup, lazy("mapped group"), lazy("mapped groups")),
+    model_names(models.Directory, lazy("directory"), lazy("directories")),
+    model_names(models.OpenIdProvider, lazy("OpenID provider"), lazy("OpenID providers")),
+    model_names(models.OpenIdRenewal, lazy("renewal of a sign-in"), lazy("renewals of sign-ins")),
+    model_names(
+        models.OpenIdRevocation,
+        lazy("refresh token to revoke"),
+        lazy("refresh tokens to revoke"),
+        except_fields=["created_at"],
+    ),
+    model_names(models.OpenIdLinkRequest, lazy("request to link accounts"), lazy("requests to link accounts")),
+    model_names(Secret, lazy("stored secret"), lazy("stored secrets"), except_fields=["key_id"]),
+)
 
 
 @admin.register(

@@ -14,10 +14,12 @@ from django.utils.translation import gettext_lazy as lazy
 from clustermgr.accounts.models import FactorNotice, FactorRule
 from clustermgr.auditlog.admin import AuditTableAdmin
 from clusters.access import permissions
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 
-call(FactorRule, lazy("rule for second factors"), lazy("rules for second factors"))
-call(FactorNotice, lazy("request to set up a second factor"), lazy("requests to set up a second factor"))
+TEXTS = (
+    model_names(FactorRule, lazy("rule for second factors"), lazy("rules for second factors")),
+    model_names(FactorNotice, lazy("request to set up a second factor"), lazy("requests to set up a second factor")),
+)
 
 admin.site.register(FactorRule, AuditTableAdmin)
 

@@ -11,14 +11,18 @@ from django.utils.translation import gettext_lazy as lazy
 from clustermgr.accounts.admin.users import ConsoleRecords
 from clustermgr.accounts.presenters.tokens import scope_name
 from clusters.access import tokens
-from clusters.admin.names import call
+from clusters.admin.names import model_names
 from clusters.admin.readonly import SeenBySuperusers
 from clusters.models import ApiToken, Program
 from clusters.presenters.words.fields import FIELDS
 
-FIELDS |= {"expires_at": lazy("expires at"), "last_used_at": lazy("last used"), "last_address": lazy("last address")}
-call(ApiToken, lazy("token"), lazy("tokens"))
-call(Program, lazy("program"), lazy("programs"))
+TEXTS = (
+    FIELDS.plus(
+        {"expires_at": lazy("expires at"), "last_used_at": lazy("last used"), "last_address": lazy("last address")}
+    ),
+    model_names(ApiToken, lazy("token"), lazy("tokens")),
+    model_names(Program, lazy("program"), lazy("programs")),
+)
 
 
 class KeptRecords(SeenBySuperusers, ConsoleRecords):

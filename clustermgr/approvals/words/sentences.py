@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import Sentences, add
+from clusters.presenters.words.sentences import Sentences
 
-APPROVALS: Sentences = {
+APPROVALS = {
     "approval-required": lazy(
         "Nothing has been changed yet. A second person must approve this on the page Requests within 4 hours. "
         "The id of the request is %(id)s."
@@ -48,4 +48,4 @@ APPROVALS: Sentences = {
     ),
 }
 
-add(APPROVALS)
+SENTENCES = Sentences(APPROVALS)

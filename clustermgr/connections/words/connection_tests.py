@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 OPTIONS = {
     "options-not-valid": lazy(
@@ -117,4 +117,4 @@ FINDINGS = {
     ),
 }
 
-add({**OPTIONS, **CREDENTIALS, **PASSWORDS, **KEYS, **SSH, **FINDINGS})
+SENTENCES = Sentences({**OPTIONS, **CREDENTIALS, **PASSWORDS, **KEYS, **SSH, **FINDINGS})

@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 RUN = {
     "self-test-unavailable": lazy("Only Windows clusters have a self-test."),
@@ -104,4 +104,4 @@ MACHINES = {
     ),
 }
 
-add({**RUN, **CONNECTION, **READS, **NOTIFICATIONS, **MACHINES})
+SENTENCES = Sentences({**RUN, **CONNECTION, **READS, **NOTIFICATIONS, **MACHINES})

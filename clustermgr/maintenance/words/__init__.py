@@ -1,1 +1,20 @@
 """The texts of patching, validation and logs."""
+
+from clustermgr.maintenance.words import (
+    logs,
+    patching,
+    validation,
+    validation_of_machines,
+    validation_of_roles,
+    validation_of_windows,
+)
+from clusters.presenters.words.sentences import catalogue_plus
+
+TEXTS = catalogue_plus(
+    logs.SENTENCES,
+    patching.SENTENCES,
+    validation.SENTENCES,
+    validation_of_machines.SENTENCES,
+    validation_of_roles.SENTENCES,
+    validation_of_windows.SENTENCES,
+)

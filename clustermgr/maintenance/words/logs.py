@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 DOWNLOADS = {
     "logs-period-invalid": lazy("The period is not valid. Choose from 1 to %(most)s minutes."),
@@ -32,4 +32,4 @@ NODES = {
     "logs-simulated-node-down": lazy("%(node)s is down and does not respond."),
 }
 
-add({**DOWNLOADS, **NODES})
+SENTENCES = Sentences({**DOWNLOADS, **NODES})

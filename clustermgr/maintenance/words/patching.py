@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.values.legible import legible
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 PATCHING = {
     "patching-node-not-returned": lazy("%(node)s is not back in service in time. Check its power and its screen."),
@@ -92,4 +92,4 @@ ENTERED = {
     ),
 }
 
-add({**PATCHING, **COMMAND, **ENTERED}, {("patch-command-failed", "output"): legible})
+SENTENCES = Sentences({**PATCHING, **COMMAND, **ENTERED}, {("patch-command-failed", "output"): legible})

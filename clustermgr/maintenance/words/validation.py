@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 from clusters.presenters.words.values import memory, speed
 
 RUNS = {
@@ -148,7 +148,7 @@ STORAGE = {
     "found-user-deleted": lazy("The account of %(user)s, who started the run, was deleted."),
 }
 
-add(
+SENTENCES = Sentences(
     {**RUNS, **NODES, **NETWORKS, **STORAGE},
     {
         ("found-other-memory", "value"): lambda value: memory(int(value)),

@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
 from clusters.presenters.words.durations import duration
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 QUORUM = {
     "found-quorum-unknown": lazy("The cluster does not report whether it has quorum."),
@@ -88,7 +88,7 @@ ROLES = {
     ),
 }
 
-add(
+SENTENCES = Sentences(
     {**QUORUM, **CONFIGURATION, **ROLES},
     {("found-short-heartbeats", "usual"): lambda seconds: duration(float(seconds))},
 )

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 FINDINGS = {
     "windows-node-version-missing": lazy("Windows does not report the version of these nodes: %(nodes)s."),
@@ -20,4 +20,4 @@ FINDINGS = {
     "found-witness-inside": lazy("The file share witness is on %(server)s, which is part of this cluster."),
 }
 
-add({**FINDINGS})
+SENTENCES = Sentences(FINDINGS)

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 DIFFERENCES = {
     "copy-without-history": lazy("Events, incidents and operations from before the copy"),
@@ -86,4 +86,4 @@ DIFFERENCES = {
     "copy-keeps-machines-running": lazy("In the copy, the loss of a volume does not affect these machines."),
 }
 
-add({**DIFFERENCES})
+SENTENCES = Sentences(DIFFERENCES)

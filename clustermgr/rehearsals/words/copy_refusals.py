@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 COPIES = {
     "copy-needs-superuser": lazy("Only superusers can add a copy to the console. You can download the copy as a file."),
@@ -29,4 +29,4 @@ FILES = {
     ),
 }
 
-add({**COPIES, **FILES})
+SENTENCES = Sentences({**COPIES, **FILES})

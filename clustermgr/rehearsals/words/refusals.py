@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add(
+SENTENCES = Sentences(
     {
         "drill-cancelled": lazy("The run was cancelled."),
         "drill-interrupted": lazy("The console stopped three times during the rehearsals."),

@@ -15,6 +15,7 @@ from clusters.domain.actions.origins import QUESTIONS_OF, action_of
 from clusters.domain.commands import CLUSTER, Command, setting_text
 from clusters.domain.commands.quorum import present_settings
 from clusters.domain.state import State
+from clusters.domain.values.tables import Table
 from clusters.presenters.actions.current_values import KNOWN, current_text, value_text
 from clusters.presenters.words.actions import question_label
 from clusters.presenters.words.command_fields import EXTRA_FIELDS, IN_TITLE, OTHER_NAMES
@@ -23,7 +24,7 @@ from clusters.presenters.words.names import Names
 Line = tuple[str, str]
 """The label of a setting, and its value or its change."""
 
-OWN_LINES: dict[type, Callable[[Any, State, Names], Iterator[Line]]] = {}
+OWN_LINES: Table[type, Callable[[Any, State, Names], Iterator[Line]]] = Table()
 """By command: the function for its lines, if its page has other words than the questions of its actions."""
 
 

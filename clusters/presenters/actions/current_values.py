@@ -21,6 +21,7 @@ from clusters.domain.states import DiskUse
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.unread import has_unread_dependencies, has_unread_owners
 from clusters.domain.values.scores import INFINITY
+from clusters.domain.values.tables import Table
 from clusters.domain.versions.properties import can_be_set, has_effect
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import choice_label
@@ -88,45 +89,53 @@ def _possible_roles(state: State, key: Key) -> list[tuple[str, str]]:
     return [*unused, *((role.id, role.name) for role in disk_changes.possible_roles(state, disk))]
 
 
-READS: dict[tuple[str, str], Read] = {
-    ("set-witness", "type"): lambda state, key: next((witness.type for witness in state.all(Witness)), None),
-    ("set-failures", "leaves_after"): lambda state, key: getattr(state.get(key), "failover_threshold", None),
-    ("set-resource-failures", "leaves_after"): lambda state, key: _limit(state.find(Resource, key.id)),
-    ("set-failures", "forgets_after_s"): lambda state, key: getattr(state.get(key), "retry_period_s", None),
-    ("set-resource-failures", "forgets_after_s"): lambda state, key: getattr(state.get(key), "retry_period_s", None),
-    ("set-balancer", "balancer_mode"): lambda state, key: int(balancing.mode(state.cluster)),
-    ("set-balancer", "balancer_level"): lambda state, key: int(balancing.level(state.cluster)),
-    # Without a list, all nodes are possible owners, so all are selected.
-    ("set-possible-owners", "possible_owners"): lambda state, key: _possible(state, state.find(Resource, key.id)),
-    ("set-affinity-rule", "members"): lambda state, key: _member_names(state, state.find(AffinityRule, key.id)),
-    ("change-start-set", "members"): lambda state, key: _member_names(state, state.find(GroupSet, key.id)),
-    ("change-start-set", "providers"): lambda state, key: _provider_names(state, state.find(GroupSet, key.id)),
-    ("rename-cluster", "cluster_name"): lambda state, key: state.cluster.name,
-    ("rename-role", "role_name"): lambda state, key: getattr(state.get(key), "name", None),
-    ("set-witness", "disk"): lambda state, key: next((witness.disk for witness in state.all(Witness)), None),
-}
+READS: Table[tuple[str, str], Read] = Table(
+    {
+        ("set-witness", "type"): lambda state, key: next((witness.type for witness in state.all(Witness)), None),
+        ("set-failures", "leaves_after"): lambda state, key: getattr(state.get(key), "failover_threshold", None),
+        ("set-resource-failures", "leaves_after"): lambda state, key: _limit(state.find(Resource, key.id)),
+        ("set-failures", "forgets_after_s"): lambda state, key: getattr(state.get(key), "retry_period_s", None),
+        ("set-resource-failures", "forgets_after_s"): lambda state, key: getattr(
+            state.get(key), "retry_period_s", None
+        ),
+        ("set-balancer", "balancer_mode"): lambda state, key: int(balancing.mode(state.cluster)),
+        ("set-balancer", "balancer_level"): lambda state, key: int(balancing.level(state.cluster)),
+        # Without a list, all nodes are possible owners, so all are selected.
+        ("set-possible-owners", "possible_owners"): lambda state, key: _possible(state, state.find(Resource, key.id)),
+        ("set-affinity-rule", "members"): lambda state, key: _member_names(state, state.find(AffinityRule, key.id)),
+        ("change-start-set", "members"): lambda state, key: _member_names(state, state.find(GroupSet, key.id)),
+        ("change-start-set", "providers"): lambda state, key: _provider_names(state, state.find(GroupSet, key.id)),
+        ("rename-cluster", "cluster_name"): lambda state, key: state.cluster.name,
+        ("rename-role", "role_name"): lambda state, key: getattr(state.get(key), "name", None),
+        ("set-witness", "disk"): lambda state, key: next((witness.disk for witness in state.all(Witness)), None),
+    }
+)
 """Functions that read the current value, by action and question."""
 
-UNREAD: dict[tuple[str, str], Callable[[State, Key], bool]] = {
-    ("set-possible-owners", "possible_owners"): _has_unread_owners,
-    ("set-dependencies", "depends_on"): _has_unread_dependencies,
-    ("set-dependencies", "depends_on_any"): _has_unread_dependencies,
-}
+UNREAD: Table[tuple[str, str], Callable[[State, Key], bool]] = Table(
+    {
+        ("set-possible-owners", "possible_owners"): _has_unread_owners,
+        ("set-dependencies", "depends_on"): _has_unread_dependencies,
+        ("set-dependencies", "depends_on_any"): _has_unread_dependencies,
+    }
+)
 """By action and question: whether the console does not read the value of an object."""
 
-KNOWN: dict[tuple[str, str], Callable[[State, Key], Sequence[tuple[str, str]]]] = {
-    ("set-cluster", "property"): lambda state, key: [
-        (name, _property(state.cluster, name, value))
-        for name, value in state.cluster.properties
-        if can_be_set(state.cluster, name)
-    ],
-    ("add-storage", "free_disk"): lambda state, key: _named(new_roles.free_disks(state)),
-    ("add-share", "role_disk"): lambda state, key: _named(share_changes.disks_of(state, key.id)),
-    ("remove-share", "shared"): _shares,
-    ("repair-disk", "replacement"): _replacements,
-    ("assign-disk", "assigned_role"): _possible_roles,
-    ("add-disk", "unclustered"): lambda state, key: _named(state.all(UnclusteredDisk)),
-}
+KNOWN: Table[tuple[str, str], Callable[[State, Key], Sequence[tuple[str, str]]]] = Table(
+    {
+        ("set-cluster", "property"): lambda state, key: [
+            (name, _property(state.cluster, name, value))
+            for name, value in state.cluster.properties
+            if can_be_set(state.cluster, name)
+        ],
+        ("add-storage", "free_disk"): lambda state, key: _named(new_roles.free_disks(state)),
+        ("add-share", "role_disk"): lambda state, key: _named(share_changes.disks_of(state, key.id)),
+        ("remove-share", "shared"): _shares,
+        ("repair-disk", "replacement"): _replacements,
+        ("assign-disk", "assigned_role"): _possible_roles,
+        ("add-disk", "unclustered"): lambda state, key: _named(state.all(UnclusteredDisk)),
+    }
+)
 """By action and question: the only possible answers, with their labels."""
 
 

@@ -45,9 +45,19 @@ EFFECTS: dict[str, tuple[str, str, Promise]] = {
     RoleEffect.MOVES: ("moving", "work", pgettext_lazy("forecast", "Moves")),
     RoleEffect.STARTS: ("running", "calm", pgettext_lazy("forecast", "Starts")),
 }
-TONES = {"forecast-quorum-lost": "crit", "forecast-nothing": "", "forecast-survives": "", "forecast-in-progress": ""}
-TONES |= {"forecast-roles-move": "", "forecast-roles-start": "", "forecast-roles-removed": "", "forecast-takes": ""}
-TONES |= {"forecast-next-failure-fits": "", "forecast-next-failure-pending": "", "forecast-next-failure-unknown": ""}
+TONES = {
+    "forecast-quorum-lost": "crit",
+    "forecast-nothing": "",
+    "forecast-survives": "",
+    "forecast-in-progress": "",
+    "forecast-roles-move": "",
+    "forecast-roles-start": "",
+    "forecast-roles-removed": "",
+    "forecast-takes": "",
+    "forecast-next-failure-fits": "",
+    "forecast-next-failure-pending": "",
+    "forecast-next-failure-unknown": "",
+}
 """Tones of findings. Findings that are not listed are warnings."""
 
 

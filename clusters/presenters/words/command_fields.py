@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import commands
 from clusters.domain.commands import setting_text
+from clusters.domain.values.tables import Table
 from clusters.presenters.words.actions import QUESTIONS, action_label, choice_label
 from clusters.presenters.words.names import Names
 
@@ -46,59 +47,67 @@ def _fault_settings(fault: Any, names: Names) -> str:
     return ", ".join((action_label(f"break-{fault.type}"), *nodes, *params))
 
 
-IN_TITLE: dict[type, tuple[str, ...]] = {
-    commands.PauseNode: ("drain",),
-    commands.ResumeNode: ("failback",),
-    commands.StartNode: ("force_quorum", "prevent_quorum", "clear_quarantine"),
-    commands.ShutDownNode: ("restart",),
-    commands.MaintainNode: ("on",),
-    commands.MaintainCluster: ("on",),
-    commands.ManageRole: ("on",),
-    commands.SetDisk: ("values",),
-    commands.ClearFault: ("type", "target"),
-}
+IN_TITLE: Table[type, tuple[str, ...]] = Table(
+    {
+        commands.PauseNode: ("drain",),
+        commands.ResumeNode: ("failback",),
+        commands.StartNode: ("force_quorum", "prevent_quorum", "clear_quarantine"),
+        commands.ShutDownNode: ("restart",),
+        commands.MaintainNode: ("on",),
+        commands.MaintainCluster: ("on",),
+        commands.ManageRole: ("on",),
+        commands.SetDisk: ("values",),
+        commands.ClearFault: ("type", "target"),
+    }
+)
 """By command: the fields that decide which of its actions it is."""
 
-OTHER_NAMES: dict[tuple[type, str], str] = {
-    (commands.RenameCluster, "new_name"): "cluster_name",
-    (commands.CreateRole, "disk"): "free_disk",
-    (commands.AddShare, "share"): "share_name",
-    (commands.AddShare, "disk"): "role_disk",
-    (commands.RemoveShare, "share"): "shared",
-}
+OTHER_NAMES: Table[tuple[type, str], str] = Table(
+    {
+        (commands.RenameCluster, "new_name"): "cluster_name",
+        (commands.CreateRole, "disk"): "free_disk",
+        (commands.AddShare, "share"): "share_name",
+        (commands.AddShare, "disk"): "role_disk",
+        (commands.RemoveShare, "share"): "shared",
+    }
+)
 """By command and field: the question that asks for it."""
 
-EXTRA_FIELDS: dict[type, dict[str, FieldWords]] = {
-    commands.SetWitness: {
-        "account": FieldWords(lazy("Storage account")),
-        "voters": FieldWords(lazy("Nodes with a vote"), as_names),
-        "dynamic": FieldWords(lazy("Dynamic quorum"), as_flag),
-        "disk_only": FieldWords(lazy("Only the disk decides"), as_flag),
-    },
-    commands.SetNetwork: {
-        "name": FieldWords(lazy("Name")),
-        "metric": FieldWords(lazy("Metric"), lambda value, names: str(value) if str(value) != "0" else _("Automatic")),
-    },
-    commands.SetMigrationNetworks: {"networks": FieldWords(QUESTIONS["networks"].label, as_names)},
-    commands.AddNode: {
-        "hardware": FieldWords(lazy("Hardware")),
-        "site": FieldWords(lazy("Site")),
-        "version": FieldWords(lazy("Version")),
-        "without_networks": FieldWords(lazy("Not connected to"), as_names),
-        "has_storage": FieldWords(lazy("Connected to the storage"), as_flag),
-    },
-    commands.CreateRole: {
-        "node": FieldWords(lazy("Owner Node"), as_names),
-        "priority": FieldWords(QUESTIONS["priority"].label, as_choice("priority")),
-    },
-    commands.AddResource: {
-        "resource_type": FieldWords(
-            lazy("Type"),
-            lambda value, names: _("Disk") if value == "physical-disk" else choice_label("resource_type", value),
-        )
-    },
-    commands.PatchNode: {"return_minutes": FieldWords(lazy("Minutes to wait for each restart"))},
-    commands.InjectFault: {"fault": FieldWords(lazy("Fault"), _fault_settings)},
-    commands.SetClock: {"speed": FieldWords(QUESTIONS["speed"].label, lambda value, names: f"{value:g}×")},
-}
+EXTRA_FIELDS: Table[type, dict[str, FieldWords]] = Table(
+    {
+        commands.SetWitness: {
+            "account": FieldWords(lazy("Storage account")),
+            "voters": FieldWords(lazy("Nodes with a vote"), as_names),
+            "dynamic": FieldWords(lazy("Dynamic quorum"), as_flag),
+            "disk_only": FieldWords(lazy("Only the disk decides"), as_flag),
+        },
+        commands.SetNetwork: {
+            "name": FieldWords(lazy("Name")),
+            "metric": FieldWords(
+                lazy("Metric"), lambda value, names: str(value) if str(value) != "0" else _("Automatic")
+            ),
+        },
+        commands.SetMigrationNetworks: {"networks": FieldWords(QUESTIONS["networks"].label, as_names)},
+        commands.AddNode: {
+            "hardware": FieldWords(lazy("Hardware")),
+            "site": FieldWords(lazy("Site")),
+            "version": FieldWords(lazy("Version")),
+            "without_networks": FieldWords(lazy("Not connected to"), as_names),
+            "has_storage": FieldWords(lazy("Connected to the storage"), as_flag),
+        },
+        commands.CreateRole: {
+            "node": FieldWords(lazy("Owner Node"), as_names),
+            "priority": FieldWords(QUESTIONS["priority"].label, as_choice("priority")),
+        },
+        commands.AddResource: {
+            "resource_type": FieldWords(
+                lazy("Type"),
+                lambda value, names: _("Disk") if value == "physical-disk" else choice_label("resource_type", value),
+            )
+        },
+        commands.PatchNode: {"return_minutes": FieldWords(lazy("Minutes to wait for each restart"))},
+        commands.InjectFault: {"fault": FieldWords(lazy("Fault"), _fault_settings)},
+        commands.SetClock: {"speed": FieldWords(QUESTIONS["speed"].label, lambda value, names: f"{value:g}×")},
+    }
+)
 """By command and field: words for what only a page of its own asks for."""

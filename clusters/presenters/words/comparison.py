@@ -16,6 +16,7 @@ from clusters.domain.state import State
 from clusters.domain.times.comparison.differences import Difference
 from clusters.domain.times.comparison.fields import EXISTENCE, PROPERTY, Topic
 from clusters.domain.values.file_shares import FileShare
+from clusters.domain.values.tables import Table
 from clusters.presenters.words import actions, values
 from clusters.presenters.words.fields import FIELDS, VALUES, field_word, value_word
 from clusters.presenters.words.references import REFERENCES
@@ -51,7 +52,9 @@ WHEN_EMPTY: dict[str, Promise] = {
 AMOUNTS = ("memory_mb", "memory_min_mb", "memory_max_mb", "capacity_mb")
 CHOICES = ("assigned_vote", "rule_type", "strength", *QUESTIONS.values())
 
-PARTS: dict[type, Callable[[Any, "Wording"], str]] = {FileShare: lambda share, wording: f"{share.name} ({share.path})"}
+PARTS: Table[type, Callable[[Any, "Wording"], str]] = Table(
+    {FileShare: lambda share, wording: f"{share.name} ({share.path})"}
+)
 """By class: the text of a part in a list. `vms` adds its own."""
 
 

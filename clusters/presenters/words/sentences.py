@@ -1,10 +1,11 @@
 """Sentences for message codes.
 
 A code without a sentence is shown as it is, with its parameters, so that no message of a cluster is lost. Each app adds
-its sentences with `add`.
+its sentences with `catalogue_plus` in its extension.
 """
 
 from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
 from typing import Any, cast
 
 from django.utils.functional import Promise
@@ -15,24 +16,32 @@ from clusters.domain.messages import Message, from_parameter
 from clusters.domain.renamed_codes import current_code
 from clusters.domain.text.original_texts import ORIGINAL, original_texts
 from clusters.domain.values.legible import legible
+from clusters.domain.values.tables import Addition, Table
 from clusters.presenters.words.durations import IN_SECONDS, parameter
 from clusters.presenters.words.references import parameter_with_name
 
-Sentences = dict[str, Promise]
-ParameterTexts = dict[tuple[str, str], Callable[[str], str]]
-
-CATALOGUE: Sentences = {}
-PARAMETER_TEXTS: ParameterTexts = {}
+CATALOGUE: Table[str, Promise] = Table()
+PARAMETER_TEXTS: Table[tuple[str, str], Callable[[str], str]] = Table()
 """By code and parameter: the function that returns the text of a value, for example of a state."""
 
 REASONS = "why"
 """The parameter that contains other messages (`to_parameter`)."""
 
 
-def add(sentences: Sentences, parameter_texts: ParameterTexts | None = None) -> None:
-    """Add an app's sentences to the catalogue."""
-    CATALOGUE.update(sentences)
-    PARAMETER_TEXTS.update(parameter_texts or {})
+@dataclass(frozen=True, slots=True)
+class Sentences:
+    """The sentences of one file: its entries for `CATALOGUE` and for `PARAMETER_TEXTS`."""
+
+    by_code: Mapping[str, Promise]
+    parameter_texts: Mapping[tuple[str, str], Callable[[str], str]] = field(default_factory=dict)
+
+
+def catalogue_plus(*files: Sentences) -> tuple[Addition, ...]:
+    """Return the additions of these sentences, for the `texts` of an extension."""
+    return (
+        *(CATALOGUE.plus(file.by_code) for file in files),
+        *(PARAMETER_TEXTS.plus(file.parameter_texts) for file in files),
+    )
 
 
 def original_message(message: Message | Mapping[str, Any] | None) -> str:

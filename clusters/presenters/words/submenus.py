@@ -4,6 +4,8 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
+from clusters.domain.values.tables import Table
+
 SUBMENUS: dict[str, Promise] = {
     "add": pgettext_lazy("submenu", "Add"),
     "power": lazy("Power"),
@@ -17,32 +19,36 @@ SUBMENUS: dict[str, Promise] = {
     "pacemaker": lazy("Pacemaker"),
     "remove": lazy("Remove"),
 }
-HINTS: dict[str, Promise] = {
-    "start-node-to-join": lazy("Joins a cluster that runs already"),
-    "stop-node": lazy("Roles fail over, and the node leaves the cluster"),
-    "force-quorum": lazy("Only if the other nodes cannot be started"),
-    "clear-quarantine": lazy("The node can join again immediately"),
-    "create-windows-report": lazy("Windows validates the cluster, without storage tests"),
-    "move-core": lazy("The name and address of the cluster, and its witness"),
-    "stop-cluster": lazy("Stops all roles on all nodes"),
-    "maintenance-on": lazy("For work on the file system"),
-    "redirect-on": lazy("All data goes through the coordinator node"),
-    "unmanage": lazy("Pacemaker no longer starts, stops or monitors this role"),
-    "manage": lazy("Pacemaker starts, stops and monitors this role again"),
-    "clean-up": lazy("Pacemaker forgets the failures and tries again"),
-    "fence": lazy("Cuts the power of the node"),
-    "confirm-off": lazy("Only if you have turned off the node yourself"),
-}
-SECTIONS: dict[str, Promise] = {
-    "set-priority": lazy("Priority and failover"),
-    "set-failover": lazy("Priority and failover"),
-    "set-failures": lazy("Priority and failover"),
-    "rename-role": lazy("Name"),
-    "set-preferred-owners": lazy("Nodes"),
-    "set-possible-owners": lazy("Nodes"),
-    "set-anti-affinity": lazy("Keep apart from other roles"),
-    "set-apart-always": lazy("Keep apart from other roles"),
-    "set-vote": lazy("Vote"),
-    "rename-cluster": lazy("Name"),
-}
+HINTS: Table[str, Promise] = Table(
+    {
+        "start-node-to-join": lazy("Joins a cluster that runs already"),
+        "stop-node": lazy("Roles fail over, and the node leaves the cluster"),
+        "force-quorum": lazy("Only if the other nodes cannot be started"),
+        "clear-quarantine": lazy("The node can join again immediately"),
+        "create-windows-report": lazy("Windows validates the cluster, without storage tests"),
+        "move-core": lazy("The name and address of the cluster, and its witness"),
+        "stop-cluster": lazy("Stops all roles on all nodes"),
+        "maintenance-on": lazy("For work on the file system"),
+        "redirect-on": lazy("All data goes through the coordinator node"),
+        "unmanage": lazy("Pacemaker no longer starts, stops or monitors this role"),
+        "manage": lazy("Pacemaker starts, stops and monitors this role again"),
+        "clean-up": lazy("Pacemaker forgets the failures and tries again"),
+        "fence": lazy("Cuts the power of the node"),
+        "confirm-off": lazy("Only if you have turned off the node yourself"),
+    }
+)
+SECTIONS: Table[str, Promise] = Table(
+    {
+        "set-priority": lazy("Priority and failover"),
+        "set-failover": lazy("Priority and failover"),
+        "set-failures": lazy("Priority and failover"),
+        "rename-role": lazy("Name"),
+        "set-preferred-owners": lazy("Nodes"),
+        "set-possible-owners": lazy("Nodes"),
+        "set-anti-affinity": lazy("Keep apart from other roles"),
+        "set-apart-always": lazy("Keep apart from other roles"),
+        "set-vote": lazy("Vote"),
+        "rename-cluster": lazy("Name"),
+    }
+)
 """The titles in the form "Properties", for actions whose label is not the title."""

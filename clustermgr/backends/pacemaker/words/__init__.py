@@ -1,1 +1,13 @@
 """The sentences for the messages of Pacemaker clusters."""
+
+from clustermgr.backends.pacemaker.words import causes, cluster, drains, hosts, placement_reasons, switching
+from clusters.presenters.words.sentences import catalogue_plus
+
+TEXTS = catalogue_plus(
+    causes.SENTENCES,
+    cluster.SENTENCES,
+    drains.SENTENCES,
+    hosts.SENTENCES,
+    placement_reasons.SENTENCES,
+    switching.SENTENCES,
+)

@@ -3,7 +3,7 @@
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 CAUSES: dict[str, Promise] = {
     "cause-broken-off": lazy("The migration was cancelled."),
@@ -64,4 +64,4 @@ def cause(value: str) -> str:
     return str(known) if known else value if value.endswith(".") or not value else f"{value}."
 
 
-add({}, {(code, "cause"): cause for code in WITH_CAUSE})
+SENTENCES = Sentences({}, {(code, "cause"): cause for code in WITH_CAUSE})

@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
 from clusters.presenters.words.catalogue.refusals import operation
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 NODES = {
     "node-facts-missing": lazy("The cluster reports too little to determine the state of %(node)s."),
@@ -376,7 +376,7 @@ def time_in_utc(text: str) -> str:
     return f"{datetime.fromisoformat(text).astimezone(UTC):%Y-%m-%d %H:%M:%S} UTC" if text else "–"
 
 
-add(
+SENTENCES = Sentences(
     {**NODES, **ROLES, **FAILURES, **REFUSALS, **MOVES, **CONNECTION_ERRORS},
     {("not-with-pacemaker", "command"): operation, ("node-fencing-failed", "at"): time_in_utc},
 )

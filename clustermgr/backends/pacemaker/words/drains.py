@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 DRAINS = {
     "drain-held": lazy(
@@ -30,4 +30,4 @@ DRAINS = {
         "there. Fix the cause, clean up the failures, then try again."
     ),
 }
-add({**DRAINS})
+SENTENCES = Sentences(DRAINS)

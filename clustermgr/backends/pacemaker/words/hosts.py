@@ -1,11 +1,8 @@
-"""Sentences about the steps with which the hosts of a Pacemaker cluster create, change and delete virtual machines.
-
-Importing this module adds them to the catalogue of `clusters`.
-"""
+"""Sentences about the steps with which the hosts of a Pacemaker cluster create, change and delete virtual machines."""
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add, reasons
+from clusters.presenters.words.sentences import Sentences, reasons
 
 STEPS = {
     "copying-disk": lazy("Copying to %(file)s."),
@@ -189,7 +186,7 @@ def parts(names: str) -> str:
     return ", ".join(str(PARTS.get(name, name)) for name in names.split(","))
 
 
-add({**STEPS, **DISK_CHECKS, **REFUSALS, **KEPT_FILES, **FOREIGN_PARTS}, {
+SENTENCES = Sentences({**STEPS, **DISK_CHECKS, **REFUSALS, **KEPT_FILES, **FOREIGN_PARTS}, {
     **{(code, "why"): reasons for code in DISK_CHECKS if code.startswith("check-disk-not")},
     ("machine-incomplete", "why"): reasons,
     ("machine-incomplete", "exists"): parts,

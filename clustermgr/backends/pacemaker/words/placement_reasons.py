@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 DEVICES = {
     "quorum-device-votes": lazy("Votes of the quorum device %(host)s: %(votes)s."),
@@ -175,4 +175,4 @@ REFUSALS = {
     ),
 }
 
-add({**CAPACITY, **DEVICES, **REFUSALS, **STOPPED, **CONSTRAINTS, **NODES, **CLUSTER, **RESOURCES})
+SENTENCES = Sentences({**CAPACITY, **DEVICES, **REFUSALS, **STOPPED, **CONSTRAINTS, **NODES, **CLUSTER, **RESOURCES})

@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add({
+SENTENCES = Sentences({
     "start-held": lazy(
         "Pacemaker has not started the resource yet. %(why)s The resource starts automatically when this is "
         "resolved."

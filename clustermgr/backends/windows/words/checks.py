@@ -5,7 +5,7 @@ from datetime import date
 from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 PASSWORDS = {
     "password-needed": lazy("Enter the password of the account."),
@@ -108,4 +108,4 @@ def _day(text: str) -> str:
 
 
 WITH_DAY = ("check-certificate-expired", "check-certificate-expires", "check-certificate-early")
-add({**PASSWORDS, **CONNECTION, **READING}, {(code, "day"): _day for code in WITH_DAY})
+SENTENCES = Sentences({**PASSWORDS, **CONNECTION, **READING}, {(code, "day"): _day for code in WITH_DAY})

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 ENDPOINT = {
     "endpoint-name-invalid": lazy(
@@ -13,4 +13,4 @@ ENDPOINT = {
     "endpoint-programs-need-operators": lazy("Only operators can create clustered programs. Add --operators."),
 }
 
-add({**ENDPOINT})
+SENTENCES = Sentences(ENDPOINT)

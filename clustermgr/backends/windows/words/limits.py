@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add({
+SENTENCES = Sentences({
     "windows-account-is-reader": lazy(
         "The console's account is a reader in the endpoint of this cluster. For actions, add it to the group that "
         "manage.py writeendpoint names with --operators."

@@ -1,11 +1,8 @@
-"""Sentences about creating and deleting virtual machines on Windows clusters, and about moving their files.
-
-Importing this module adds them to the catalogue of `clusters`.
-"""
+"""Sentences about creating and deleting virtual machines on Windows clusters, and about moving their files."""
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 NAMES = {
     "name-has-forbidden-character": lazy(
@@ -108,4 +105,4 @@ CONSEQUENCES = {
     ),
 }
 
-add({**NAMES, **REFUSALS, **ENDINGS, **CONSEQUENCES})
+SENTENCES = Sentences({**NAMES, **REFUSALS, **ENDINGS, **CONSEQUENCES})

@@ -1,12 +1,9 @@
-"""Sentences about the settings and checkpoints of virtual machines on real Windows clusters.
-
-Importing this module adds them to the catalogue of `clusters`.
-"""
+"""Sentences about the settings and checkpoints of virtual machines on real Windows clusters."""
 
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words.fields import field_word
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 SETTINGS = {
     "only-while-off": lazy("This setting can be changed only while the virtual machine is off: %(setting)s."),
@@ -78,7 +75,7 @@ CHECKPOINTS = {
     "checkpoint-applied-but-saved": lazy("The checkpoint was applied, but the virtual machine did not start. %(why)s"),
 }
 
-add(
+SENTENCES = Sentences(
     {**SETTINGS, **TPM, **DEVICES, **CONFIGURATION, **CHECKPOINTS},
     {("only-while-off", "setting"): field_word, ("setting-not-in-hyperv", "setting"): field_word},
 )

@@ -1,11 +1,8 @@
-"""Sentences about what Hyper-V reports: migrations, jobs and replication.
-
-Importing this module adds them to the catalogue of `clusters`.
-"""
+"""Sentences about what Hyper-V reports: migrations, jobs and replication."""
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 MIGRATIONS = {
     "hyperv-another-migration": lazy("Another migration was in progress."),
@@ -45,4 +42,4 @@ PROTECTION = {
     "hyperv-shielded": lazy("This virtual machine is shielded. Windows refuses most changes of its settings."),
 }
 
-add({**MIGRATIONS, **JOBS, **PROTECTION})
+SENTENCES = Sentences({**MIGRATIONS, **JOBS, **PROTECTION})

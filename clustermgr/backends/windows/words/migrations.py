@@ -1,12 +1,9 @@
-"""Sentences about the migrations and the power of Hyper-V machines.
-
-Importing this module adds them to the catalogue of `clusters`.
-"""
+"""Sentences about the migrations and the power of Hyper-V machines."""
 
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words.catalogue.refusals import status
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 from vms.words.sentences import offline_action
 
 STAGES = {
@@ -63,7 +60,7 @@ CAUSES = {
     ),
 }
 
-add({**STAGES, **RESULTS, **CAUSES}, {
+SENTENCES = Sentences({**STAGES, **RESULTS, **CAUSES}, {
     ("hyperv-offline-action-not-restored", "action"): offline_action,
     ("hyperv-power-unchanged", "power"): status,
 })  # fmt: skip

@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add({
+SENTENCES = Sentences({
     "windows-move-queued": lazy("The cluster has queued the move. Other moves end first."),
     "windows-start-queued": lazy("The cluster starts other roles first."),
     "windows-move-leaving": lazy("Going offline, and then moving to %(target)s."),

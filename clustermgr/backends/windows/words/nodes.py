@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 DRAINS = {
     "windows-drain-stopped": lazy("The drain stopped. %(why)s Move or stop what remains, then drain again."),
@@ -58,4 +58,4 @@ QUORUM = {
     "windows-quorum-partly-changed": lazy("Only some of the quorum settings were changed. Check them. %(why)s"),
 }
 
-add({**DRAINS, **SERVICES, **QUORUM})
+SENTENCES = Sentences({**DRAINS, **SERVICES, **QUORUM})

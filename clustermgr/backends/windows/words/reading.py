@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 CONNECTION = {
     "windows-option-invalid": lazy(
@@ -131,4 +131,4 @@ OBSERVING = {
     "windows-node-outdated": lazy("The events of %(node)s and the details of its machines may be outdated. %(why)s"),
 }
 
-add({**CONNECTION, **CERTIFICATES, **ACCOUNT, **POWERSHELL, **OBSERVING})
+SENTENCES = Sentences({**CONNECTION, **CERTIFICATES, **ACCOUNT, **POWERSHELL, **OBSERVING})

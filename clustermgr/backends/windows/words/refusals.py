@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add({
+SENTENCES = Sentences({
     "windows-refused-file-missing": lazy(
         "A file or folder does not exist. Check the path, and that its disk is online."
     ),

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 LIMITS = {
     "windows-dependencies-not-read": lazy(
@@ -67,4 +67,4 @@ REMAINS = {
     "windows-set-incomplete": lazy("%(why)s The set %(name)s exists, but is incomplete. Change or remove the set."),
 }
 
-add({**LIMITS, **EFFECTS, **FAILURES, **REMAINS})
+SENTENCES = Sentences({**LIMITS, **EFFECTS, **FAILURES, **REMAINS})

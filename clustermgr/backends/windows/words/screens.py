@@ -1,10 +1,10 @@
-"""Sentences about the screens of Hyper-V. Importing this module adds them to the catalogue of `clusters`."""
+"""Sentences about the screens of Hyper-V."""
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add({
+SENTENCES = Sentences({
     "screen-machine-stopped": lazy("The virtual machine is not running."),
     "screen-left-node": lazy("The virtual machine is no longer on %(node)s."),
     "screen-input-lost": lazy("%(why)s Your last keys and clicks may not have arrived. They are not sent again."),

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 CLUSTER = {
     "windows-versions-differ": lazy(
@@ -36,4 +36,4 @@ ROLES = {
     "windows-dependencies": lazy("Depends on %(expression)s"),
 }
 
-add({**CLUSTER, **NODES, **ROLES})
+SENTENCES = Sentences({**CLUSTER, **NODES, **ROLES})

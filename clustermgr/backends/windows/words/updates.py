@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
 from clusters.domain.values.legible import legible
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 PROGRESS = {
     "windows-updates-searching": lazy("Round %(round)s: Windows searches for updates."),
@@ -63,4 +63,4 @@ FAILURES = {
     ),
 }
 
-add({**PROGRESS, **FAILURES}, {("windows-update-task-error", "text"): legible})
+SENTENCES = Sentences({**PROGRESS, **FAILURES}, {("windows-update-task-error", "text"): legible})

@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-SENTENCES = {
+REPORT = {
     "report-interrupts-nothing": lazy(
         "Windows tests all nodes, which takes several minutes. Storage is not tested, so nothing is interrupted."
     ),
@@ -28,4 +28,4 @@ SENTENCES = {
     "report-interrupted-too-often": lazy("The console restarted several times while Windows was at work. Try again."),
 }
 
-add({**SENTENCES})
+SENTENCES = Sentences(REPORT)

@@ -1,4 +1,4 @@
-"""The sentences of all message codes of `clusters`, in one file for each subject. Importing the package adds them.
+"""The sentences of all message codes of `clusters`, in one file for each subject.
 
 An error says what happened, why, and what to do. A test finds codes without a sentence, and sentences without a code.
 """
@@ -23,24 +23,25 @@ from clusters.presenters.words.catalogue import (
     versions,
     watching,
 )
+from clusters.presenters.words.sentences import catalogue_plus
 
-__all__ = [
-    "announced_stops",
-    "api",
-    "api_lists",
-    "api_tasks",
-    "consequences",
-    "endings",
-    "evidence",
-    "faults",
-    "forecasts",
-    "harm_gate",
-    "incidents",
-    "protections",
-    "refusals",
-    "roles",
-    "side_effects",
-    "updating",
-    "versions",
-    "watching",
-]
+TEXTS = catalogue_plus(
+    announced_stops.SENTENCES,
+    api.SENTENCES,
+    api_lists.SENTENCES,
+    api_tasks.SENTENCES,
+    consequences.SENTENCES,
+    endings.SENTENCES,
+    evidence.SENTENCES,
+    faults.SENTENCES,
+    forecasts.SENTENCES,
+    harm_gate.SENTENCES,
+    incidents.SENTENCES,
+    protections.SENTENCES,
+    refusals.SENTENCES,
+    roles.SENTENCES,
+    side_effects.SENTENCES,
+    updating.SENTENCES,
+    versions.SENTENCES,
+    watching.SENTENCES,
+)

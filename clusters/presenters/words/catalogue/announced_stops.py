@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 ANNOUNCED_STOPS = {
     "cluster-stops-with-node": lazy("The cluster has no quorum without %(node)s, so all roles on all nodes stop."),
@@ -28,4 +28,4 @@ ANNOUNCED_STOPS = {
     "windows-shutdown-needs-drain": lazy("%(node)s keeps running, because it could not be drained. %(why)s"),
     "windows-shutdown-cancelled": lazy("The drain was cancelled, so %(node)s keeps running."),
 }
-add({**ANNOUNCED_STOPS})
+SENTENCES = Sentences(ANNOUNCED_STOPS)

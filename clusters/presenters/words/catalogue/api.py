@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 TOKENS = {
     "token-missing": lazy("The request has no token. Send one in the header Authorization, after the word Bearer."),
@@ -48,4 +48,4 @@ OBJECTS = {
     "too-many-for-forecast": lazy("A forecast is made for at most %(most)s objects at a time."),
 }
 
-add({**TOKENS, **REQUESTS, **ANSWERS, **OBJECTS})
+SENTENCES = Sentences({**TOKENS, **REQUESTS, **ANSWERS, **OBJECTS})

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 RUNS = {
     "silence-needs-end": lazy("Give either ends_at or minutes."),
@@ -30,4 +30,4 @@ FORMS = {
     "machine-settings-not-read": lazy("The settings of %(name)s have not been read yet. Try again in a few seconds."),
 }
 
-add({**RUNS, **FORMS}, {("form-refused", "text"): str})
+SENTENCES = Sentences({**RUNS, **FORMS}, {("form-refused", "text"): str})

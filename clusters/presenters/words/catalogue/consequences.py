@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 NODES = {
     "drain-moves-roles": ngettext_lazy(
@@ -232,4 +232,4 @@ FORECASTS = {
     ),
 }
 
-add({**NODES, **ROLES, **CLUSTER, **STORAGE, **FORECASTS})
+SENTENCES = Sentences({**NODES, **ROLES, **CLUSTER, **STORAGE, **FORECASTS})

@@ -3,9 +3,9 @@
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words.catalogue.evidence import cause
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add({
+SENTENCES = Sentences({
     "draining": lazy("Draining: %(done)s of %(total)s roles moved."),
     "drain-failed": lazy(
         "The drain stopped because %(roles)s could not leave this node. Move or stop what remains, then drain "

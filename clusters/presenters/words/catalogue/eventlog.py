@@ -6,6 +6,8 @@ A description uses only parameters that every backend provides.
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.domain.values.tables import Table
+
 EventText = tuple[Promise, Promise]
 
 NODES: dict[int, EventText] = {
@@ -117,5 +119,5 @@ WITH_PARAMETER: dict[tuple[int, str], Promise] = {
 }
 """More exact descriptions for events that have this parameter. Not every backend provides it."""
 
-EVENTS: dict[int, EventText] = {**NODES, **CLUSTER, **ROLES, **NETWORKS, **STORAGE, **PACEMAKER}
+EVENTS: Table[int, EventText] = Table({**NODES, **CLUSTER, **ROLES, **NETWORKS, **STORAGE, **PACEMAKER})
 """All events by ID. `vms` adds those of virtual machines."""

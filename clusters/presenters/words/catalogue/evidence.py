@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words import values
 from clusters.presenters.words.catalogue.refusals import operation
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 NODES = {
     "node-joined": lazy("%(node)s joined the cluster."),
@@ -99,4 +99,4 @@ def cause(value: str) -> str:
     return str(values.CAUSES[value][2]).lower() if value in values.CAUSES else value
 
 
-add({**NODES, **CLUSTER, **ROLES, **CAUSES}, {("requested-in-console", "action"): operation})
+SENTENCES = Sentences({**NODES, **CLUSTER, **ROLES, **CAUSES}, {("requested-in-console", "action"): operation})

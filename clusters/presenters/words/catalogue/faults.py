@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 FORECASTS = {
     "breaks-power": lazy("The node loses power immediately. Its roles restart on other nodes."),
@@ -51,4 +51,4 @@ CAUSES = {
     "repaired-by-user": lazy("Repaired in the break panel."),
 }
 
-add({**FORECASTS, **CAUSES})
+SENTENCES = Sentences({**FORECASTS, **CAUSES})

@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add({
+SENTENCES = Sentences({
     "forecast-needs-state": lazy("The state of the cluster has not been read yet. Try again in a moment."),
     "forecast-needs-memory-of-roles": lazy(
         "The memory of %(names)s is not known yet, and decides which nodes have room. Try again when it has been read."

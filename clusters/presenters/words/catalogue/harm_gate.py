@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 CLOSED = {
     "machines-still-run": lazy(
@@ -39,4 +39,4 @@ CLOSED = {
         "uses it. Check the hypervisor and the connection."
     ),
 }
-add({**CLOSED})
+SENTENCES = Sentences(CLOSED)

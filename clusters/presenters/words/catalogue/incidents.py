@@ -4,9 +4,9 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
 from clusters.presenters.words.catalogue.refusals import operation
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add(
+SENTENCES = Sentences(
     {
         "incident-no-quorum": lazy("The cluster has lost its quorum: %(present)s of %(votes)s votes are left."),
         "incident-frozen": lazy(

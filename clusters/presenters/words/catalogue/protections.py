@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext_lazy
 
 from clusters.domain.values.legible import legible
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 PROTECTIONS = {
     "is-protected": lazy("%(person)s has protected %(name)s from deletion. Switch off its delete protection first."),
@@ -31,4 +31,4 @@ PROTECTIONS = {
 _WITH_NAME = ("is-protected", "affects-protected-object", "cluster-has-protected-objects", "removal-in-progress")
 _WITH_PERSON = ("is-protected", "affects-protected-object", "cluster-is-protected")
 _NAMES = [*((code, "name") for code in _WITH_NAME), *((code, "person") for code in _WITH_PERSON)]
-add({**PROTECTIONS}, dict.fromkeys(_NAMES, legible))
+SENTENCES = Sentences(PROTECTIONS, dict.fromkeys(_NAMES, legible))

@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words import states, values
 from clusters.presenters.words.actions import OPERATIONS
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 PERMISSIONS = {
     "needs-operator": lazy("You have read-only access to this cluster."),
@@ -283,7 +283,7 @@ def memory(value: str) -> str:
     return values.exact_memory(int(value)) if value.isdecimal() else value
 
 
-add({**PERMISSIONS, **OBJECTS, **NODES, **ROLES, **NETWORKS, **NEW_NODES, **STORAGE, **CLUSTER}, {
+SENTENCES = Sentences({**PERMISSIONS, **OBJECTS, **NODES, **ROLES, **NETWORKS, **NEW_NODES, **STORAGE, **CLUSTER}, {
     ("busy", "doing"): status,
     ("operation-in-progress", "action"): operation,
     ("not-supported", "command"): operation,

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 NEW_ROLES = {
     "role-name-invalid": lazy("Enter a name of up to 64 letters, digits, spaces, points and hyphens."),
@@ -81,4 +81,4 @@ PACEMAKER = {
     "shares-set-on-nodes": lazy("The console does not know the file shares of this cluster. Change them on its nodes."),
 }
 
-add({**NEW_ROLES, **RESOURCES, **SHARES, **EFFECTS, **PACEMAKER})
+SENTENCES = Sentences({**NEW_ROLES, **RESOURCES, **SHARES, **EFFECTS, **PACEMAKER})

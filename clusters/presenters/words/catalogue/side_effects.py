@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import Sentences, add
+from clusters.presenters.words.sentences import Sentences
 
-SIDE_EFFECTS: Sentences = {
+SIDE_EFFECTS = {
     "roles-restart-elsewhere": lazy("%(names)s: may stop and continue on another node. Clients lose the connection."),
     "roles-must-leave": lazy("%(names)s: may be stopped, or moved to another node."),
     "running-role-loses-disk": lazy("%(names)s: loses the disk while running."),
@@ -13,4 +13,4 @@ SIDE_EFFECTS: Sentences = {
     "destroying-not-permitted": lazy("Your permissions do not include changes that cannot be undone. %(why)s"),
 }
 
-add(SIDE_EFFECTS)
+SENTENCES = Sentences(SIDE_EFFECTS)

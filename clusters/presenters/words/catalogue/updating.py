@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.values.legible import legible
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 UPDATING = {
     "updating-at-work": lazy("Cluster-Aware Updating is in progress. It drains and restarts one node after the other."),
@@ -53,6 +53,6 @@ PATCHING = {
     ),
 }
 
-add(
+SENTENCES = Sentences(
     {**UPDATING, **PATCHING}, {("updating-read-refused", "text"): legible, ("updating-answer-unknown", "text"): legible}
 )

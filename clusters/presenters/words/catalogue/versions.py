@@ -2,9 +2,9 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
-add({
+SENTENCES = Sentences({
     "windows-version-unknown": lazy(
         "The console does not know build %(build)s of Windows Server, and applies the rules of %(version)s."
     ),

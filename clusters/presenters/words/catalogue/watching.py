@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.sentences import add
+from clusters.presenters.words.sentences import Sentences
 
 WATCHING = {
     "position-invalid": lazy("This is not a position. Use the field position of a list or of earlier changes."),
@@ -12,4 +12,4 @@ WATCHING = {
     ),
 }
 
-add({**WATCHING})
+SENTENCES = Sentences(WATCHING)
