@@ -7,7 +7,6 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
-from django.conf import settings
 from django.utils import translation
 
 from clustermgr.backends.simulator.engine.event_levels import level_of
@@ -48,7 +47,7 @@ def test_every_resource_type_of_the_simulator_has_a_name() -> None:
 
 
 def test_the_extensions_add_every_file_of_sentences() -> None:
-    root = Path(settings.BASE_DIR)
+    root = Path(__file__).parents[2]
     files = (path for package in ("clusters", "vms", "clustermgr") for path in root.glob(f"{package}/**/words/**/*.py"))
     modules = [
         import_module(".".join(path.relative_to(root).with_suffix("").parts))
