@@ -22,8 +22,9 @@ class Extension:
     texts: tuple[Addition, ...] = ()
     pages: tuple[Addition, ...] = ()  # tabs, panels, links, and the regions of live pages
     signals: tuple[Addition, ...] = ()  # made by `on`
-    # These two are dotted names, because most commands do not need them, and they are slow to load.
+    # These are dotted names, because most commands do not need them, and they are slow to load.
     api: tuple[str, ...] = ()  # modules or packages with addresses of the API
+    api_kinds: tuple[str, ...] = ()  # tables of `StoredKind`: rows whose changes programs can follow
     workers: tuple[str, ...] = ()  # classes or functions that return a worker
 
     @property

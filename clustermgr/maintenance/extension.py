@@ -1,15 +1,48 @@
 """What the app for patching, validation and logs adds to the core."""
 
+from django.db.models.signals import post_save
+
 from clustermgr.maintenance import admin, live, words
-from clusters.extending import Extension
+from clustermgr.maintenance.domain import log_downloads
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.presenters.patching.handover import patching_section
+from clustermgr.maintenance.presenters.patching.open_run import open_patching
+from clustermgr.maintenance.presenters.validation.last_result import validation_fact
+from clustermgr.maintenance.services import audit, patching, retention
+from clusters.extending import Extension, on
+from clusters.incidents.reported import REPORTERS
+from clusters.ledger.ledger import WITHOUT_CONTROLLER
 from clusters.live.page_views import LIVE_PAGES
 from clusters.live.regions import REGIONS
+from clusters.models.run import RUN_MODELS
+from clusters.operations.retention import OLD_ROWS
+from clusters.operations.services import UPDATING_REFUSALS
+from clusters.presenters.pages.handover import FURTHER_SECTIONS
+from clusters.presenters.pages.overview import FURTHER_FACTS
+from clusters.presenters.pages.patching_link import PATCHING_LINKS
 
 EXTENSION = Extension(
+    stored=(
+        RUN_MODELS.plus_new({"patching": PatchingRun, "validation": ValidationRun}),
+        OLD_ROWS.plus_new({"patching runs": retention.old_patching_runs, "validation reports": retention.old_reports}),
+    ),
+    rules=(
+        UPDATING_REFUSALS.plus(patching.against_updating),
+        REPORTERS.plus_new({"patching": patching.waiting_runs}),
+        WITHOUT_CONTROLLER.plus(log_downloads.RECORDED_AS),
+    ),
     texts=(*words.TEXTS, *admin.TEXTS),
     pages=(
         LIVE_PAGES.plus_new(live.PAGES),
         REGIONS.plus_new(live.REGIONS),
+        PATCHING_LINKS.plus(open_patching),
+        FURTHER_FACTS.plus(validation_fact),
+        FURTHER_SECTIONS.plus(patching_section),
+    ),
+    signals=(
+        on(post_save, audit.record_run, sender=PatchingRun),
+        on(post_save, audit.record_run, sender=ValidationRun),
     ),
     api=("clustermgr.maintenance.api",),
+    api_kinds=("clustermgr.maintenance.api.changes.KINDS",),
 )

@@ -5,7 +5,7 @@ another process continues: `Ledger.incidents_seq` is the last change that was ev
 """
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import chain
@@ -20,7 +20,7 @@ from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.incidents import history, records, restarts
 from clusters.incidents.history import KINDS, Moment
-from clusters.incidents.reported import Reports
+from clusters.incidents.reported import REPORTERS, Reports
 from clusters.incidents.unobserved import with_unobserved_failures
 from clusters.ledger import identities, ledger, snapshots
 from clusters.ledger.changes_since import SOURCE, changes_since
@@ -29,8 +29,8 @@ from clusters.ledger.snapshots import Snapshot
 from clusters.models import Incident as Row
 from clusters.models import Ledger
 
-RELEVANT = frozenset({*KINDS, "operation", "event", "patching", SOURCE})
-"""The kinds of changes that matter for incidents."""
+RELEVANT = frozenset({*KINDS, "operation", "event", SOURCE})
+"""The kinds of changes that matter for incidents, besides those of `REPORTERS`."""
 SAVE_POSITION = timedelta(minutes=1)  # after a crash, the changes since then are evaluated again
 CHECK_SOON = timedelta(seconds=10)
 CHECK_LATER = timedelta(hours=1)
@@ -65,11 +65,11 @@ class Evaluator:
         snapshot = snapshots.at_head(head)
         if snapshot.at is None:
             return None
-        changed: Collection[str] = RELEVANT
+        changed = RELEVANT.union(REPORTERS)
         if self._seq is None:
             self._load(snapshot)
         elif not self._must_check(thresholds, now):
-            changed = RELEVANT & changes_since(self.cluster_id, self._seq).keys()
+            changed = changed.intersection(changes_since(self.cluster_id, self._seq))
         incidents: Sequence[Incident] = ()
         if changed:
             self._reports.read(changed, snapshot, now)

@@ -1,16 +1,13 @@
 """Finds the problems that the state of a cluster does not contain: no response, drains without progress, failed
-operations, and patching runs that wait for a person.
+operations, and what other apps report, such as a patching run that waits for a person.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
 
 from django.conf import settings
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
-from clustermgr.maintenance.domain.patching.waiting import waiting_run
-from clustermgr.maintenance.models import PatchingRun
-from clustermgr.maintenance.services.patching import run_of
 from clusters.domain import codec
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
 from clusters.domain.incidents.incident import Problem
@@ -22,6 +19,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Status
 from clusters.domain.times import pauses
+from clusters.domain.values.tables import Table
 from clusters.ledger.changes_since import SOURCE
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.ledger.sources import MAIN
@@ -33,6 +31,8 @@ FAILURE_STANDS = timedelta(days=1)
 """A failed operation is no longer a problem after this time, when a later operation on its object succeeds, or when an
 incident of its object has ended since then: the object is healthy again."""
 NO_RESPONSE_AFTER = timedelta(seconds=settings.STALE_AFTER_SECONDS)
+REPORTERS: Table[str, Callable[[int], Iterable[Problem]]] = Table()
+"""Functions that return further problems for the id of a cluster, by the kind of change after which they are asked."""
 
 
 class Reports:
@@ -42,7 +42,7 @@ class Reports:
         self._cluster_id = cluster_id
         self._main: Source | None = None  # the source of the whole cluster
         self._failed: tuple[FailedOperation, ...] = ()
-        self._waiting: tuple[Problem, ...] = ()  # of the patching run
+        self._reported: dict[str, tuple[Problem, ...]] = {}  # by the keys of REPORTERS
 
     def read(self, changed: Collection[str], snapshot: Snapshot, now: datetime) -> None:
         """Read what may have changed. `changed` are kinds of objects, and `now` is wall time."""
@@ -51,8 +51,9 @@ class Reports:
             self._main = sources.filter(cluster_id=self._cluster_id, name=MAIN).first()
         if "operation" in changed:
             self._failed = tuple(_failed_operations(self._cluster_id, snapshot, now))
-        if "patching" in changed:
-            self._waiting = tuple(_waiting_runs(self._cluster_id))
+        for kind, report in REPORTERS.items():
+            if kind in changed:
+                self._reported[kind] = tuple(report(self._cluster_id))
 
     def cluster_time(self, snapshot: Snapshot) -> datetime:
         """Return what the cluster's clock showed when it last responded."""
@@ -79,7 +80,8 @@ class Reports:
         # Once the object has an incident, the failure belongs to that, also after its end.
         self._failed = without_incident(self._failed, snapshot.state, thresholds)
         yield from failed_requests(self._failed)
-        yield from self._waiting
+        for problems in self._reported.values():
+            yield from problems
 
 
 def _drain_progress(cluster_id: int, snapshot: Snapshot) -> Mapping[str, datetime]:
@@ -111,8 +113,3 @@ def _failed_operations(cluster_id: int, snapshot: Snapshot, now: datetime) -> It
         ended = cluster_time(snapshot, row.ended_at)
         reason = codec.decode_as(Message, row.message) if row.message else NOTHING
         yield FailedOperation(row.batch or row.key, row.action, subject, row.subject_name, ended, reason)
-
-
-def _waiting_runs(cluster_id: int) -> Iterator[Problem]:
-    for row in PatchingRun.objects.filter(cluster_id=cluster_id, ended_at=None).select_related("cluster"):
-        yield from waiting_run(run_of(row), row.pk, row.cluster.name)

@@ -10,9 +10,9 @@ from weakref import WeakSet
 from django.db import connection
 from django.db.models import Model
 
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.ledger import mapping
 from clusters.models import Incident, LogEntry, Operation, Source
+from clusters.models.run import RUN_MODELS
 
 SOURCE = "source"
 """The pseudo-kind of changes in the sources of a cluster: one stopped responding, or responds again."""
@@ -24,8 +24,6 @@ _PERMANENT: dict[str, tuple[type[Model], str]] = {
     "operation": (Operation, "key"),
     "event": (LogEntry, "id"),
     "incident": (Incident, "id"),
-    "patching": (PatchingRun, "id"),
-    "validation": (ValidationRun, "id"),
     SOURCE: (Source, "name"),
 }
 """Other tables with sequence numbers and the columns of their keys. Their rows are never marked as deleted."""
@@ -55,10 +53,11 @@ def _statement(cluster: str, seq: str) -> str:
     """Return the query, with these placeholders for its two values."""
     quote = connection.ops.quote_name
     observed = [(table.item.kind, table.model, quote("key"), quote("gone")) for table in mapping.mappings()]
+    runs = {kind: (model, "id") for kind, model in RUN_MODELS.items()}
     permanent = [
         # PostgreSQL refuses a union of numbers and texts.
         (kind, model, f"CAST({quote(column)} AS varchar(255))", "FALSE")
-        for kind, (model, column) in _PERMANENT.items()
+        for kind, (model, column) in {**_PERMANENT, **runs}.items()
     ]
     changed = f"cluster_id = {cluster} AND seq > {seq}"
     return " UNION ALL ".join(

@@ -17,7 +17,6 @@ from django.db import transaction
 from django.db.models import F
 from django.utils import timezone
 
-from clustermgr.maintenance.domain import log_downloads
 from clusters.contract.backend import Observation
 from clusters.domain import codec, operations
 from clusters.domain.events import narration
@@ -29,6 +28,7 @@ from clusters.domain.observing.identities import roles_in_question
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.protections import Protection, shares_objects, with_protections
 from clusters.domain.state import State
+from clusters.domain.values.tables import Members
 from clusters.ledger import (
     change_counts,
     cluster_names,
@@ -50,6 +50,9 @@ from clusters.ledger.pace import Pace, is_volatile
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Blob, Claim, Cluster, Gauge, Ledger, Operation, Sample, Source
 from clusters.models.lookups import Prepared
+
+WITHOUT_CONTROLLER: Members[str] = Members()
+"""Actions whose open operations have no command. The process that began one ends it."""
 
 MAX_CLOCK_DEVIATION = timedelta(seconds=5)  # wall time; a slow observation alone stays below this
 KEYS_PER_STATEMENT = 500  # some builds of SQLite accept only 999 values in a statement
@@ -204,7 +207,7 @@ def reset(cluster_id: int) -> int:
 def open_operations(cluster_id: int) -> tuple[operations.Operation, ...]:
     """Return the operations with a command that have not ended, oldest first. Unreadable ones end as failed."""
     readable = []
-    for row in (row for row in _open(cluster_id) if row.action != log_downloads.RECORDED_AS):
+    for row in (row for row in _open(cluster_id) if row.action not in WITHOUT_CONTROLLER):
         try:
             readable.append(operation_of(row))
         except codec.Unreadable:

@@ -5,6 +5,7 @@ history, so that every later moment can be shown.
 """
 
 import logging
+from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -12,15 +13,18 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.access import failed_logins
 from clusters.domain.operations import OPEN, Status
+from clusters.domain.values.tables import Table
 from clusters.ledger import change_counts, ledger, mapping, sources, stored_states, totals
 from clusters.models import Approval, Change, Incident, Ledger, LogEntry, Operation, Outage, Source, Transition
 from clusters.operations import inquiries
 
 CLOCK_JUMP = timedelta(days=1)  # clean-ups are an hour apart: more means another clock, or a console that was off
 KEPT_AFTER_JUMP = timedelta(days=7)  # time for an administrator to correct the clock
+OLD_ROWS: Table[str, Callable[[int, datetime], QuerySet[Any]]] = Table()
+"""Functions that return what else is deleted, for the id of a cluster and the first day of its history. The key is the
+name of these rows in the log."""
 
 log = logging.getLogger(__name__)
 
@@ -109,10 +113,9 @@ def _delete_history(cluster_id: int, before: datetime, now: datetime) -> dict[st
     deleted = {name: _delete(rows) for name, rows in tables.items()}
     change_counts.delete_before(cluster_id, number)
     deleted["operations"] = _delete_operations(cluster_id, ended)
-    deleted["patching runs"] = _delete(PatchingRun.objects.filter(cluster_id=cluster_id, ended_at__lt=before))
+    deleted |= {name: _delete(old_rows(cluster_id, before)) for name, old_rows in OLD_ROWS.items()}
     of_cluster_or_none = Q(cluster_id=cluster_id) | Q(cluster=None)
     deleted["requests for approval"] = _delete(Approval.objects.filter(of_cluster_or_none, requested_at__lt=before))
-    deleted["validation reports"] = _delete(_old_reports(cluster_id, before))
     return {**deleted, "incidents": _delete(incidents.filter(ended_at__isnull=False))}
 
 
@@ -122,12 +125,6 @@ def _begin_history(cluster_id: int, number: int, before: datetime) -> None:
     head = Ledger.objects.filter(cluster_id=cluster_id, history_seq__lt=number)
     head.update(history_seq=number, history_since=before)
     Outage.objects.filter(cluster_id=cluster_id, ended_at__lt=before).delete()
-
-
-def _old_reports(cluster_id: int, before: datetime) -> QuerySet[ValidationRun]:
-    """Return the validation reports that ended before that moment. The newest one is kept, however old it is."""
-    reports = ValidationRun.objects.filter(cluster_id=cluster_id, ended_at__isnull=False)
-    return reports.filter(ended_at__lt=before).exclude(pk__in=[report.pk for report in reports[:1]])
 
 
 def _delete_operations(cluster_id: int, ended: QuerySet[Operation]) -> int:

@@ -4,6 +4,7 @@ Each request is checked and stored in one transaction that locks the cluster's l
 interfere. The controller carries the operations out; a notification after the commit wakes it.
 """
 
+from collections.abc import Callable
 from datetime import datetime
 from functools import partial
 from uuid import uuid4
@@ -12,7 +13,6 @@ from django.db import IntegrityError, transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from clustermgr.maintenance.models import PatchingRun
 from clusters.access import copies, permissions
 from clusters.access.permissions import User
 from clusters.audit import recording
@@ -30,12 +30,16 @@ from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests import undo
 from clusters.domain.requests.claims import SETTINGS, SUPERSEDED, claims
 from clusters.domain.state import State
+from clusters.domain.values.tables import Rows
 from clusters.ledger import clocks, lease, ledger, notify, snapshots
 from clusters.ledger.cluster_names import name_in_use
 from clusters.ledger.endings import end_operations
 from clusters.ledger.protections import with_stored
 from clusters.models import Claim, Cluster, Ledger, Operation, Source
 from clusters.operations import approvals, repeating, undoing
+
+UPDATING_REFUSALS: Rows[Callable[[Cluster], Message]] = Rows()
+"""Functions that return why Cluster-Aware Updating must not start on a cluster now, or NOTHING."""
 
 # Only the context of the last request: an action on 900 objects needs the same one 900 times.
 _latest_context: dict[int, ActionContext] = {}
@@ -350,8 +354,8 @@ def unavailable_reason(cluster: Cluster, *, needs_response: bool = True) -> Mess
 
 def against_updating(cluster: Cluster) -> Message:
     """Return that Cluster-Aware Updating must wait for the console's own patching run, or NOTHING."""
-    is_patching = PatchingRun.objects.filter(cluster=cluster, ended_at=None).exists()
-    return say("updating-during-patching") if is_patching else unfinished_updates(cluster)
+    refusals = (refusal(cluster) for refusal in UPDATING_REFUSALS)
+    return next(filter(None, refusals), NOTHING) or unfinished_updates(cluster)
 
 
 def unfinished_updates(cluster: Cluster) -> Message:

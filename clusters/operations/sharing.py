@@ -7,13 +7,13 @@ from math import inf
 
 from django.conf import settings
 
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.domain.operations import OPEN
 from clusters.domain.requests import spread
 from clusters.domain.times import pauses
 from clusters.ledger import lease, processes
 from clusters.ledger.contact import Contact
 from clusters.models import Inquiry, Operation, Process
+from clusters.models.run import open_runs
 
 WAIT_SECONDS = 5  # for the process whose turn it is; then any process takes the cluster
 OUTAGE_SECONDS = 8  # a shorter outage of the database lets no lease expire
@@ -87,7 +87,6 @@ def clusters_at_work() -> frozenset[int]:
     open_rows = (
         Operation.objects.filter(status__in=list(OPEN)),
         Inquiry.objects.filter(answered_at=None),
-        PatchingRun.objects.filter(ended_at=None),
-        ValidationRun.objects.filter(ended_at=None),
+        *open_runs(),
     )
     return frozenset(cluster for rows in open_rows for cluster in rows.order_by().values_list("cluster_id", flat=True))

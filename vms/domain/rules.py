@@ -2,8 +2,6 @@
 
 from functools import cache
 
-from clustermgr.maintenance.domain.validation import machines as validation
-from clustermgr.maintenance.domain.validation import registry
 from clusters.domain.editing import disk_changes
 from clusters.domain.incidents import interruptions
 from clusters.domain.placement import choice as placement
@@ -18,7 +16,6 @@ from vms.domain.volumes import needed_volumes, users_of, volume_of
 def add_rules() -> None:
     """Add them once, however often this is called. A program without Django calls it itself."""
     versions.register(RULES)
-    registry.register(*validation.TESTS)
     interruptions.VOLUMES.append(volume_of)
     placement.NEEDED_VOLUMES.append(needed_volumes)
     disk_changes.USERS.append(users_of)

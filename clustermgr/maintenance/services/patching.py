@@ -1,7 +1,7 @@
 """Starts patching runs, stores the decisions of their users, and continues them."""
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -14,6 +14,7 @@ from django.utils import timezone
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
 from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, Run
 from clustermgr.maintenance.domain.patching.steps import Result, continue_run, continue_unseen, requests
+from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import requesters
 from clustermgr.maintenance.services.runs import StoredRuns
@@ -24,6 +25,7 @@ from clusters.domain import codec
 from clusters.domain.actions.definition import Risk
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import StartUpdating
+from clusters.domain.incidents.incident import Problem
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
@@ -104,6 +106,18 @@ def start_refusal(cluster: Cluster, run: Run, now: datetime) -> Message:
     is_open = PatchingRun.objects.filter(cluster=cluster, ended_at=None).exists()
     against_second = RUNS.is_open if is_open else NOTHING
     return _against_nodes(state, run) or against_second or _against_other_updates(cluster, state, run, now)
+
+
+def against_updating(cluster: Cluster) -> Message:
+    """Return that Cluster-Aware Updating must wait for the open run, or NOTHING."""
+    is_patching = PatchingRun.objects.filter(cluster=cluster, ended_at=None).exists()
+    return say("updating-during-patching") if is_patching else NOTHING
+
+
+def waiting_runs(cluster_id: int) -> Iterator[Problem]:
+    """Return the problem of the open run, if it waits for a person."""
+    for row in PatchingRun.objects.filter(cluster_id=cluster_id, ended_at=None).select_related("cluster"):
+        yield from waiting_run(run_of(row), row.pk, row.cluster.name)
 
 
 def _against_nodes(state: State, run: Run) -> Message:

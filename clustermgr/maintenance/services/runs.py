@@ -13,7 +13,6 @@ from typing import Generic, Protocol, TypeVar
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
-from clustermgr.maintenance.models import StoredRun
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.domain import codec
@@ -22,6 +21,7 @@ from clusters.domain.commands import Command
 from clusters.domain.messages import Message, say
 from clusters.ledger import ledger, notify
 from clusters.models import Cluster, Operation
+from clusters.models.run import StoredRun
 from clusters.operations import services
 from clusters.operations.services import Refused
 

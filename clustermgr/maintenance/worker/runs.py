@@ -8,12 +8,13 @@ from typing import Generic, TypeVar
 
 from django.utils import timezone
 
-from clustermgr.maintenance.models import PatchingRun, StoredRun, ValidationRun
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clustermgr.maintenance.services import patching, validation
 from clusters.domain.times import pauses
 from clusters.ledger import processes, sources
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models.lookups import any_row_without
+from clusters.models.run import StoredRun
 
 RESPONSE_TIME = timedelta(minutes=1)
 """For the first response of a cluster after this process has started."""

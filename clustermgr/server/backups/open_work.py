@@ -10,7 +10,7 @@ from typing import TypeVar
 from clustermgr.alerts.models import AlertMessage, Silence
 from clustermgr.maintenance.domain.patching.run import hold
 from clustermgr.maintenance.domain.validation.run import abandon
-from clustermgr.maintenance.models import PatchingRun, StoredRun, ValidationRun
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clustermgr.maintenance.services import patching, validation
 from clustermgr.server.backups.previous import SILENCE, Restore
 from clusters.domain import codec
@@ -21,6 +21,7 @@ from clusters.domain.values.legible import legible
 from clusters.ledger import ledger
 from clusters.ledger.endings import end_operations
 from clusters.models import Approval, Operation
+from clusters.models.run import StoredRun
 from clusters.operations import approvals
 
 Row = TypeVar("Row", bound=StoredRun)

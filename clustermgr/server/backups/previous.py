@@ -12,10 +12,11 @@ from django.db.models import QuerySet
 
 from clustermgr.accounts.services.factors.stored import RECOVERY
 from clustermgr.alerts.models import Silence
-from clustermgr.maintenance.models import PatchingRun, StoredRun, ValidationRun
+from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clustermgr.walls.models import Screen
 from clusters.domain.requests.approvals import Outcome
 from clusters.models import ApiToken, Approval
+from clusters.models.run import StoredRun
 
 DECISION = ("outcome", "decided_by_name", "decided_at", "answer", "is_seen")
 ACCOUNT = ("pk", "date_joined")

@@ -2,13 +2,12 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from django.db.models import Model
+from django.utils.module_loading import import_string
 
-from clustermgr.maintenance.api.patching_values import describe_run
-from clustermgr.maintenance.api.validation_values import describe_validation
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.api.acting.operation_values import operation_json
 from clusters.api.reading.clusters import describe_cluster
 from clusters.api.reading.events import describe_event
@@ -18,6 +17,7 @@ from clusters.api.tasks.incident_values import describe_incident
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
+from clusters.extending import extensions
 from clusters.ledger.changes_since import SOURCE, Changed
 from clusters.models import Cluster, Incident, LogEntry, Operation
 from clusters.presenters.current_state import state_of
@@ -30,7 +30,7 @@ MACHINE = "vm"
 
 
 @dataclass(frozen=True, slots=True)
-class _Stored:
+class StoredKind:
     """A kind that the console stores itself. `column` has the ids."""
 
     address: str
@@ -40,28 +40,32 @@ class _Stored:
 
 
 _STORED = {
-    "operation": _Stored("operations", Operation, lambda row, _, texts: operation_json(row, texts.state), "key"),
-    "incident": _Stored(
+    "operation": StoredKind("operations", Operation, lambda row, _, texts: operation_json(row, texts.state), "key"),
+    "incident": StoredKind(
         "incidents", Incident, lambda row, cluster, texts: describe_incident(cluster.slug, row, texts.lookups.names)
     ),
-    "event": _Stored("events", LogEntry, lambda row, _, texts: describe_event(row, texts)),
-    "patching": _Stored(
-        "patching", PatchingRun, lambda row, cluster, texts: describe_run(cluster.slug, row, texts.lookups.names)
-    ),
-    "validation": _Stored("validations", ValidationRun, lambda row, cluster, _: describe_validation(cluster.slug, row)),
+    "event": StoredKind("events", LogEntry, lambda row, _, texts: describe_event(row, texts)),
 }
+
+
+@cache
+def _stored_kinds() -> Mapping[str, StoredKind]:
+    """Return the stored kinds of all apps."""
+    tables = (import_string(name) for extension in extensions() for name in extension.api_kinds)
+    return _STORED | {name: kind for table in tables for name, kind in table.items()}
 
 
 def kinds_by_name() -> dict[str, str]:
     """Return each kind by its own name, by that of its list, and by the singular of that."""
-    lists = {kind.address: name for name, kind in KINDS.items()} | {kind.address: n for n, kind in _STORED.items()}
+    lists = {kind.address: name for name, kind in KINDS.items()}
+    lists |= {kind.address: name for name, kind in _stored_kinds().items()}
     singulars = {kind.singular: name for name, kind in KINDS.items()}
     return singulars | lists | {name: name for name in (ClusterInfo.kind, *lists.values())}
 
 
 def as_shown(changed: Changed, cluster: Cluster, state: State) -> Changed:
     """Return the changes of the ledger with the kinds and ids of the API."""
-    shown = {kind: keys for kind, keys in changed.items() if kind in KINDS or kind in _STORED}
+    shown = {kind: keys for kind, keys in changed.items() if kind in KINDS or kind in _stored_kinds()}
     if ClusterInfo.kind in changed or SOURCE in changed:
         shown[ClusterInfo.kind] = {cluster.slug: False}
     # The API shows a machine with the state of its role, which has the same id.
@@ -85,7 +89,7 @@ def describe_row(cluster: Cluster, row: Operation | Incident) -> Fields:
 def _describe(kind: str, ids: list[str], cluster: Cluster, texts: Texts) -> Iterator[tuple[str, Fields]]:
     if kind == ClusterInfo.kind:
         yield cluster.slug, describe_cluster(cluster)
-    elif stored := _STORED.get(kind):
+    elif stored := _stored_kinds().get(kind):
         rows = stored.model._default_manager.filter(cluster=cluster, **{f"{stored.column}__in": ids})
         for row in rows.select_related("cluster"):
             yield str(getattr(row, stored.column)), stored.describe(row, cluster, texts)

@@ -10,13 +10,12 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from clustermgr.alerts.models import Silence
-from clustermgr.maintenance.models import PatchingRun
-from clustermgr.maintenance.presenters.patching.page import present_run
 from clusters.domain.items import Node
 from clusters.domain.observing.lifecycle import CRITICAL, role_severity
 from clusters.domain.operations import OPEN
 from clusters.domain.placement.recovery import preferred_node
 from clusters.domain.states import DrainState, NodeState
+from clusters.domain.values.tables import Rows
 from clusters.models import Cluster, Incident, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.listing import present_incident_line
@@ -62,11 +61,14 @@ class Section:
         return any(line.at for line in self.lines)
 
 
+FURTHER_SECTIONS: Rows[Callable[[Sequence[Cluster]], Section]] = Rows()
+"""Functions that return a section for these clusters. It is shown below the open operations."""
+
+
 def present_handover(clusters: Sequence[Cluster]) -> tuple[Section, ...]:
     """Return the sections of the page for these clusters."""
     by_id = {cluster.pk: cluster for cluster in clusters}
     operations = Operation.objects.filter(cluster__in=by_id, status__in=OPEN).order_by("id")
-    runs = PatchingRun.objects.filter(cluster__in=by_id, ended_at=None).order_by("id")
     silences = Silence.objects.filter(cluster__in=by_id, ends_at__gt=timezone.now())
     incidents = Incident.objects.filter(cluster__in=by_id, ended_at=None).order_by("-level", "-id")
 
@@ -79,13 +81,13 @@ def present_handover(clusters: Sequence[Cluster]) -> tuple[Section, ...]:
     no_failures = _("No role has failed, and all clusters have their quorum.")
     open_incidents = stored(_incident, incidents)
     return (
-        _section("incidents", _("Open incidents"), _("No open incidents"), open_incidents, _("Acknowledged by")),
-        _section("failed", _("Failed roles and clusters without quorum"), no_failures, current(_failures)),
-        _section("nodes", _("Unavailable and paused nodes"), _("All nodes are up and accept roles."), current(_nodes)),
-        _section("operations", _("Open operations"), _("No operations in progress."), stored(_operation, operations)),
-        _section("patching", _("Patching runs"), _("No patching runs in progress."), stored(_run, runs)),
-        _section("silences", _("Silenced alerts"), _("No alerts are silenced."), stored(_silence, silences)),
-        _section(
+        section("incidents", _("Open incidents"), _("No open incidents"), open_incidents, _("Acknowledged by")),
+        section("failed", _("Failed roles and clusters without quorum"), no_failures, current(_failures)),
+        section("nodes", _("Unavailable and paused nodes"), _("All nodes are up and accept roles."), current(_nodes)),
+        section("operations", _("Open operations"), _("No operations in progress."), stored(_operation, operations)),
+        *(present(clusters) for present in FURTHER_SECTIONS),
+        section("silences", _("Silenced alerts"), _("No alerts are silenced."), stored(_silence, silences)),
+        section(
             "roles",
             _("Roles away from their preferred node"),
             _("All roles are on their preferred nodes."),
@@ -94,7 +96,8 @@ def present_handover(clusters: Sequence[Cluster]) -> tuple[Section, ...]:
     )
 
 
-def _section(name: str, title: str, empty: str, lines: Sequence[HandoverLine], who: str = "") -> Section:
+def section(name: str, title: str, empty: str, lines: Sequence[HandoverLine], who: str = "") -> Section:
+    """Return a section with the first of these lines."""
     more = max(0, len(lines) - MAX_LINES)
     return Section(name, title, empty, tuple(lines[:MAX_LINES]), more, who or _("Requested by"))
 
@@ -153,21 +156,6 @@ def _operation(cluster: Cluster, operation: Operation) -> HandoverLine:
         who=op.who,
         reason=op.reason,
         at=operation.requested_at,
-    )
-
-
-def _run(cluster: Cluster, row: PatchingRun) -> HandoverLine:
-    run = present_run(cluster, row)
-    href = reverse("patching-run", args=[cluster.slug, row.pk])
-    return HandoverLine(
-        name=run.title,
-        href=href,
-        cluster=cluster.name,
-        mark=run.mark,
-        text=run.summary,
-        who=run.started_by,
-        reason=run.reason,
-        at=run.started_at,
     )
 
 

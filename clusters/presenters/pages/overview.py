@@ -2,26 +2,19 @@
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from datetime import datetime
-from functools import lru_cache
 
-from django.db.models import QuerySet
 from django.urls import reverse
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from clustermgr.maintenance.models import ValidationRun
-from clustermgr.maintenance.presenters.validation.page import mark_of
-from clustermgr.maintenance.services.validation import run_of
 from clusters.domain.commands import CLUSTER
 from clusters.domain.editing.cluster_changes import core_state
 from clusters.domain.items import ClusterInfo, Network, Witness
 from clusters.domain.states import QuorumModel, WitnessKind
+from clusters.domain.values.tables import Rows
 from clusters.domain.versions.properties import has_effect
 from clusters.models import Cluster
-from clusters.models.lookups import Prepared
 from clusters.presenters.addresses import page_address
-from clusters.presenters.current_state import cached_until_change, moment_of, state_of
+from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.details.details import Subject
 from clusters.presenters.details.places import selected
 from clusters.presenters.lists.definition import Cell
@@ -41,6 +34,8 @@ from clusters.presenters.words.sentences import sentence
 PANELS: list[Callable[[str], str]] = []
 """Functions that return the address of a panel, for the slug of a cluster. The page loads these panels by itself, and
 again every few seconds. `vms` adds its own."""
+FURTHER_FACTS: Rows[Callable[[Cluster], Fact]] = Rows()
+"""Functions that return a line below the recent events, such as the result of the last validation."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,38 +124,8 @@ def _host_and_networks(subject: Subject, line: ClusterLine) -> tuple[Fact, ...]:
         Fact(_("Current Host Server"), subject.names.get(host, "–"), address),
         Fact(_("Networks"), ", ".join(networks) or "–", page_address("networks", slug)),
         *_recent_events(line),
-        _validation(subject.cluster),
+        *(fact(subject.cluster) for fact in FURTHER_FACTS),
     )
-
-
-def _validations(cluster: int) -> QuerySet[ValidationRun]:
-    return ValidationRun.objects.filter(cluster=cluster).defer("run")
-
-
-_last_validation = Prepared(lambda cluster: _validations(cluster)[:1])
-
-
-def _validation(cluster: Cluster) -> Fact:
-    """Return the result of the newest validation report."""
-    moment = moment_of(cluster)
-    runs = _validations(cluster.pk).filter(requested_at__lt=moment.wall)[:1] if moment else _last_validation(cluster.pk)
-    label = _("Validation")
-    newest = next(iter(runs), None)
-    if moment and newest and newest.ended_at and newest.ended_at >= moment.wall:
-        newest.ended_at = None
-    if newest is None:
-        return Fact(label, _("Not validated yet"), page_address("validation", cluster.slug))
-    word = _("In progress")
-    if newest.ended_at:
-        word = _result(cluster.pk, newest.pk, newest.seq, newest.requested_at, get_language())
-    href = reverse("validation-report", args=[cluster.slug, newest.pk])
-    return Fact(label, word, href, at=newest.ended_at or newest.requested_at, show="date")
-
-
-@lru_cache(maxsize=500)
-def _result(cluster: int, report: int, _seq: int, _requested_at: datetime, _language: str | None) -> str:
-    """Return the result of an ended run. Its report is large, and the overview is updated often."""
-    return mark_of(run_of(ValidationRun.objects.get(cluster=cluster, pk=report)), is_open=False).word
 
 
 def _recent_events(line: ClusterLine) -> tuple[Fact, ...]:

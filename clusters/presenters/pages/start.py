@@ -9,7 +9,6 @@ from django.urls import reverse
 from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 
-from clustermgr.maintenance.presenters.patching.open_run import open_patching
 from clusters.domain.items import Node, Role
 from clusters.domain.versions.windows_versions import windows_version
 from clusters.models import Cluster
@@ -21,6 +20,7 @@ from clusters.presenters.lists.summary import Contact, Summary, summarize
 from clusters.presenters.operations.pane import Op, in_progress
 from clusters.presenters.pages.issue_times import issue_times
 from clusters.presenters.pages.last_moves import last_moves
+from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.pages.recent_events import RecentEvents, recent_events
 from clusters.presenters.words import counts, states, values
 from clusters.presenters.words.copies import marked_name
@@ -101,7 +101,7 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
         if summary.never_responded
         else summary.mark_if_old(_("%(up)s of %(all)s up") % {"up": up, "all": len(summary.nodes)}),
         roles="" if summary.never_responded else summary.mark_if_old(_roles(summary)),
-        patching=open_patching(cluster),
+        patching=patching_link(cluster),
         events=recent_events(cluster, summary.contact.cluster_at) if summary.contact.cluster_at else None,
         issues=issues[:max_issues],
         more=summary.issue_count - len(issues[:max_issues]) - (len(summary.issues) - len(issues)),

@@ -6,7 +6,6 @@ from datetime import datetime
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clustermgr.maintenance.presenters.patching.open_run import open_patching
 from clusters.domain.items import Node
 from clusters.domain.placement.node_losses import Loss
 from clusters.domain.states import DrainState
@@ -17,6 +16,7 @@ from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import Summary, summarize
+from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.pages.spare_capacity import memory_after_loss, unplaced
 from clusters.presenters.words import states, values
 from clusters.presenters.words.states import StateMark
@@ -75,7 +75,7 @@ def present_strip(cluster: Cluster) -> Strip:
             for node in summary.nodes
             if node.paused or node.drain != DrainState.NONE
         )[:3],
-        patching=open_patching(cluster),
+        patching=patching_link(cluster),
         failing_since=summary.contact.failing_since,
         failure=summary.contact.failure,
         old=summary.contact.old,

@@ -2,8 +2,8 @@
 
 from django.utils.translation import gettext as _
 
-from clustermgr.maintenance.models import StoredRun
 from clusters.models import Operation
+from clusters.models.run import StoredRun
 
 
 def requester(work: Operation | StoredRun) -> str:

@@ -20,13 +20,13 @@ from clustermgr.accounts.domain.openid_claims import (
 )
 from clustermgr.accounts.models import OpenIdProvider, OpenIdRenewal
 from clustermgr.accounts.services.openid import admission, client, discovery, provider_secrets
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clusters.access import company_accounts, token_lists
 from clusters.audit.origin import working_as
 from clusters.domain.audit.events import Way
 from clusters.domain.times import pauses
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import CompanyAccount
+from clusters.models.run import open_runs
 from clusters.operations import approvals
 
 INTERVAL_SECONDS = 10.0
@@ -142,7 +142,6 @@ def _users_with_access(now: datetime) -> set[str]:
     """Return the users who can still do something, or in whose name the console can."""
     users = {session.get_decoded().get(SESSION_KEY) for session in Session.objects.filter(expire_date__gt=now)}
     users.update(token_lists.valid(now).values_list("owner_id", flat=True))
-    runs = (kind.objects.filter(ended_at=None) for kind in (PatchingRun, ValidationRun))
-    for unfinished in (*runs, approvals.waiting(now)):
+    for unfinished in (*open_runs(), approvals.waiting(now)):
         users.update(unfinished.values_list("requested_by_id", flat=True))
     return {str(user) for user in users}

@@ -1,15 +1,29 @@
-"""What the entries of a patching run or a validation say: its plan at the start, and its result at the end."""
+"""Records patching runs and validations in the audit log: their plan at the start, and their result at the end."""
+
+from typing import Any
 
 from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.domain.validation.definition import Result
 from clustermgr.maintenance.domain.validation.run import Validation
-from clustermgr.maintenance.models import StoredRun
+from clustermgr.maintenance.models import PatchingRun
+from clusters.audit.operations import record_as_requester
 from clusters.domain import codec
 from clusters.domain.audit.entry import time_text
+from clusters.domain.audit.events import AuditEvent
 from clusters.models import Node
+from clusters.models.run import StoredRun
 
 
-def of_run(row: StoredRun, *, is_new: bool) -> dict[str, object]:
+def record_run(instance: StoredRun, created: bool, raw: bool, **also: Any) -> None:
+    """Record a run that was just saved, if it is new or has ended."""
+    if raw or not (created or instance.ended_at):
+        return
+    subject = f"{'patching' if isinstance(instance, PatchingRun) else 'validation'} {instance.pk}"
+    event, reason = (AuditEvent.RUN_STARTED, instance.reason) if created else (AuditEvent.RUN_ENDED, "")
+    record_as_requester(event, instance, subject, {"reason": reason, **_details(instance, is_new=created)})
+
+
+def _details(row: StoredRun, *, is_new: bool) -> dict[str, object]:
     """Return the details for a run that was just stored or has ended."""
     try:
         run = codec.decode(row.run)
