@@ -8,10 +8,10 @@ object is missing: an incomplete observation must not end it.
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from clusters.domain import commands
-from clusters.domain.commands import CLUSTER, Command
+from clusters.domain.commands import CLUSTER, Command, for_command
 from clusters.domain.items import Disk, Resource, key_of
 from clusters.domain.keys import Key, parse_key
 from clusters.domain.messages import NOTHING, Message, say
@@ -123,13 +123,15 @@ def _unshared_disk(state: State, command: commands.SetDisk) -> Iterable[Key]:
 STORED_ON: list[Callable[[State, str], Iterable[Key]]] = []
 """Functions that return the roles with files on a disk. `vms` adds its own."""
 
-LOSSES: dict[type, Callable[[State, Any], Iterable[Key]]] = {
-    commands.RemoveRole: lambda state, command: role_with_disks(state, command.role),
-    commands.RemoveResource: _resource_with_role,
-    commands.RemoveDisk: lambda state, command: _disk_with_users(state, command.disk),
-    commands.RepairDisk: lambda state, command: _disk_with_users(state, command.disk),
-    commands.AssignDisk: lambda state, command: _disk_with_role(state, command.disk),
-    commands.SetDisk: _unshared_disk,
-    commands.EvictNode: lambda state, command: (CLUSTER,),
-}
+LOSSES: dict[type, Callable[[State, Command], Iterable[Key]]] = dict(
+    [
+        for_command(commands.RemoveRole, lambda state, command: role_with_disks(state, command.role)),
+        for_command(commands.RemoveResource, _resource_with_role),
+        for_command(commands.RemoveDisk, lambda state, command: _disk_with_users(state, command.disk)),
+        for_command(commands.RepairDisk, lambda state, command: _disk_with_users(state, command.disk)),
+        for_command(commands.AssignDisk, lambda state, command: _disk_with_role(state, command.disk)),
+        for_command(commands.SetDisk, _unshared_disk),
+        for_command(commands.EvictNode, lambda state, command: (CLUSTER,)),
+    ]
+)
 """By command: the objects that it deletes or removes, or from which it takes a part. `vms` adds its own."""

@@ -1,8 +1,8 @@
 """What commands for virtual machines delete or remove, for delete protection."""
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any
 
+from clusters.domain.commands import Command, for_command
 from clusters.domain.items import Disk, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.protections import role_with_disks
@@ -33,9 +33,11 @@ def _discarded(state: State, command: DiscardMachine) -> Iterator[Key]:
     yield from (key_of(role) for role in state.all(Role) if role.name.casefold() == command.machine.casefold())
 
 
-LOSSES: dict[type, Callable[[State, Any], Iterable[Key]]] = {
-    DeleteMachine: _deleted,
-    RemoveMachine: lambda state, command: role_with_disks(state, command.role),
-    DiscardMachine: _discarded,
-    SetMachine: lambda state, command: (command.subject,) if command.detached_disks else (),
-}
+LOSSES: dict[type, Callable[[State, Command], Iterable[Key]]] = dict(
+    [
+        for_command(DeleteMachine, _deleted),
+        for_command(RemoveMachine, lambda state, command: role_with_disks(state, command.role)),
+        for_command(DiscardMachine, _discarded),
+        for_command(SetMachine, lambda state, command: (command.subject,) if command.detached_disks else ()),
+    ]
+)

@@ -9,7 +9,7 @@ from pydantic import Field
 from clusters.api.schemas import Output, message_json
 from clusters.domain import codec
 from clusters.domain.actions.origins import action_of
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, target_in
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.state import State
@@ -80,7 +80,7 @@ def operations_json(operations: Iterable[Operation], state: State) -> list[dict[
 def _fields(operation: Operation, state: State, names: Names) -> dict[str, Any]:
     is_open = operation.status in OPEN
     message = _message(operation)
-    target = getattr(command_in(operation.command), "target", "") if operation.action != "clear-fault" else ""
+    target = target_in(command) if (command := command_in(operation.command)) else ""
     return {
         "id": operation.key,
         "cluster": operation.cluster.slug,

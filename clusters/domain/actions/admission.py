@@ -7,7 +7,7 @@ from clusters.domain import protections
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.commands import CLUSTER, Command
+from clusters.domain.commands import CLUSTER, Command, role_in
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.versions.features import not_in_version
@@ -43,6 +43,6 @@ def refusal(command: Command, context: ActionContext) -> Message:
 
 def _objects_of(command: Command) -> tuple[Key, ...]:
     """Return the objects that a command is about. A migration is not an object, but its role is."""
-    role = getattr(command, "role", "")
+    role = role_in(command)
     subject = command.subject
     return (subject,) if not role or subject.kind == "role" else (subject, Key("role", role))

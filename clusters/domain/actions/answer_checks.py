@@ -2,7 +2,7 @@
 
 from clusters.domain.actions.definition import Action, ActionContext
 from clusters.domain.bookings import INACTIVE
-from clusters.domain.commands import Command, SetWitness
+from clusters.domain.commands import Command, SetWitness, target_in
 from clusters.domain.editing import quorum_settings
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
@@ -16,7 +16,7 @@ def refusal(action: Action, context: ActionContext, key: Key, command: Command) 
     if isinstance(command, SetWitness):
         return quorum_settings.change_refusal(context.state, command)
     has_target = any(question.name == "target" for question in action.questions)
-    target = getattr(command, "target", "") if has_target else ""
+    target = target_in(command) if has_target else ""
     return target_refusal(action, context, key, target) if target else NOTHING
 
 

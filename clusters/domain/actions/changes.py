@@ -2,14 +2,22 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from typing import Any
 
 from clusters.domain.actions.definition import Action, Unanswered
-from clusters.domain.commands import Command, SetCluster, SetDependencies, SetNode, SetResource, SetRole
+from clusters.domain.commands import (
+    Command,
+    SetCluster,
+    SetDependencies,
+    SetNode,
+    SetResource,
+    SetRole,
+    WithValues,
+    values_in,
+)
 from clusters.domain.keys import Key
 
-MERGED: list[type[Command]] = [SetRole, SetResource, SetNode, SetCluster, SetDependencies]
-"""Commands with a field `values`: those for the same object become one. `vms` adds its own."""
+MERGED: list[type[WithValues]] = [SetRole, SetResource, SetNode, SetCluster, SetDependencies]
+"""Commands of these classes for the same object become one. `vms` adds its own."""
 
 
 def change(action: Action, key: Key, answers: Mapping[str, str]) -> Command:
@@ -27,11 +35,7 @@ def merge(changes: Iterable[Command]) -> tuple[Command, ...]:
     for command in changes:
         place = type(command), command.subject
         earlier = merged.get(place)
-        if earlier is not None and type(command) in MERGED:
-            command = _joined(earlier, command)
+        if isinstance(earlier, WithValues) and type(command) in MERGED:
+            command = replace(earlier, values=(*earlier.values, *values_in(command)))
         merged[place] = command
     return tuple(merged.values())
-
-
-def _joined(first: Any, second: Any) -> Any:
-    return replace(first, values=(*first.values, *second.values))

@@ -9,7 +9,7 @@ from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.field_effects import Effect
 from clusters.domain.actions.origins import action_of
 from clusters.domain.actions.side_effects import add_side_effects
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, values_in
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
@@ -43,7 +43,7 @@ def declared_risk(command: Command, state: State) -> Risk:
     """Return the risk of the command's action. If it changes several settings, the highest one counts."""
     if action := action_of(command, state):
         return action.risk
-    changed = dict(getattr(command, "values", ())).keys()
+    changed = dict(values_in(command)).keys()
     risks = [row.risk for row in _rows(command) if changed & {question.name for question in row.questions}]
     return max(risks, default=_risk_of_class(command))
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from clusters.domain.actions.definition import Risk
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, fields_in, values_in
 from clusters.domain.messages import Message
 from clusters.domain.state import State
 
@@ -44,7 +44,7 @@ def has_finders(command: type) -> bool:
 
 def effects(command: Command, state: State) -> Iterator[Effect]:
     """Yield the effects of all fields. That of a setting counts only if the command changes the setting."""
-    changed = dict(getattr(command, "values", ()))
+    named = {*fields_in(command), *dict(values_in(command))}
     finders = FIELDS.get(type(command), {}).items()
-    for find in dict.fromkeys(find for name, find in finders if name in changed or hasattr(command, name)):
+    for find in dict.fromkeys(find for name, find in finders if name in named):
         yield from find(command, state) if find else ()

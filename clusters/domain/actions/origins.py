@@ -1,12 +1,9 @@
 """Finds the action that makes a command. Operations store only the command, and several actions may share its class."""
 
-from dataclasses import fields
-from typing import Any
-
 from clusters.domain.actions.cluster import BALANCER
 from clusters.domain.actions.definition import Action
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.commands import ClearFault, Command, InjectFault, setting_text
+from clusters.domain.commands import ClearFault, Command, InjectFault, fields_in, setting_text, values_in
 from clusters.domain.state import State
 
 QUESTIONS_OF = {
@@ -49,9 +46,9 @@ def _rows(command: Command) -> list[Action]:
     return [row for row in ACTIONS.values() if row.command is type(command)]
 
 
-def _answers(command: Any) -> dict[str, str]:
-    texts = {field.name: setting_text(getattr(command, field.name)) for field in fields(command)}
-    answers = {name: text for name, text in texts.items() if text} | dict(getattr(command, "values", ()))
+def _answers(command: Command) -> dict[str, str]:
+    texts = {name: setting_text(value) for name, value in fields_in(command).items()}
+    answers = {name: text for name, text in texts.items() if text} | dict(values_in(command))
     return answers | {QUESTIONS_OF[name]: text for name, text in answers.items() if name in QUESTIONS_OF}
 
 

@@ -1,6 +1,7 @@
 """The commands that the console sends to clusters, as values: a module for each subject, like `actions`."""
 
 from clusters.domain.commands.cluster import *
+from clusters.domain.commands.contents import *
 from clusters.domain.commands.definition import *
 from clusters.domain.commands.definition import commands_in
 from clusters.domain.commands.disks import *

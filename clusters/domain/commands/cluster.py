@@ -1,7 +1,6 @@
 """Commands for the cluster as a whole, its quorum and its core resources."""
 
-from clusters.domain.commands.definition import Command, OfCluster, Replay, as_command
-from clusters.domain.commands.values import Values
+from clusters.domain.commands.definition import Command, OfCluster, Replay, WithTarget, WithValues, as_command
 from clusters.domain.state import State
 
 
@@ -21,10 +20,8 @@ class StartUpdating(OfCluster):
 
 
 @as_command("set-cluster", Replay.CONVERGE)
-class SetCluster(OfCluster):
+class SetCluster(WithValues, OfCluster):
     """Change cluster properties, with names as in FCM (MaximumParallelMigrations, MoveTypeThreshold, ...)."""
-
-    values: Values
 
     def undo(self, before: State) -> Command | None:
         """Return the present settings of the balancer. Other properties may affect roles immediately, so they stay."""
@@ -34,10 +31,8 @@ class SetCluster(OfCluster):
 
 
 @as_command("move-core", Replay.CONVERGE, scenario="move-core [to=<node>]")
-class MoveCore(OfCluster):
+class MoveCore(WithTarget, OfCluster):
     """Change the owner node of the core resources: cluster name, IP address and disk witness."""
-
-    target: str = ""  # "" is the best possible node
 
     def undo(self, before: State) -> Command:
         return MoveCore(before.cluster.current_host)

@@ -2,11 +2,12 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import Field, dataclass
 from datetime import timedelta
 from enum import StrEnum
-from typing import ClassVar, TypeVar, dataclass_transform
+from typing import Any, ClassVar, TypeVar, dataclass_transform
 
+from clusters.domain.commands.values import Values
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 
@@ -23,6 +24,7 @@ class Command(ABC):
     """What the console sends to a cluster."""
 
     __slots__ = ()
+    __dataclass_fields__: ClassVar[dict[str, Field[Any]]]
     name: ClassVar[str]
     replay: ClassVar[Replay]
     scenario: ClassVar[str]
@@ -127,6 +129,22 @@ class OfCluster(Command):
     @property
     def subject(self) -> Key:
         return CLUSTER
+
+
+@dataclass(frozen=True)
+class WithValues(Command):
+    """A command that changes settings. Name this base first, so that its field comes after that of the object."""
+
+    __slots__ = ()  # only one base of a class can have slots
+    values: Values
+
+
+@dataclass(frozen=True)
+class WithTarget(Command):
+    """A command that moves its object; "" is the best possible target. Name this base first, like `WithValues`."""
+
+    __slots__ = ()
+    target: str = ""
 
 
 def commands_in(names: Mapping[str, object]) -> tuple[type, ...]:

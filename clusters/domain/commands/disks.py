@@ -3,8 +3,7 @@
 Disks are never deleted: a disk that leaves the cluster keeps its data, and can be added again.
 """
 
-from clusters.domain.commands.definition import Command, OfDisk, Replay, as_command
-from clusters.domain.commands.values import Values
+from clusters.domain.commands.definition import Command, OfDisk, Replay, WithTarget, WithValues, as_command
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.state import State
@@ -13,10 +12,8 @@ from clusters.domain.values.traits import Trait
 
 
 @as_command("move-disk", Replay.CONVERGE, scenario="move-disk <object>... [to=<node>]")
-class MoveDisk(OfDisk):
+class MoveDisk(WithTarget, OfDisk):
     """Change the owner node of a disk, or the coordinator of a shared volume."""
-
-    target: str = ""
 
     def undo(self, before: State) -> Command | None:
         """Return how to undo a move of a shared volume. Other disks move with their role, which interrupts it."""
@@ -26,10 +23,8 @@ class MoveDisk(OfDisk):
 
 
 @as_command("set-disk", Replay.CONVERGE)
-class SetDisk(OfDisk):
+class SetDisk(WithValues, OfDisk):
     """Change a disk: maintenance=on|off, redirected=on|off, shared=on|off (C03, C04)."""
-
-    values: Values
 
     def undo(self, before: State) -> Command | None:
         undo = {"on": "off", "off": "on"}

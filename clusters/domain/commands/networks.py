@@ -1,17 +1,15 @@
 """Commands for networks."""
 
-from clusters.domain.commands.definition import Command, OfCluster, OfNetwork, Replay, as_command
-from clusters.domain.commands.values import Values, present_values
+from clusters.domain.commands.definition import Command, OfCluster, OfNetwork, Replay, WithValues, as_command
+from clusters.domain.commands.values import present_values
 from clusters.domain.items import Network
 from clusters.domain.migration_networks import migration_networks
 from clusters.domain.state import State
 
 
 @as_command("set-network", Replay.CONVERGE)
-class SetNetwork(OfNetwork):
+class SetNetwork(WithValues, OfNetwork):
     """Change a network: name, use (none, cluster, cluster-client), metric (0: the cluster sets it)."""
-
-    values: Values
 
     def undo(self, before: State) -> Command | None:
         """Return the present values. An automatic metric becomes automatic again."""

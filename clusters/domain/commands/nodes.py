@@ -2,8 +2,7 @@
 
 from enum import StrEnum
 
-from clusters.domain.commands.definition import Command, OfNode, Replay, as_command
-from clusters.domain.commands.values import Values
+from clusters.domain.commands.definition import Command, OfNode, Replay, WithValues, as_command
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
@@ -75,10 +74,8 @@ class EvictNode(OfNode):
 
 
 @as_command("set-node", Replay.CONVERGE)
-class SetNode(OfNode):
+class SetNode(WithValues, OfNode):
     """Change node properties: assigned_vote (Q11)."""
-
-    values: Values
 
 
 @as_command("add-node", Replay.CONVERGE)

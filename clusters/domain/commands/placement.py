@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from clusters.domain.affinity import AffinityRule
-from clusters.domain.commands.definition import Command, OfNode, Replay, as_command
+from clusters.domain.commands.definition import Command, OfNode, Replay, WithValues, as_command
 from clusters.domain.commands.values import Values, present_values
 from clusters.domain.items import GroupSet, Node
 from clusters.domain.keys import Key
@@ -28,20 +28,16 @@ class OfRule(Command):
 
 
 @as_command("add-affinity-rule", Replay.CONVERGE)
-class AddAffinityRule(OfRule):
+class AddAffinityRule(WithValues, OfRule):
     """Create a rule, as `New-ClusterAffinityRule` does."""
-
-    values: Values
 
     def undo(self, before: State) -> Command:
         return RemoveAffinityRule(self.rule)
 
 
 @as_command("set-affinity-rule", Replay.CONVERGE)
-class SetAffinityRule(OfRule):
+class SetAffinityRule(WithValues, OfRule):
     """Change a rule."""
-
-    values: Values
 
     def undo(self, before: State) -> Command | None:
         rule = before.find(AffinityRule, self.rule)
@@ -73,20 +69,16 @@ class OfStartSet(Command):
 
 
 @as_command("add-start-set", Replay.CONVERGE)
-class AddStartSet(OfStartSet):
+class AddStartSet(WithValues, OfStartSet):
     """Create a set, as `New-ClusterGroupSet` does."""
-
-    values: Values
 
     def undo(self, before: State) -> Command:
         return RemoveStartSet(self.start_set)
 
 
 @as_command("change-start-set", Replay.CONVERGE)
-class ChangeStartSet(OfStartSet):
+class ChangeStartSet(WithValues, OfStartSet):
     """Change a set."""
-
-    values: Values
 
     def undo(self, before: State) -> Command | None:
         group = before.find(GroupSet, self.start_set)

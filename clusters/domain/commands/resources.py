@@ -1,17 +1,15 @@
 """Commands for the resources of roles."""
 
-from clusters.domain.commands.definition import Command, OfResource, Replay, as_command
-from clusters.domain.commands.values import Values, present_values
+from clusters.domain.commands.definition import Command, OfResource, Replay, WithValues, as_command
+from clusters.domain.commands.values import present_values
 from clusters.domain.items import Resource
 from clusters.domain.state import State
 from clusters.domain.unread import has_unread_owners
 
 
 @as_command("set-resource", Replay.CONVERGE)
-class SetResource(OfResource):
+class SetResource(WithValues, OfResource):
     """Change resource properties: possible_owners, restart_*, retry_period_s, pending_timeout_s, ..."""
-
-    values: Values
 
     def undo(self, before: State) -> Command | None:
         resource = before.find(Resource, self.resource)

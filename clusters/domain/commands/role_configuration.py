@@ -2,8 +2,8 @@
 
 from enum import StrEnum
 
-from clusters.domain.commands.definition import Command, OfResource, OfRole, Replay, as_command
-from clusters.domain.commands.values import Values, present_values
+from clusters.domain.commands.definition import Command, OfResource, OfRole, Replay, WithValues, as_command
+from clusters.domain.commands.values import present_values
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
@@ -64,11 +64,9 @@ class RemoveResource(OfResource):
 
 
 @as_command("set-dependencies", Replay.CONVERGE)
-class SetDependencies(OfResource):
+class SetDependencies(WithValues, OfResource):
     """Change what a resource depends on: depends_on (all of these) and depends_on_any (one of these is enough), as ids
     with commas."""
-
-    values: Values
 
     def undo(self, before: State) -> Command | None:
         resource = before.find(Resource, self.resource)

@@ -1,17 +1,15 @@
 """Commands for roles of every kind."""
 
-from clusters.domain.commands.definition import Command, OfRole, Replay, as_command
-from clusters.domain.commands.values import Values, present_values
+from clusters.domain.commands.definition import Command, OfRole, Replay, WithTarget, WithValues, as_command
+from clusters.domain.commands.values import present_values
 from clusters.domain.items import Role
 from clusters.domain.state import State
 
 
 @as_command("move-role", Replay.ADOPT, scenario="move <object>... [to=<node>]", time_limit_h=6)
-class MoveRole(OfRole):
+class MoveRole(WithTarget, OfRole):
     """Take the role offline (a virtual machine with its offline action), change its owner, and bring it online again
     (F10-F13)."""
-
-    target: str = ""  # "" is the best possible node
 
 
 @as_command("start-role", Replay.CONVERGE, scenario="start <object>...", time_limit_h=6)
@@ -27,11 +25,9 @@ class StopRole(OfRole):
 
 
 @as_command("set-role", Replay.CONVERGE)
-class SetRole(OfRole):
+class SetRole(WithValues, OfRole):
     """Change role properties: priority, preferred_owners (comma separated ids), failover_threshold, failover_period_h,
     failback, failback_from_h, failback_to_h, anti_affinity, name."""
-
-    values: Values
 
     def undo(self, before: State) -> Command | None:
         role = before.find(Role, self.role)

@@ -21,21 +21,24 @@ from clusters.domain.versions.windows_versions import windows_version
 Rule = Callable[[State, Command, Profile], Message]
 """Return why the version cannot carry out the command with these values, or NOTHING."""
 
-AFFINITY = "affinity_rules", "affinity-rules-not-in-version"
-START_SETS = "start_sets", "start-sets-not-in-version"
-FEATURES: Mapping[type, tuple[str, str]] = {
+Feature = tuple[Callable[[Profile], bool], str]
+"""Whether a version has the feature, and the message for versions without it."""
+
+AFFINITY: Feature = (lambda profile: profile.affinity_rules), "affinity-rules-not-in-version"
+START_SETS: Feature = (lambda profile: profile.start_sets), "start-sets-not-in-version"
+FEATURES: Mapping[type, Feature] = {
     commands.AddAffinityRule: AFFINITY, commands.SetAffinityRule: AFFINITY, commands.RemoveAffinityRule: AFFINITY,
     commands.AddStartSet: START_SETS, commands.ChangeStartSet: START_SETS, commands.RemoveStartSet: START_SETS,
-    commands.SetSite: ("start_sets", "sites-not-in-version"),
+    commands.SetSite: (lambda profile: profile.start_sets, "sites-not-in-version"),
 }  # fmt: skip
-"""Commands that need a feature: its field in `Profile`, and the message for versions without it."""
+"""Commands that need a feature."""
 
 
 def missing_feature(state: State, command: type) -> Message:
     """Return why the version never accepts this kind of command, or NOTHING. Menus show it."""
     profile = windows_version(state.cluster)
     feature = FEATURES.get(command)
-    if profile is None or feature is None or getattr(profile, feature[0]):
+    if profile is None or feature is None or feature[0](profile):
         return NOTHING
     return say(feature[1], version=profile.label)
 

@@ -1,7 +1,7 @@
 """Decides whether a virtual machine is already as a command would make it."""
 
-from clusters.domain.actions.goals import Goal, goal_of, is_on_target, is_running
-from clusters.domain.commands import Command, StartRole, setting_text
+from clusters.domain.actions.goals import Goal, is_on_target, is_running, object_goal
+from clusters.domain.commands import Command, StartRole, for_command, setting_text
 from clusters.domain.items import Role
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
@@ -13,8 +13,9 @@ from vms.domain.volumes import volumes_of
 
 def _is_started(state: State, command: StartRole) -> bool:
     """The role of a paused machine is online, too."""
+    role = state.find(Role, command.role)
     machine = state.find(VirtualMachine, command.role)
-    return is_running(state, command) and (machine is None or machine.power is Power.RUNNING)
+    return role is not None and is_running(role, command) and (machine is None or machine.power is Power.RUNNING)
 
 
 def _is_stopped(power: Power) -> Goal:
@@ -48,15 +49,17 @@ def _is_on_volume(machine: VirtualMachine, command: commands.MoveStorage) -> boo
     return machine.is_hardware_known and volumes_of(machine) == {command.volume}
 
 
-GOALS: dict[type, Goal] = {
-    StartRole: _is_started,
-    commands.LiveMigrate: is_on_target,
-    commands.QuickMigrate: is_on_target,
-    commands.ShutDownMachine: _is_stopped(Power.OFF),
-    commands.TurnOffMachine: _is_stopped(Power.OFF),
-    commands.SaveMachine: _is_stopped(Power.SAVED),
-    commands.PauseMachine: goal_of(VirtualMachine, lambda machine, command: machine.power is Power.PAUSED),
-    commands.ResumeMachine: goal_of(VirtualMachine, lambda machine, command: machine.power is Power.RUNNING),
-    commands.SetMachine: goal_of(VirtualMachine, _has_settings),
-    commands.MoveStorage: goal_of(VirtualMachine, _is_on_volume),
-}
+GOALS: dict[type, Goal] = dict(
+    [
+        for_command(StartRole, _is_started),
+        object_goal(commands.LiveMigrate, Role, is_on_target),
+        object_goal(commands.QuickMigrate, Role, is_on_target),
+        for_command(commands.ShutDownMachine, _is_stopped(Power.OFF)),
+        for_command(commands.TurnOffMachine, _is_stopped(Power.OFF)),
+        for_command(commands.SaveMachine, _is_stopped(Power.SAVED)),
+        object_goal(commands.PauseMachine, VirtualMachine, lambda machine, command: machine.power is Power.PAUSED),
+        object_goal(commands.ResumeMachine, VirtualMachine, lambda machine, command: machine.power is Power.RUNNING),
+        object_goal(commands.SetMachine, VirtualMachine, _has_settings),
+        object_goal(commands.MoveStorage, VirtualMachine, _is_on_volume),
+    ]
+)

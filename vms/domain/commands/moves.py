@@ -1,17 +1,16 @@
 """Commands that move virtual machines to other nodes."""
 
-from clusters.domain.commands import Command, OfRole, Replay, as_command
+from clusters.domain.commands import Command, OfRole, Replay, WithTarget, as_command
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from vms.domain.items import VirtualMachine
 
 
 @as_command("live-migrate", Replay.ADOPT, scenario="live-migrate <object>... [to=<node>]", time_limit_h=12)
-class LiveMigrate(OfRole):
+class LiveMigrate(WithTarget, OfRole):
     """Copy the memory first, then change the owner. Only for planned work (F01-F06)."""
 
     # Time limit: may wait in a long queue.
-    target: str = ""  # "" is the best possible node
 
     def undo(self, before: State) -> Command | None:
         machine = before.find(VirtualMachine, self.role)
@@ -19,20 +18,16 @@ class LiveMigrate(OfRole):
 
 
 @as_command("quick-migrate", Replay.ADOPT, scenario="quick-migrate <object>... [to=<node>]", time_limit_h=6)
-class QuickMigrate(OfRole):
+class QuickMigrate(WithTarget, OfRole):
     """Save the memory to storage and restore it on the target. Only for planned work (F07-F09)."""
-
-    target: str = ""
 
 
 @as_command("cancel-migration", Replay.CONVERGE, scenario="cancel-migration <object>...")
-class CancelMigration(Command):
+class CancelMigration(OfRole):
     """Cancel a live migration, as `Move-ClusterVirtualMachineRole -Cancel` does (D03, D04).
 
     This also cancels migrations that the cluster started itself for a drain, which have no operation of their own.
     """
-
-    role: str
 
     @property
     def subject(self) -> Key:

@@ -1,6 +1,6 @@
 """Commands for the settings of virtual machines."""
 
-from clusters.domain.commands import Command, OfRole, Replay, Values, as_command, setting_text
+from clusters.domain.commands import Command, OfRole, Replay, Values, WithValues, as_command, setting_text
 from clusters.domain.items import Role
 from clusters.domain.state import State
 from vms.domain.hardware import NetworkAdapter, NewDisk
@@ -19,7 +19,7 @@ class SetOfflineAction(OfRole):
 
 
 @as_command("set-vm", Replay.CONVERGE)
-class SetMachine(OfRole):
+class SetMachine(WithValues, OfRole):
     """Change settings through the cluster (F22: needs no refresh).
 
     `values` are fields of `VirtualMachine`, and `priority` of its role. What a running machine cannot change is stored
@@ -58,10 +58,8 @@ class SetMachine(OfRole):
 
 
 @as_command("change-outside", Replay.CONVERGE)
-class ChangeOutside(OfRole):
+class ChangeOutside(WithValues, OfRole):
     """Change settings without the cluster, as Hyper-V Manager does (only in simulated clusters, F21)."""
-
-    values: Values
 
 
 @as_command("refresh-configuration", Replay.CONVERGE, scenario="refresh <object>...")

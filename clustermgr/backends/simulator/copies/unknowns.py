@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from clustermgr.backends.simulator.copies.changes import is_leaving
 from clusters.domain.bookings import INACTIVE
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, target_in
 from clusters.domain.items import Node, Role
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING, Message, say
@@ -65,7 +65,7 @@ def _needs_node(comparison: Comparison, role: Role, later: Role) -> bool:
 def _candidates(comparison: Comparison) -> list[Node]:
     """Return the nodes that could get roles, as they were observed."""
     accepting = {node.id for node in comparison.after.all(Node) if not node_refusal(node)}
-    targets = {getattr(command, "target", "") for command in comparison.commands}
+    targets = {target_in(command) for command in comparison.commands}
     chosen = targets if targets <= accepting else accepting
     return [node for node in comparison.before.all(Node) if node.id in chosen]
 

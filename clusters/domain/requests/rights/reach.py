@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from clusters.domain import commands
 from clusters.domain.actions.permits import name_of, role_of
 from clusters.domain.affinity import TOGETHER, AffinityRule
-from clusters.domain.commands import CLUSTER, Command
+from clusters.domain.commands import CLUSTER, Command, values_in
 from clusters.domain.items import GroupSet, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
@@ -59,7 +59,7 @@ def _started_first(command: Command, state: State) -> Iterator[Need]:
 
 def _kept_together(command: Command, state: State) -> Iterator[Need]:
     """The other members of a rule follow a role that moves, or cannot start where they are."""
-    values = dict(getattr(command, "values", ()))
+    values = dict(values_in(command))
     role = role_of(state, command.subject)
     if role and (type(command) in MOVES or values.keys() & {"preferred_owners", "possible_owners"}):
         rules = (rule for rule in state.all(AffinityRule) if rule.rule_type in TOGETHER and role.id in rule.members)
@@ -69,9 +69,10 @@ def _kept_together(command: Command, state: State) -> Iterator[Need]:
 def _kept_apart(command: Command, state: State) -> Iterator[Need]:
     """A name of anti-affinity that is added or removed changes where all roles with this name may run."""
     role = state.find(Role, command.role) if isinstance(command, commands.SetRole) else None
-    for field, text in getattr(command, "values", ()):
-        if role and field in ("anti_affinity", "apart_always"):
-            changed = _names(text.split(",")) ^ _names(getattr(role, field))
+    present = {"anti_affinity": role.anti_affinity, "apart_always": role.apart_always} if role else {}
+    for field, text in values_in(command):
+        if field in present:
+            changed = _names(text.split(",")) ^ _names(present[field])
             sharing = (other for other in state.all(Role) if changed & _names(other.anti_affinity + other.apart_always))
             yield from affected(state, (other.id for other in sharing))
 
@@ -83,7 +84,7 @@ def _names(texts: Iterable[str]) -> set[str]:
 def _raised_priority(command: Command, state: State) -> Iterator[Need]:
     """The cluster takes roles offline to make room for one with a higher priority."""
     role = role_of(state, command.subject)
-    for field, text in getattr(command, "values", ()):
+    for field, text in values_in(command):
         if role and field == "priority" and not (text.isdecimal() and int(text) <= max(role.priority, Priority.MEDIUM)):
             yield Need(CLUSTER, say("priority-needs-cluster"))
 

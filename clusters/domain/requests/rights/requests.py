@@ -1,8 +1,6 @@
 """Decides whether somebody may request a command, with all its answers and all objects that it affects."""
 
 from collections.abc import Collection
-from dataclasses import fields
-from typing import Any
 
 from clusters.domain.actions import permits
 from clusters.domain.actions.command_risks import immediate_effects, immediate_risk
@@ -10,7 +8,7 @@ from clusters.domain.actions.definition import Action, Risk, Tier
 from clusters.domain.actions.origins import OF_FORMS, QUESTIONS_OF, action_of
 from clusters.domain.actions.permits import Permit, Rights
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, OfResource, OfRole, fields_in, role_in, values_in
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.requests.rights import reach
@@ -43,10 +41,13 @@ def _needed_actions(command: Command, state: State) -> list[list[str]]:
     return [[row.name] for row in rows] or [[]]
 
 
-def _only_values(command: Any) -> list[str]:
+def _only_values(command: Command) -> list[str]:
     """Return the names of the settings of a role or resource that the command changes, if it changes nothing else."""
-    filled = {field.name for field in fields(command) if getattr(command, field.name)}
-    return [name for name, _ in command.values] if filled in ({"role", "values"}, {"resource", "values"}) else []
+    values = values_in(command)
+    if not isinstance(command, OfRole | OfResource) or not command.subject.id:
+        return []
+    filled = [value for value in fields_in(command).values() if value]
+    return [name for name, _ in values] if filled == [command.subject.id, values] else []
 
 
 def _asks_for(action: Action, value: str) -> bool:
@@ -55,7 +56,7 @@ def _asks_for(action: Action, value: str) -> bool:
 
 def _refusal_as(action: str, rights: frozenset[Permit], command: Command, state: State) -> Message:
     # A migration is the subject of its cancellation, and belongs to its role.
-    role = getattr(command, "role", "")
+    role = role_in(command)
     key = Key("role", role) if role else command.subject
     if reason := permits.refusal(rights, action, state, key):
         return reason

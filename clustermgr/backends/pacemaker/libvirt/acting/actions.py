@@ -100,7 +100,7 @@ def as_cluster_command(command: Command) -> Command:
 
 def _action(command: Command) -> OfflineAction:
     choices = STOPS[type(command)]
-    return choices[-1] if getattr(command, "forced", False) else choices[0]
+    return choices[-1] if isinstance(command, commands.ShutDownMachine) and command.forced else choices[0]
 
 
 def _is_set(role: str, action: OfflineAction, view: View) -> Task:
