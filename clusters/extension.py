@@ -14,4 +14,5 @@ EXTENSION = Extension(
         REGIONS.plus_new(BOARD_REGIONS),
     ),
     api=("clusters.api",),
+    workers=("clusters.operations.supervisor.Supervisor", "clusters.incidents.worker.IncidentWorker"),
 )

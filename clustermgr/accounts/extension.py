@@ -14,4 +14,9 @@ EXTENSION = Extension(
         on(post_delete, stored_factors.delete_secret, sender="mfa.Authenticator"),
         on(pre_delete, provider_secrets.give_up_with_account, sender=CompanyAccount),
     ),
+    workers=(
+        "clustermgr.accounts.worker.directory.DirectoryWorker",
+        "clustermgr.accounts.worker.openid.RenewalWorker",
+        "clustermgr.accounts.worker.openid.RevocationWorker",
+    ),
 )

@@ -22,4 +22,5 @@ EXTENSION = Extension(
     texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
     signals=(on(post_save, _report_entry, sender=AuditEntry),),
     api=("clustermgr.alerts.api",),
+    workers=("clustermgr.alerts.worker.alerts.AlertWorker", "clustermgr.alerts.worker.token_reminders.TokenWorker"),
 )

@@ -8,4 +8,8 @@ EXTENSION = Extension(
     texts=admin.TEXTS,
     pages=(LIVE_PAGES.plus_new({"audit": ONLY_STRIP}),),
     api=("clustermgr.auditlog.api",),
+    workers=(
+        "clustermgr.auditlog.worker.sealing.AuditWorker",
+        "clustermgr.auditlog.worker.forwarding.ForwardingWorker",
+    ),
 )

@@ -5,4 +5,5 @@ from clusters.extending import Extension
 
 EXTENSION = Extension(
     texts=(*words.TEXTS, *admin.TEXTS),
+    workers=("clustermgr.connections.worker.SelfTestWorker",),
 )

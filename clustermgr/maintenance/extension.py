@@ -45,4 +45,9 @@ EXTENSION = Extension(
     ),
     api=("clustermgr.maintenance.api",),
     api_kinds=("clustermgr.maintenance.api.changes.KINDS",),
+    workers=(
+        "clustermgr.maintenance.worker.runs.patching_worker",
+        "clustermgr.maintenance.worker.runs.validation_worker",
+        "clustermgr.maintenance.worker.downloads.DownloadWorker",
+    ),
 )

@@ -13,4 +13,8 @@ EXTENSION = Extension(
         BREAK_REGIONS.plus("recorder", at=1),
     ),
     api=("clustermgr.rehearsals.api",),
+    workers=(
+        "clustermgr.rehearsals.worker.recordings.RecordingWorker",
+        "clustermgr.rehearsals.worker.runs.DrillWorker",
+    ),
 )

@@ -3,7 +3,6 @@
 One query a second finds the clusters that have changed. All others need no work.
 """
 
-import asyncio
 import logging
 from datetime import datetime, timedelta
 from time import thread_time
@@ -19,6 +18,7 @@ from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Ledger
 from clusters.models.lookups import Prepared
+from clusters.workers.loop import Pause, repeat
 
 MIN_PAUSE_SECONDS = 1.0
 MAX_PAUSE_SECONDS = 10.0
@@ -45,16 +45,15 @@ class IncidentWorker:
 
     async def run(self) -> None:
         """Evaluate the clusters until cancelled."""
-        while True:
-            seconds = RETRY_SECONDS / PAUSE_FACTOR
-            try:
-                numbers, seconds = await in_database_thread(self._evaluate_all, timezone.now())
-                for cluster_id, number in numbers.items():
-                    await notify.position_changed(cluster_id, number)
-            except Exception:
-                # The database may be unavailable.
-                log.exception("the clusters could not be checked for incidents")
-            await asyncio.sleep(min(max(MIN_PAUSE_SECONDS, PAUSE_FACTOR * seconds), MAX_PAUSE_SECONDS))
+        await repeat(
+            self._step, seconds=RETRY_SECONDS, log=log, failure="the clusters could not be checked for incidents"
+        )
+
+    async def _step(self) -> Pause:
+        numbers, seconds = await in_database_thread(self._evaluate_all, timezone.now())
+        for cluster_id, number in numbers.items():
+            await notify.position_changed(cluster_id, number)
+        return Pause(min(max(MIN_PAUSE_SECONDS, PAUSE_FACTOR * seconds), MAX_PAUSE_SECONDS))
 
     def _evaluate_all(self, now: datetime) -> tuple[dict[int, int], float]:
         """Return the new numbers, and the processor time that this took."""

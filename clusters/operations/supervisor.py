@@ -10,6 +10,7 @@ from collections.abc import Callable, Coroutine
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import partial
 from math import inf
 from time import monotonic
 from typing import Any
@@ -33,6 +34,7 @@ from clusters.operations import connections, retention, sharing
 from clusters.operations.controller import Controller
 from clusters.operations.planner import Planner
 from clusters.operations.sharing import Holder, Sharing
+from clusters.workers.loop import NO_PAUSE, Pause, repeat
 
 WRITE_SECONDS = 1.0  # between deferred writes, and between attempts to renew leases that are due
 RETRY_SECONDS = 1.0
@@ -98,20 +100,12 @@ class Supervisor:
     async def run(self) -> None:
         """Control clusters until cancelled, then release their leases."""
         # Leases do not wait for the other writes, which may take long after a start.
-        regular = (_repeat(self._renew_leases), _repeat(self._writes.write))
+        regular = (_write_regularly(self._renew_leases), _write_regularly(self._writes.write))
         side_tasks = [asyncio.create_task(task) for task in (self._listen(), *regular)]
+        seconds = settings.CONTROLLER_POLL_SECONDS
+        failure = "the clusters could not be read from the database"
         try:
-            while True:
-                try:
-                    await self._poll()
-                except Exception:
-                    # The database may be unavailable: running controllers continue, and the next poll may succeed.
-                    log.exception("the clusters could not be read from the database")
-                with suppress(TimeoutError):
-                    # Not `asyncio.wait_for`: on Python 3.11 it can lose a cancellation.
-                    async with asyncio.timeout(settings.CONTROLLER_POLL_SECONDS):
-                        await self._notified.wait()
-                self._notified.clear()
+            await repeat(self._poll, seconds=seconds, wake=self._notified, log=log, failure=failure)
         finally:
             await self._stop(list(self._tasks))
             for task in side_tasks:
@@ -159,21 +153,22 @@ class Supervisor:
 
     async def _supervise(self, cluster_id: int) -> None:
         """Control one cluster whenever it is the turn of this process."""
-        former = None
-        while True:
+        former: int | None = None
+
+        async def take_turn() -> Pause:
+            nonlocal former
             await self._turns[cluster_id].wait()
             self._turns[cluster_id].clear()
-            pause = RETRY_SECONDS
             try:
                 term = former = await in_database_thread(_acquire_lease, cluster_id, former)
                 if term is not None:
                     await self._control_under_lease(cluster_id, term)
             except LeaseLost:
                 log.warning("cluster %s: its settings have changed, or another process took over", cluster_id)
-            except Exception:
-                log.exception("cluster %s: its controller failed and starts again", cluster_id)
-                pause = RETRY_SECONDS_AFTER_ERROR
-            await asyncio.sleep(pause)
+            return Pause(RETRY_SECONDS)
+
+        failure = f"cluster {cluster_id}: its controller failed and starts again"
+        await repeat(take_turn, seconds=RETRY_SECONDS_AFTER_ERROR, log=log, failure=failure)
 
     async def _control_under_lease(self, cluster_id: int, term: int) -> None:
         """Control the cluster, and renew its lease meanwhile. Release it after any failure."""
@@ -206,26 +201,24 @@ class Supervisor:
 
     async def _clean_up_regularly(self, cluster_id: int) -> None:
         """Delete old records at the start and then every hour."""
-        while True:
-            try:
-                async with self._clean_up:  # one cluster after the other, because it may take long
-                    await in_database_thread(retention.clean_up, cluster_id, timezone.now())
-            except Exception:
-                # Old records can wait another hour. Without this, the cluster would lose its controller.
-                log.exception("cluster %s: old records could not be deleted", cluster_id)
-            await asyncio.sleep(CLEAN_UP_SECONDS)
+
+        async def clean_up() -> None:
+            async with self._clean_up:  # one cluster after the other, because it may take long
+                await in_database_thread(retention.clean_up, cluster_id, timezone.now())
+
+        failure = f"cluster {cluster_id}: old records could not be deleted"
+        await repeat(clean_up, seconds=CLEAN_UP_SECONDS, log=log, failure=failure)
 
     async def _store_states_regularly(self, cluster_id: int) -> None:
         """Store the states that earlier moments are read from. Pause after each, also if many are missing."""
-        is_behind = False
-        while True:
-            await asyncio.sleep(CATCH_UP_SECONDS if is_behind else STORE_STATE_SECONDS)
-            try:
-                async with self._clean_up:  # which deletes what this reads
-                    is_behind = await in_database_thread(stored_states.store_next, cluster_id)
-            except Exception:
-                is_behind = False
-                log.exception("cluster %s: its state could not be stored", cluster_id)
+
+        async def store_next() -> Pause | None:
+            async with self._clean_up:  # which deletes what this reads
+                is_behind = await in_database_thread(stored_states.store_next, cluster_id)
+            return Pause(CATCH_UP_SECONDS) if is_behind else None
+
+        failure = f"cluster {cluster_id}: its state could not be stored"
+        await repeat(store_next, seconds=STORE_STATE_SECONDS, first_pause=STORE_STATE_SECONDS, log=log, failure=failure)
 
     async def _stop(self, cluster_ids: list[int]) -> None:
         tasks = [self._tasks.pop(cluster_id) for cluster_id in cluster_ids]
@@ -237,12 +230,17 @@ class Supervisor:
 
     async def _listen(self) -> None:
         """Receive notifications of other processes. Without them, polling finds the same work a little later."""
-        while True:
+        failure = "controllers receive no notifications"
+
+        async def receive() -> Pause | None:
             try:
                 await self._receive()
             except Exception as error:
-                log.warning("controllers receive no notifications: %r", error)
-                await asyncio.sleep(RETRY_SECONDS_AFTER_ERROR)
+                log.warning("%s: %r", failure, error)  # only a warning, because no work is lost
+                return None
+            return NO_PAUSE
+
+        await repeat(receive, seconds=RETRY_SECONDS_AFTER_ERROR, log=log, failure=failure)
 
     async def _receive(self) -> None:
         """Receive on one channel for an hour. The next call uses a new one, because channel layers drop old members."""
@@ -274,15 +272,10 @@ async def _read_details(cluster_id: int, role: str) -> None:
             await backend.ask(Question("details", subject=Key(Role.kind, role)))
 
 
-async def _repeat(write: Callable[[], None]) -> None:
+async def _write_regularly(write: Callable[[], None]) -> None:
     """Write every second: renewed leases, or what the controllers have deferred."""
-    while True:
-        try:
-            await in_database_thread(write)
-        except Exception:
-            # The database may be unavailable. Polling notices when another process takes a lease.
-            log.exception("leases, times or readings could not be written")
-        await asyncio.sleep(WRITE_SECONDS)
+    failure = "leases, times or readings could not be written"  # polling notices when another process takes a lease
+    await repeat(partial(in_database_thread, write), seconds=WRITE_SECONDS, log=log, failure=failure)
 
 
 async def _fail_when_set(lease_lost: asyncio.Event) -> None:

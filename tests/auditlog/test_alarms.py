@@ -36,7 +36,7 @@ def test_each_new_fault_has_one_entry_and_one_alert():
     for changed, count in ((0, 0), (2, 1), (0, 1), (4, 2)):
         entry(changed).update(person="somebody else")
         worker.request_check()
-        async_to_sync(worker.AuditWorker(lambda now: True).look)()
+        async_to_sync(worker.AuditWorker().look)()
         assert alerts() == ["The audit log is not intact"] * count
         assert AuditEntry.objects.filter(event="seal-broken").count() == count
 

@@ -46,6 +46,7 @@ CORE_LAYERS = (
     "contract backends",
     "models",
     "ledger",
+    "workers",
     "audit",
     "access",
     "credentials",

@@ -5,7 +5,6 @@ import logging
 from datetime import datetime, timedelta
 from threading import Event
 
-from django.db.models import QuerySet
 from django.utils import timezone
 
 from clustermgr.accounts.models import Directory
@@ -19,9 +18,12 @@ from clusters.domain.audit.events import Way
 from clusters.domain.times import pauses
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import CompanyAccount
+from clusters.workers.claims import Claims
+from clusters.workers.loop import repeat
 
 INTERVAL = timedelta(minutes=2)  # leaves time for a second check within five minutes if a process dies
 POLL_SECONDS = 5.0
+CLAIMS = Claims(Directory.objects.all(), marks=("claimed_at",))
 
 log = logging.getLogger(__name__)
 
@@ -31,18 +33,18 @@ class DirectoryWorker:
 
     async def run(self) -> None:
         """Do the check whenever it is due and no other process has begun it, until cancelled."""
+        failure = "the people of the directory could not be checked"
+        await repeat(self._step, seconds=POLL_SECONDS, first_pause=POLL_SECONDS, log=log, failure=failure)
+
+    async def _step(self) -> None:
         stop = Event()
-        while True:
-            await asyncio.sleep(POLL_SECONDS)
-            check = asyncio.ensure_future(in_database_thread(check_if_due, stop))
-            try:
-                await asyncio.shield(check)
-            except asyncio.CancelledError:
-                stop.set()
-                await asyncio.gather(check, return_exceptions=True)
-                raise
-            except Exception:
-                log.exception("the people of the directory could not be checked")  # the database may be unavailable
+        check = asyncio.ensure_future(in_database_thread(check_if_due, stop))
+        try:
+            await asyncio.shield(check)
+        except asyncio.CancelledError:
+            stop.set()
+            await asyncio.gather(check, return_exceptions=True)
+            raise
 
 
 def check_if_due(stop: Event | None = None) -> bool:
@@ -51,7 +53,7 @@ def check_if_due(stop: Event | None = None) -> bool:
     now = timezone.now()
     if directory is None or (directory.claimed_at and not pauses.is_over(INTERVAL, directory.claimed_at, now)):
         return False
-    if not _claim(directory):
+    if not CLAIMS.take(directory, claimed_at=timezone.now()):
         return False
     with working_as(Way.DIRECTORY):
         try:
@@ -59,31 +61,18 @@ def check_if_due(stop: Event | None = None) -> bool:
         except DirectoryError as failure:
             error = failure
         except _Interrupted:
-            _claimed(directory).update(claimed_at=None)
+            CLAIMS.store(directory, claimed_at=None)
             return False
         if error:
             log.warning("the people of the directory could not be checked: %s", error)
             _end_unconfirmed(directory, timezone.now())
     problem, detail = (error.problem, error.detail) if error else ("", "")
-    _claimed(directory).update(checked_at=timezone.now(), problem=problem, problem_detail=detail)
+    CLAIMS.store(directory, checked_at=timezone.now(), problem=problem, problem_detail=detail)
     return True
 
 
 class _Interrupted(Exception):
     """The process ends, the settings have changed, or another process has taken over."""
-
-
-def _claimed(directory: Directory) -> QuerySet[Directory]:
-    return Directory.objects.filter(pk=directory.pk, claimed_at=directory.claimed_at)
-
-
-def _claim(directory: Directory) -> bool:
-    """Take or renew the right to do the check. Of several processes, only one gets it."""
-    now = timezone.now()
-    if not _claimed(directory).update(claimed_at=now):
-        return False
-    directory.claimed_at = now
-    return True
 
 
 def _check_all(directory: Directory, stop: Event) -> DirectoryError | None:
@@ -94,7 +83,7 @@ def _check_all(directory: Directory, stop: Event) -> DirectoryError | None:
     try:
         # Also removed people, so that their tokens work again when they are back.
         for account in CompanyAccount.objects.filter(source=directory.source).order_by("checked_at"):
-            if stop.is_set() or not _claim(directory):
+            if stop.is_set() or not CLAIMS.store(directory, claimed_at=timezone.now()):
                 raise _Interrupted
             try:
                 _check(connection, directory, account)

@@ -18,10 +18,12 @@ from clusters.domain.times import pauses
 from clusters.ledger import processes
 from clusters.models import Incident, Process
 from clusters.models.lookups import Prepared
+from clusters.workers.claims import Claims
 
 SENDER_TIME = timedelta(minutes=5)  # much longer than all time limits of one attempt together
 ABSENT_TIME = timedelta(seconds=30)  # a process that has not renewed its row for so long has ended
 EXAMINED = 200  # messages in one query
+CLAIMS = Claims(AlertMessage.objects.filter(sent_at=None), marks=("attempts",))
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,11 +46,8 @@ def claim(now: datetime, busy: frozenset[int], is_steady: bool = False) -> Claim
     for message in _due(now).exclude(address__in=busy)[:EXAMINED]:
         if message.sender and not _is_free(message, now) and not (is_steady and _is_absent(message.sender, now)):
             continue
-        # Two processes may see the same free message. The condition lets only one of them have it.
-        reserved = AlertMessage.objects.filter(pk=message.pk, sent_at=None, attempts=message.attempts).update(
-            sender=processes.own_name(), sender_until=now + SENDER_TIME, attempts=message.attempts + 1
-        )
-        if reserved:
+        until = now + SENDER_TIME
+        if CLAIMS.take(message, sender=processes.own_name(), sender_until=until, attempts=message.attempts + 1):
             return _prepare(message)
     return None
 

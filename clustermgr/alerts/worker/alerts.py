@@ -1,9 +1,8 @@
 """Reports incidents, and delivers the messages."""
 
-import asyncio
 import logging
-from contextlib import suppress
 from datetime import datetime, timedelta
+from functools import partial
 from math import inf
 from time import monotonic
 
@@ -16,6 +15,7 @@ from clusters.domain.times import pauses
 from clusters.ledger import lease, processes
 from clusters.ledger.database.threads import in_database_thread
 from clusters.operations import retention
+from clusters.workers.loop import Pause, repeat
 
 INTERVAL_SECONDS = 5.0
 CLEAN_UP_INTERVAL = timedelta(hours=1)
@@ -28,31 +28,27 @@ class AlertWorker:
 
     def __init__(self) -> None:
         self._events = EventComposer()
+        self._composed_at = -inf
         self._cleaned_at: datetime | None = None
 
     async def run(self) -> None:
         """Report incidents until cancelled, then wait for the results of what is being sent."""
         delivery = Delivery()
-        composed_at = -inf
+        step = partial(self._step, delivery)
+        failure = "alerts could not be written or sent"
         try:
-            while True:
-                # Not after each message that was sent: there may be hundreds.
-                is_due = monotonic() - composed_at >= INTERVAL_SECONDS / 2
-                try:
-                    if is_due:
-                        composed_at = monotonic()
-                        await in_database_thread(self._compose)
-                    await delivery.start_due()
-                except Exception:
-                    # The database may be unavailable. Incidents and messages stay there.
-                    log.exception("alerts could not be written or sent")
-                with suppress(TimeoutError):
-                    # Not `asyncio.wait_for`: on Python 3.11 it can lose a cancellation.
-                    async with asyncio.timeout(INTERVAL_SECONDS if is_due else INTERVAL_SECONDS / 2):
-                        await delivery.has_place.wait()
-                delivery.has_place.clear()
+            await repeat(step, seconds=INTERVAL_SECONDS, wake=delivery.has_place, log=log, failure=failure)
         finally:
             await delivery.finish()
+
+    async def _step(self, delivery: Delivery) -> Pause | None:
+        # Not after each message that was sent: there may be hundreds.
+        is_due = monotonic() - self._composed_at >= INTERVAL_SECONDS / 2
+        if is_due:
+            self._composed_at = monotonic()
+            await in_database_thread(self._compose)
+        await delivery.start_due()
+        return None if is_due else Pause(INTERVAL_SECONDS / 2)
 
     def _compose(self) -> None:
         now = lease.clock()

@@ -3,6 +3,7 @@
 import asyncio
 import logging
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
 from django.conf import settings
 from django.contrib.auth.models import User
@@ -17,9 +18,12 @@ from clusters.ledger.database.threads import in_database_thread
 from clusters.models import ApiToken
 from clusters.operations import retention
 from clusters.presenters.words.sentences import sentence
+from clusters.workers.claims import Claims
+from clusters.workers.loop import repeat
 
 FIRST_PAUSE_SECONDS = 60.0  # at its start, the console has more urgent work
 INTERVAL_SECONDS = 3600.0
+CLAIMS = Claims(ApiToken.objects.all(), marks=("reminded_at",))
 
 log = logging.getLogger(__name__)
 
@@ -29,35 +33,25 @@ class TokenWorker:
 
     async def run(self) -> None:
         """Check the tokens every hour, until cancelled."""
-        await asyncio.sleep(FIRST_PAUSE_SECONDS)
-        while True:
-            try:
-                await check_tokens(await in_database_thread(lease.clock))
-            except Exception:
-                log.exception("the expiry of tokens could not be checked")  # the database may be unavailable
-            await asyncio.sleep(INTERVAL_SECONDS)
+        failure = "the expiry of tokens could not be checked"
+        await repeat(self._step, seconds=INTERVAL_SECONDS, first_pause=FIRST_PAUSE_SECONDS, log=log, failure=failure)
+
+    async def _step(self) -> None:
+        await check_tokens(await in_database_thread(lease.clock))
 
 
 async def check_tokens(now: datetime) -> None:
     """Send the reminders that are due, and delete old tokens. A reminder that was not delivered stays due."""
     for token, parcels in await in_database_thread(_due, now):
-        if await in_database_thread(_claim, token, now) and not await asyncio.to_thread(_send, token, parcels):
-            await in_database_thread(_release, token)
+        is_mine = await in_database_thread(partial(CLAIMS.take, token, reminded_at=now))
+        if is_mine and not await asyncio.to_thread(_send, token, parcels):
+            await in_database_thread(partial(CLAIMS.store, token, reminded_at=None))
     await in_database_thread(_delete_old, now)
 
 
 def _due(now: datetime) -> list[tuple[ApiToken, list[Parcel]]]:
     tokens = token_lists.expiring(now).filter(reminded_at=None).select_related("owner")
     return [(token, parcels) for token in tokens if (parcels := _parcels(token))]
-
-
-def _claim(token: ApiToken, now: datetime) -> bool:
-    """Return whether this process sends the reminder. Of several processes, only one does."""
-    return bool(ApiToken.objects.filter(pk=token.pk, reminded_at=None).update(reminded_at=now))
-
-
-def _release(token: ApiToken) -> None:
-    ApiToken.objects.filter(pk=token.pk).update(reminded_at=None)
 
 
 def _send(token: ApiToken, parcels: list[Parcel]) -> bool:

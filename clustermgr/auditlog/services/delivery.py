@@ -8,7 +8,6 @@ from datetime import datetime, timedelta
 from socket import gethostname
 from uuid import uuid4
 
-from django.db.models import QuerySet
 from django.utils import timezone
 
 from clustermgr.auditlog.domain.formats import Format, framed, seal_notice
@@ -21,6 +20,7 @@ from clusters.domain.times import pauses
 from clusters.ledger import lease
 from clusters.models import AuditEntry, AuditReceiver
 from clusters.models.lookups import Prepared
+from clusters.workers.claims import Claims
 
 BATCH = 1000
 SEAL_INTERVAL = timedelta(hours=1)
@@ -28,6 +28,7 @@ CLAIM_TIME = timedelta(minutes=1)  # then another process takes over; also the l
 FIRST_PAUSE = timedelta(seconds=2)
 DOUBT_TIME = timedelta(minutes=1)  # a receiver that fails so soon after a delivery may have had it in memory only
 SECRETS = ("identity", "authorization")
+CLAIMS = Claims(AuditReceiver.objects.all(), marks=("sender", "position"))
 
 log = logging.getLogger(__name__)
 
@@ -68,10 +69,9 @@ def due_receivers() -> list[AuditReceiver]:
 def claim(receiver: AuditReceiver) -> Parcel | None:
     """Return what to send, or None if another process has begun since the receiver was read."""
     now = lease.clock()
-    sender = uuid4().hex
-    if not _own(receiver).filter(position=receiver.position).update(sender=sender, due_at=now + CLAIM_TIME):
+    if not CLAIMS.take(receiver, sender=uuid4().hex, due_at=now + CLAIM_TIME):
         return None
-    receiver.sender, last = sender, sealing.last_link(sealing.chain())
+    last = sealing.last_link(sealing.chain())
     # Beyond the end only if entries were cut off. Those that have their numbers now must be sent, too.
     start = receiver.position if receiver.position <= last.number else max(0, last.number - BATCH)
     sent = entries.read(AuditEntry.objects.filter(number__gt=start, number__lte=last.number).order_by("number")[:BATCH])
@@ -101,7 +101,7 @@ def finish(parcel: Parcel, error: NotDelivered | None) -> None:
     now = lease.clock()
     is_recent = receiver.delivered_at is not None and not pauses.is_over(DOUBT_TIME, receiver.delivered_at, now)
     if error is None:
-        _own(receiver).update(
+        CLAIMS.own(receiver).update(
             position=parcel.position, previous_position=min(receiver.position, parcel.position), delivered_at=now,
             seal_sent_at=now if parcel.has_seal else receiver.seal_sent_at,
             sender="", due_at=None, failing_since=None, failure="", failure_detail="",
@@ -111,7 +111,7 @@ def finish(parcel: Parcel, error: NotDelivered | None) -> None:
         log.warning("The audit log could not be sent to %s: %s %s", receiver.name, error.failure, error.detail)
     since = receiver.failing_since or now
     is_in_doubt = is_recent and receiver.format != Format.HTTPS
-    _own(receiver).update(
+    CLAIMS.own(receiver).update(
         position=receiver.previous_position if is_in_doubt else receiver.position,
         sender="", due_at=now + min(CLAIM_TIME, max(FIRST_PAUSE, (now - since) / 4)),
         failing_since=since, failure=error.failure.value, failure_detail=error.detail,
@@ -137,10 +137,6 @@ def last_delivery(receiver: AuditReceiver) -> Iterator[None]:
     content = b"".join(framed(entry, form, host) for entry in reversed(entries.read(newest)))
     if error := send(Parcel(receiver, content, position, has_seal=False, target=target)):
         log.warning("The removed receiver %s did not get its last entries: %s", receiver.name, error.failure)
-
-
-def _own(receiver: AuditReceiver) -> QuerySet[AuditReceiver]:
-    return AuditReceiver.objects.filter(pk=receiver.pk, sender=receiver.sender)
 
 
 def _must_wait(receiver: AuditReceiver, now: datetime) -> bool:

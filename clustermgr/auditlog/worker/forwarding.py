@@ -2,10 +2,12 @@
 
 import asyncio
 import logging
+from functools import partial
 
 from clustermgr.auditlog.services import delivery
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import AuditReceiver
+from clusters.workers.loop import repeat
 
 INTERVAL_SECONDS = 2.0
 
@@ -20,18 +22,16 @@ class ForwardingWorker:
 
     async def run(self) -> None:
         """Deliver until cancelled."""
+        failure = "the receivers of the audit log could not be read"
         async with asyncio.TaskGroup() as group:
-            while True:
-                await asyncio.sleep(INTERVAL_SECONDS)
-                try:
-                    due = await in_database_thread(delivery.due_receivers)
-                except Exception:
-                    log.exception("the receivers of the audit log could not be read")  # the database may be unavailable
-                    continue
-                for receiver in due:
-                    if receiver.pk not in self._busy:
-                        self._busy.add(receiver.pk)
-                        group.create_task(self._deliver(receiver))
+            step = partial(self._start_due, group)
+            await repeat(step, seconds=INTERVAL_SECONDS, first_pause=INTERVAL_SECONDS, log=log, failure=failure)
+
+    async def _start_due(self, group: asyncio.TaskGroup) -> None:
+        for receiver in await in_database_thread(delivery.due_receivers):
+            if receiver.pk not in self._busy:
+                self._busy.add(receiver.pk)
+                group.create_task(self._deliver(receiver))
 
     async def _deliver(self, receiver: AuditReceiver) -> None:
         attempt = asyncio.ensure_future(_attempt(receiver))

@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from datetime import datetime, timedelta
 
 from django.utils import timezone
@@ -15,6 +15,9 @@ from clusters.domain.times import pauses
 from clusters.ledger import lease
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import AuditChain
+from clusters.operations import retention
+from clusters.workers.claims import Claims
+from clusters.workers.loop import repeat
 
 SEAL_SECONDS = 1.0
 LOOK_SECONDS = 5.0  # whether a check is due
@@ -22,24 +25,24 @@ PAUSE_SECONDS = 0.05  # between the parts of long work, for the pages of this pr
 CLEAN_UP_SECONDS = 600.0
 CHECK_INTERVAL = timedelta(days=1)
 CHECK_TIME_LIMIT = timedelta(minutes=15)  # then its process has probably ended
+CLAIMS = Claims(AuditChain.objects.all(), marks=("check_begun_at",))
 
 log = logging.getLogger(__name__)
 
 
 class AuditWorker:
-    """The work of one process. `are_ages_right` says whether the clock can be trusted."""
+    """The work of one process."""
 
-    def __init__(self, are_ages_right: Callable[[datetime], bool]) -> None:
-        self._are_ages_right = are_ages_right
+    def __init__(self) -> None:
         self._deleted_at: datetime | None = None
         self._seen = Link()
 
     async def run(self) -> None:
         """Work until cancelled."""
+        failure = "the audit log could not be sealed or checked"
         async with asyncio.TaskGroup() as group:
-            group.create_task(_repeat(_seal, SEAL_SECONDS))
-            group.create_task(_repeat(self.look, LOOK_SECONDS))
-            group.create_task(_repeat(self._clean_up, CLEAN_UP_SECONDS))
+            for step, seconds in ((_seal, SEAL_SECONDS), (self.look, LOOK_SECONDS), (self._clean_up, CLEAN_UP_SECONDS)):
+                group.create_task(repeat(step, seconds=seconds, first_pause=seconds, log=log, failure=failure))
 
     async def look(self) -> None:
         """Report if the log no longer has the last seal that this process saw, and check the log if that is due."""
@@ -51,18 +54,9 @@ class AuditWorker:
         await in_database_thread(refusals.record_counts, now)
         # Once a day, because each deletion makes an entry.
         is_due = self._deleted_at is None or pauses.is_over(CHECK_INTERVAL, self._deleted_at, now)
-        if is_due and await in_database_thread(self._are_ages_right, now):
+        if is_due and await in_database_thread(retention.are_ages_right, now):
             self._deleted_at = now
             await _in_parts(lambda: sealing.delete_old(now))
-
-
-async def _repeat(work: Callable[[], Awaitable[None]], seconds: float) -> None:
-    while True:
-        await asyncio.sleep(seconds)
-        try:
-            await work()
-        except Exception:
-            log.exception("the audit log could not be sealed or checked")  # the database may be unavailable
 
 
 async def _seal() -> None:
@@ -105,4 +99,4 @@ def _claim_check() -> bool:
     pause = CHECK_TIME_LIMIT if is_checking(ends) else CHECK_INTERVAL
     if ends._state.adding or (ends.check_begun_at and not pauses.is_over(pause, ends.check_begun_at, now)):
         return False
-    return bool(AuditChain.objects.filter(check_begun_at=ends.check_begun_at).update(check_begun_at=now))
+    return CLAIMS.take(ends, check_begun_at=now)

@@ -13,12 +13,12 @@ from clustermgr.connections.models import SelfTestRun
 from clustermgr.connections.presenters.self_test import result_groups, summary
 from clustermgr.connections.services import self_tests
 from clustermgr.connections.views.adding import superuser_view
-from clustermgr.connections.worker import is_running
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 from clusters.models import Cluster
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import Crumb, UserRequest, themes
+from clusters.workers.run_claims import is_running
 
 
 @require_safe

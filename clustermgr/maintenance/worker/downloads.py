@@ -1,12 +1,12 @@
 """Ends the operations of downloads whose process has stopped."""
 
-import asyncio
 import logging
 
 from django.utils import timezone
 
 from clustermgr.maintenance.services.logs import downloads
 from clusters.ledger.database.threads import in_database_thread
+from clusters.workers.loop import repeat
 
 PAUSE_SECONDS = 15.0
 
@@ -18,10 +18,8 @@ class DownloadWorker:
 
     async def run(self) -> None:
         """Run until cancelled."""
-        while True:
-            await asyncio.sleep(PAUSE_SECONDS)
-            try:
-                await in_database_thread(downloads.end_abandoned, timezone.now())
-            except Exception:
-                # The database may be unavailable.
-                log.exception("the downloads of logs could not be checked")
+        failure = "the downloads of logs could not be checked"
+        await repeat(self._step, seconds=PAUSE_SECONDS, first_pause=PAUSE_SECONDS, log=log, failure=failure)
+
+    async def _step(self) -> None:
+        await in_database_thread(downloads.end_abandoned, timezone.now())

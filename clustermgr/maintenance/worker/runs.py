@@ -1,6 +1,5 @@
 """Continues the open runs of all clusters that this process controls."""
 
-import asyncio
 import logging
 from collections.abc import Callable
 from datetime import datetime, timedelta
@@ -15,6 +14,7 @@ from clusters.ledger import processes, sources
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models.lookups import any_row_without
 from clusters.models.run import StoredRun
+from clusters.workers.loop import repeat
 
 RESPONSE_TIME = timedelta(minutes=1)
 """For the first response of a cluster after this process has started."""
@@ -48,14 +48,12 @@ class RunWorker(Generic[Row]):
 
     async def run(self) -> None:
         """Continue the runs until cancelled."""
-        while True:
-            try:
-                while await in_database_thread(self.step):
-                    pass
-            except Exception:
-                # The database may be unavailable.
-                log.exception("the open rows of %s could not be read", self._model.__name__)
-            await asyncio.sleep(self._pause_seconds)
+        failure = f"the open rows of {self._model.__name__} could not be read"
+        await repeat(self._continue_all, seconds=self._pause_seconds, log=log, failure=failure)
+
+    async def _continue_all(self) -> None:
+        while await in_database_thread(self.step):
+            pass
 
     def step(self) -> bool:
         """Continue each open run once. Return whether another step is possible now."""

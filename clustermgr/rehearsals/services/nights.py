@@ -14,9 +14,11 @@ from clusters.domain.audit.events import AuditEvent
 from clusters.domain.messages import say
 from clusters.models import Cluster
 from clusters.operations.services import Refused
+from clusters.workers.claims import Claims
 
 LATE = timedelta(hours=1)
 """If a run is not even requested for so long, no process does this work."""
+CLAIMS = Claims(NightlyDrill.objects.all(), marks=("last_night",))
 
 
 def schedule(cluster: Cluster, hour: int | None, user: User, now: datetime) -> None:
@@ -48,8 +50,7 @@ def is_late(nightly: NightlyDrill, now: datetime) -> bool:
 
 def _request(nightly: NightlyDrill, now: datetime) -> None:
     with transaction.atomic():
-        unchanged = NightlyDrill.objects.filter(pk=nightly.pk, last_night=nightly.last_night)
-        if unchanged.update(last_night=latest_night(nightly.hour, now)):
+        if CLAIMS.take(nightly, last_night=latest_night(nightly.hour, now)):
             values = {"is_nightly": True, "requested_at": now}
             _, is_new = DrillRun.objects.get_or_create(cluster=nightly.cluster, ended_at=None, defaults=values)
             transaction.set_rollback(not is_new)  # the night waits until a user's run has ended

@@ -14,12 +14,12 @@ from clustermgr.rehearsals.presenters.rows import drill_lines
 from clustermgr.rehearsals.services import nights as drill_nights
 from clustermgr.rehearsals.services import runs as drill_runs
 from clustermgr.rehearsals.words.outcomes import outcome_sentence
-from clustermgr.rehearsals.worker.runs import is_running
 from clusters.models import Cluster, Copy
 from clusters.operations.services import Refused
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, refusal, render_page
 from clusters.views.sheets import sheet_response
 from clusters.views.visit import Visit
+from clusters.workers.run_claims import is_running
 
 HOURS = {str(hour): hour for hour in range(24)}
 USUAL_HOUR = 2

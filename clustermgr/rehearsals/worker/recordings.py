@@ -3,20 +3,19 @@
 A job stays in its row until it has a result. If its console stops, any console continues it after `ABANDONED`.
 """
 
-import asyncio
 import logging
 import zlib
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any
 
+from django.conf import settings
 from django.db.models import Q, TextField
 from django.db.models.functions import Cast
 from django.utils import timezone
+from django.utils.module_loading import import_string
 
-from clustermgr.rehearsals.domain.recordings.evaluation import Evaluation
-from clustermgr.rehearsals.domain.recordings.repetition import Repetition
 from clustermgr.rehearsals.domain.recordings.steps import Recorded, decode_steps
 from clustermgr.rehearsals.models import Recording
 from clustermgr.rehearsals.services.low_priority import call_with_low_priority
@@ -27,62 +26,55 @@ from clusters.ledger import clocks
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Change, Cluster
 from clusters.models.lookups import Prepared
+from clusters.workers.claims import Claims, while_claimed
+from clusters.workers.loop import repeat
 
 PAUSE_SECONDS = 2.0
 RENEW_SECONDS = 10.0
 TIMEOUT_SECONDS = 1800.0
 ABANDONED = timedelta(seconds=45)
+CLAIMS = Claims(Recording.objects.filter(has_job_failed=False), marks=("job", "job_seen_at"))
 
 log = logging.getLogger(__name__)
 
 
-@dataclass(frozen=True, slots=True)
 class RecordingWorker:
-    """`evaluate` returns the scenario, too. `repeat` gets the present state, its time and zone, and
-    the numbers of replaced names."""
-
-    evaluate: Callable[[Recorded], tuple[str, Evaluation]]
-    repeat: Callable[[Recorded, State, datetime, str, Mapping[str, int]], Repetition]
+    """Does one job at a time."""
 
     async def run(self) -> None:
         """Do the jobs until cancelled."""
-        while True:
-            try:
-                while await self.step():
-                    pass
-            except Exception:
-                # The database may be unavailable.
-                log.exception("the jobs of recordings could not be read or stored")
-            await asyncio.sleep(PAUSE_SECONDS)
+        failure = "the jobs of recordings could not be read or stored"
+        await repeat(self._do_all, seconds=PAUSE_SECONDS, log=log, failure=failure)
+
+    async def _do_all(self) -> None:
+        while await self.step():
+            pass
 
     async def step(self) -> bool:
         """Do the oldest job; return whether there was one."""
         row = await in_database_thread(_claim, timezone.now())
         if row is None:
             return False
-        work = asyncio.create_task(self._calculate(row))
-        try:
-            while not (await asyncio.wait([work], timeout=RENEW_SECONDS))[0]:
-                if not await in_database_thread(_store, row, {"job_seen_at": timezone.now()}):
-                    return True
-        finally:
-            work.cancel()
-            await asyncio.wait([work])
+        work = await while_claimed(self._calculate(row), renew=partial(_renew, row), seconds=RENEW_SECONDS)
+        if work is None:
+            return True
         if error := work.exception():
             log.error("recording %s: its job %r has failed", row.pk, row.job, exc_info=error)
         values = {"has_job_failed": True} if error else {**work.result(), "job": ""}
-        await in_database_thread(_store, row, {**values, "job_seen_at": None})
+        await in_database_thread(partial(CLAIMS.store, row, **values, job_seen_at=None))
         return True
 
     async def _calculate(self, row: Recording) -> dict[str, Any]:
         """Return the values to store."""
         recorded = await in_database_thread(_recorded, row)
         if row.job == Recording.Job.EVALUATE:
-            text, evaluation = await call_with_low_priority(self.evaluate, recorded, timeout_s=TIMEOUT_SECONDS)
+            evaluate = import_string(f"{settings.BACKEND_RECORDINGS}.evaluate")
+            text, evaluation = await call_with_low_priority(evaluate, recorded, timeout_s=TIMEOUT_SECONDS)
             return {"scenario": text, "evaluation": codec.encode(evaluation)}
         now = timezone.now()
         present = *await in_database_thread(_present, row.cluster, now), row.cluster.time_zone, row.numbers
-        repetition = await call_with_low_priority(self.repeat, recorded, *present, timeout_s=TIMEOUT_SECONDS)
+        repeat_recording = import_string(f"{settings.BACKEND_RECORDINGS}.repeat")
+        repetition = await call_with_low_priority(repeat_recording, recorded, *present, timeout_s=TIMEOUT_SECONDS)
         return {"repetition": codec.encode(repetition), "repeated_at": now}
 
 
@@ -94,15 +86,13 @@ def _claim(now: datetime) -> Recording | None:
         return None  # as usual, and the next query takes much longer to build
     is_free = Q(job_seen_at=None) | ~Q(job_seen_at__range=(now - ABANDONED, now + ABANDONED))
     waiting = Recording.objects.filter(is_free, has_job_failed=False).exclude(job="")
-    number = waiting.order_by("pk").values_list("pk", flat=True).first()
-    if number is None or not waiting.filter(pk=number).update(job_seen_at=now):
-        return None
-    return Recording.objects.select_related("cluster").defer("scenario").filter(pk=number).first()
+    row = waiting.select_related("cluster").defer("scenario").order_by("pk").first()
+    return row if row and CLAIMS.take(row, job_seen_at=now) else None
 
 
-def _store(row: Recording, values: Mapping[str, Any]) -> bool:
-    """Return False if the recording was deleted, or another process has finished the job."""
-    return bool(Recording.objects.filter(pk=row.pk, job=row.job).update(**values))
+def _renew(row: Recording) -> bool:
+    """Return False if the recording was deleted, or another process has taken the job over."""
+    return CLAIMS.store(row, job_seen_at=timezone.now())
 
 
 def _recorded(row: Recording) -> Recorded:

@@ -1,12 +1,11 @@
 """Carries out the runs of the ready-made rehearsals. A run changes nothing, so an interrupted one begins again."""
 
-import asyncio
 import logging
 import time
 from datetime import datetime, timedelta
+from functools import partial
 
 from django.conf import settings
-from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
@@ -21,20 +20,20 @@ from clusters.domain.times import pauses
 from clusters.ledger import processes, snapshots, sources
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Cluster
-from clusters.models.lookups import any_row_without
 from clusters.operations.services import Refused
 from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.lists.summary import contact_of
+from clusters.workers.claims import while_claimed
+from clusters.workers.loop import repeat
+from clusters.workers.run_claims import MAX_ATTEMPTS, RunClaims
 
 PAUSE_SECONDS = 2.0
 NIGHTS_SECONDS = 120.0
 """Between the checks for nightly runs, and before the first: until then, clusters may not have responded."""
-ABANDONED = timedelta(minutes=1)
-"""Without a sign of life for this time, another process takes the run over."""
 MAX_AGE = timedelta(minutes=5)  # of the state that is copied
 RESPONSE_TIME = timedelta(minutes=1)
-MAX_ATTEMPTS = 3  # the run itself may be the reason why the console stops
 TIMEOUT_SECONDS = 4 * 3600.0  # on a busy computer, the process gets little time
+CLAIMS = RunClaims(DrillRun, order=("is_nightly", "pk"))  # users wait for their runs, so these come first
 
 log = logging.getLogger(__name__)
 
@@ -47,35 +46,26 @@ class DrillWorker:
         self._pause_s = pause_s
         self._percent = 0
         self._started_at = timezone.now()
+        self._nights_checked_at = time.monotonic()
 
     async def run(self) -> None:
         """Run until cancelled."""
-        checked = time.monotonic()
-        while True:
-            try:
-                if time.monotonic() - checked >= NIGHTS_SECONDS:
-                    checked = time.monotonic()
-                    await in_database_thread(nights.request_due, timezone.now())
-                await self.step()
-            except Exception:
-                # The database may be unavailable.
-                log.exception("a run of rehearsals could not be read or stored")
-            await asyncio.sleep(self._pause_s)
+        failure = "a run of rehearsals could not be read or stored"
+        await repeat(self._request_and_step, seconds=self._pause_s, log=log, failure=failure)
+
+    async def _request_and_step(self) -> None:
+        if time.monotonic() - self._nights_checked_at >= NIGHTS_SECONDS:
+            self._nights_checked_at = time.monotonic()
+            await in_database_thread(nights.request_due, timezone.now())
+        await self.step()
 
     async def step(self) -> None:
         """Carry out one waiting or abandoned run, if there is one."""
         if (row := await in_database_thread(self._claim, timezone.now())) is None:
             return
         self._percent = 0
-        work = asyncio.create_task(self._rehearse(row))
-        try:
-            while not (await asyncio.wait([work], timeout=self._pause_s))[0]:
-                if not await in_database_thread(self._keep, row):
-                    return
-            await in_database_thread(endings.end, row, self._own(row), work.result(), timezone.now())
-        finally:
-            work.cancel()
-            await asyncio.wait([work])
+        if work := await while_claimed(self._rehearse(row), renew=partial(self._renew, row), seconds=self._pause_s):
+            await in_database_thread(endings.end, row, CLAIMS.own(row), work.result(), timezone.now())
 
     async def _rehearse(self, row: DrillRun) -> Report | Message:
         if row.attempts > MAX_ATTEMPTS:
@@ -99,29 +89,10 @@ class DrillWorker:
         self._percent = percent
 
     def _claim(self, now: datetime) -> DrillRun | None:
-        if not any_row_without(DrillRun, "ended_at"):
-            return None
-        # Users wait for their runs, so these come first.
-        for row in DrillRun.objects.filter(ended_at=None).select_related("cluster").order_by("is_nightly", "pk"):
-            is_free = row.process == self._process or not is_running(row, now)
-            if is_free and not _awaits_response(row, self._started_at, now):
-                unchanged = DrillRun.objects.filter(pk=row.pk, ended_at=None, attempts=row.attempts)
-                row.attempts += 1
-                if unchanged.update(process=self._process, seen_at=now, attempts=row.attempts, progress=0):
-                    return row
-        return None
+        return CLAIMS.take_next(self._process, now, lambda row: not _awaits_response(row, self._started_at, now))
 
-    def _keep(self, row: DrillRun) -> bool:
-        """Store the progress. Return False if the run was cancelled, or another process has taken it over."""
-        return bool(self._own(row).update(seen_at=timezone.now(), progress=self._percent))
-
-    def _own(self, row: DrillRun) -> QuerySet[DrillRun]:
-        return DrillRun.objects.filter(pk=row.pk, ended_at=None, process=self._process, attempts=row.attempts)
-
-
-def is_running(row: DrillRun, now: datetime) -> bool:
-    """Return whether a process works on a run that has not ended."""
-    return bool(row.seen_at and not pauses.is_over(ABANDONED, row.seen_at, now) and not processes.is_dead(row.process))
+    def _renew(self, row: DrillRun) -> bool:
+        return CLAIMS.renew(row, timezone.now(), self._percent)
 
 
 def _awaits_response(row: DrillRun, started_at: datetime, now: datetime) -> bool:

@@ -15,7 +15,7 @@ from django.utils import timezone
 
 from clustermgr.connections.models import SelfTestRun
 from clustermgr.connections.services import self_tests
-from clustermgr.connections.worker import ABANDONED, MAX_ATTEMPTS, SelfTestWorker
+from clustermgr.connections.worker import SelfTestWorker
 from clustermgr.server.backend_table.real import SELF_TESTS
 from clusters.contract.access_checks import Finding, Verdict
 from clusters.contract.self_tests import Report, Section
@@ -24,6 +24,7 @@ from clusters.domain.messages import say
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Cluster, Credential
 from clusters.operations import services
+from clusters.workers.run_claims import ABANDONED, MAX_ATTEMPTS
 from tests.winlab.lab import Lab
 
 pytestmark = pytest.mark.django_db(transaction=True)

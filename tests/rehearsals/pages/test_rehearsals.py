@@ -24,6 +24,7 @@ from clusters.ledger import lease, ledger
 from clusters.ledger.pace import Pace
 from clusters.models import AuditEntry, Grant
 from clusters.models import Source as StoredSource
+from clusters.workers import claims, run_claims
 from tests.clusters.pages.test_hostile_names import HOSTILE, dangerous_markup
 from tests.rehearsals import test_rehearsal_series as states
 from tests.support.responses import text
@@ -38,7 +39,8 @@ def in_this_process(monkeypatch):
     async def call(function, *args, **limits):
         return function(*args)
 
-    monkeypatch.setattr(drill_worker, "in_database_thread", lambda function, *args: sync_to_async(function)(*args))
+    for module in (drill_worker, claims):
+        monkeypatch.setattr(module, "in_database_thread", lambda function, *args: sync_to_async(function)(*args))
     monkeypatch.setattr(drill_worker, "call_with_low_priority", call)
 
 
@@ -126,7 +128,7 @@ def test_run_of_a_stopped_process_is_taken_over_but_not_without_end(cluster, ali
         unfinished.update(process="other", attempts=attempts, seen_at=timezone.now(), progress=40)
         step()
         assert 'value="40"' in alice.get(PAGE).content.decode()
-        unfinished.update(seen_at=timezone.now() - 2 * drill_worker.ABANDONED)
+        unfinished.update(seen_at=timezone.now() - 2 * run_claims.ABANDONED)
         step()
         assert expected in text(alice.get(PAGE))
 

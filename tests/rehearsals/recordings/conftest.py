@@ -14,7 +14,7 @@ from clustermgr.backends.simulator.backend import Simulator
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.rehearsals.models import Recording
 from clustermgr.rehearsals.worker import recordings as recording_worker
-from clustermgr.server.backend_table import SimulatorStorage, create_simulator, recordings, setups
+from clustermgr.server.backend_table import SimulatorStorage, create_simulator, setups
 from clusters.domain.commands import Command
 from clusters.ledger import lease, snapshots
 from clusters.ledger.simulator_store import SimulatorStore
@@ -86,7 +86,7 @@ class Rig:
 
 def work() -> bool:
     """Do the next job."""
-    return async_to_sync(recording_worker.RecordingWorker(recordings.evaluate, recordings.repeat).step)()
+    return async_to_sync(recording_worker.RecordingWorker().step)()
 
 
 @pytest.fixture

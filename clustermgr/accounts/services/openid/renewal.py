@@ -1,6 +1,5 @@
 """Asks the providers every 15 minutes whether their people may still use the console, and with which groups."""
 
-import asyncio
 import logging
 from datetime import datetime
 
@@ -8,7 +7,6 @@ from django.contrib.auth import SESSION_KEY
 from django.contrib.sessions.models import Session
 from django.db import transaction
 from django.db.models import Q
-from django.utils import timezone
 
 from clustermgr.accounts.domain.openid_claims import (
     ENDS_ACCESS,
@@ -24,33 +22,15 @@ from clusters.access import company_accounts, token_lists
 from clusters.audit.origin import working_as
 from clusters.domain.audit.events import Way
 from clusters.domain.times import pauses
-from clusters.ledger.database.threads import in_database_thread
 from clusters.models import CompanyAccount
 from clusters.models.run import open_runs
 from clusters.operations import approvals
+from clusters.workers.claims import Claims
 
-INTERVAL_SECONDS = 10.0
+CLAIMS = Claims(OpenIdRenewal.objects.all(), marks=("tried_at",))
 PROVIDER_IS_DOWN = frozenset({Problem.UNREACHABLE, Problem.CERTIFICATE, Problem.CLIENT_REFUSED})
 
 log = logging.getLogger(__name__)
-
-
-class RenewalWorker:
-    """The renewals of one process."""
-
-    async def run(self) -> None:
-        """Renew what is due, until cancelled."""
-        while True:
-            await asyncio.sleep(INTERVAL_SECONDS)
-            try:
-                await self._renew_due()
-            except Exception:
-                log.exception("sign-ins at OpenID providers could not be renewed")  # the database may be unavailable
-
-    async def _renew_due(self) -> None:
-        outages: dict[int, Problem] = {}
-        for renewal in await in_database_thread(due, timezone.now()):
-            await in_database_thread(renew, renewal, timezone.now(), outages)
 
 
 def due(now: datetime) -> list[OpenIdRenewal]:
@@ -66,14 +46,14 @@ def due(now: datetime) -> list[OpenIdRenewal]:
         if str(renewal.account.user_id) in in_use or not pauses.is_over(RENEW_EVERY, renewal.account.checked_at, now):
             wanted.append(renewal)
         else:
-            OpenIdRenewal.objects.filter(pk=renewal.pk, tried_at=renewal.tried_at).delete()
+            CLAIMS.own(renewal).delete()
     provider_secrets.delete_unused()
     return wanted
 
 
 def renew(renewal: OpenIdRenewal, now: datetime, outages: dict[int, Problem]) -> None:
     """Renew one sign-in. `outages` collects the providers that are down, so that each costs only one timeout."""
-    if not OpenIdRenewal.objects.filter(pk=renewal.pk, tried_at=renewal.tried_at).update(tried_at=now):
+    if not CLAIMS.take(renewal, tried_at=now):
         return  # another process does it: a refresh token may be valid only once
     with working_as(Way.DIRECTORY):
         problem = outages.get(renewal.provider_id) or _ask(renewal, now)

@@ -3,12 +3,10 @@
 A provider may revoke all tokens of the person together with one. So a token waits while the person has a renewal.
 """
 
-import asyncio
 import logging
 from datetime import datetime, timedelta
 
 from django.db import transaction
-from django.utils import timezone
 from django.views.decorators.debug import sensitive_variables
 
 from clustermgr.accounts.domain.openid_claims import RENEW_EVERY, NotConfirmed, Problem
@@ -16,26 +14,13 @@ from clustermgr.accounts.models import OpenIdProvider, OpenIdRenewal, OpenIdRevo
 from clustermgr.accounts.services.openid import client, discovery, provider_secrets
 from clusters.credentials import stored_secrets
 from clusters.domain.times import pauses
-from clusters.ledger.database.threads import in_database_thread
+from clusters.workers.claims import Claims
 
-INTERVAL_SECONDS = 10.0
+CLAIMS = Claims(OpenIdRevocation.objects.all(), marks=("tried_at",))
 KEPT_FOR = timedelta(days=30)
 MAX_PER_TURN = 20
 
 log = logging.getLogger(__name__)
-
-
-class RevocationWorker:
-    """The revocations of one process."""
-
-    async def run(self) -> None:
-        """Revoke what is due, until cancelled."""
-        while True:
-            await asyncio.sleep(INTERVAL_SECONDS)
-            try:
-                await in_database_thread(revoke_due, timezone.now())
-            except Exception:
-                log.exception("refresh tokens could not be revoked")  # the database may be unavailable
 
 
 def revoke_due(now: datetime) -> None:
@@ -43,8 +28,7 @@ def revoke_due(now: datetime) -> None:
     due = OpenIdRevocation.objects.exclude(tried_at__range=pauses.begun(RENEW_EVERY, now))
     unreachable: set[str] = set()
     for row in due.order_by("pk")[:MAX_PER_TURN]:
-        is_mine = OpenIdRevocation.objects.filter(pk=row.pk, tried_at=row.tried_at).update(tried_at=now)
-        if not is_mine:
+        if not CLAIMS.take(row, tried_at=now):
             continue
         try:
             is_done = row.issuer not in unreachable and _revoke(row)
