@@ -11,7 +11,7 @@ from clustermgr.walls.models import Wall
 from clustermgr.walls.presenters.board import Board, present_board
 from clustermgr.walls.presenters.footer import present_capacity, present_moves
 from clustermgr.walls.presenters.heading import present_heading
-from clustermgr.walls.presenters.planned import present_planned
+from clustermgr.walls.presenters.planned_work import present_planned
 from clustermgr.walls.presenters.problems import present_problems
 from clustermgr.walls.presenters.settings import WallSettings, decode, settings_of
 from clustermgr.walls.presenters.strips import present_strips

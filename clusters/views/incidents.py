@@ -12,7 +12,7 @@ from clusters.incidents import acknowledging
 from clusters.models import Incident
 from clusters.presenters.incidents.listing import PERIODS, earlier_incidents_href, parse_filter, present_incidents
 from clusters.presenters.pages.incident import present_incident
-from clusters.presenters.until_moment import incident_then
+from clusters.presenters.past_records import incident_then
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.moments import moment_text
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, context_of_all_clusters, render_page

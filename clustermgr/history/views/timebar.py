@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from clustermgr.history.presenters.timebar import recorded
+from clustermgr.history.presenters.timebar import record_moments
 from clustermgr.history.presenters.timebar.several import present_clusters
 from clusters.access import permissions, selectors
 from clusters.domain.times.moments import PARAMETER, YEARS, with_moment
@@ -32,7 +32,8 @@ def moment(request: UserRequest, visit: Visit) -> HttpResponse:
     if time is None:
         text = _("Copy the whole link and try again.")
         return render_denial(request, _("The address contains no valid moment"), text, status=400)
-    found = (recorded.of_wall_time if is_wall else recorded.of_cluster_time)(cluster, time) or recorded.Found(time)
+    find = record_moments.of_wall_time if is_wall else record_moments.of_cluster_time
+    found = find(cluster, time) or record_moments.Found(time)
     kind = found.subject.kind if found.subject else ""
     address = reverse(LISTS.get(kind, "roles"), args=[cluster.slug])
     if found.subject and kind in LISTS and found.subject in visit.state:

@@ -13,7 +13,7 @@ from clusters.incidents.records import affected_roles
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import moment_of, snapshot_of
 from clusters.presenters.incidents.texts import restarted_text, unsettled_text
-from clusters.presenters.until_moment import incident_then, may_have_begun
+from clusters.presenters.past_records import incident_then, may_have_begun
 
 RECENT = timedelta(days=1)
 

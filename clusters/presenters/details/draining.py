@@ -30,7 +30,7 @@ from clusters.presenters.details.details import Subject
 from clusters.presenters.details.safety import Check, checks, disks_of, is_safe
 from clusters.presenters.incidents.notes import incident_address
 from clusters.presenters.lists.summary import shown_roles
-from clusters.presenters.until_moment import happened, operation_then, requested
+from clusters.presenters.past_records import happened, operation_then, requested
 from clusters.presenters.words import states
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.requesters import requester

@@ -19,7 +19,7 @@ from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import Subject
 from clusters.presenters.details.last_move import current_move, evidence_of, sentence_of
 from clusters.presenters.details.why import PastMove, moves, transitions
-from clusters.presenters.until_moment import happened_to
+from clusters.presenters.past_records import happened_to
 from clusters.presenters.words import values
 
 LEFT = 120

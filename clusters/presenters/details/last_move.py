@@ -8,7 +8,7 @@ from clusters.domain.observing.move_methods import MOVE_STATUSES
 from clusters.models import Transition
 from clusters.presenters.details.details import Subject
 from clusters.presenters.details.why import PastMove, present_move
-from clusters.presenters.until_moment import happened
+from clusters.presenters.past_records import happened
 
 MOVED: dict[str, Promise] = {
     "user": lazy("Last move: requested by %(who)s."),

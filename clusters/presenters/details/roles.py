@@ -26,7 +26,7 @@ from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import Fact, Facts, Meter, Note, Table, TableRow, percent
 from clusters.presenters.lists.stored_conditions import about
 from clusters.presenters.lists.summary import shown_roles
-from clusters.presenters.until_moment import happened_to
+from clusters.presenters.past_records import happened_to
 from clusters.presenters.words import events, states, values
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.resources import dependency_text, type_text

@@ -13,7 +13,7 @@ from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Operation, Transition
 from clusters.presenters.details.details import Subject
 from clusters.presenters.lists.summary import shown_roles
-from clusters.presenters.until_moment import happened
+from clusters.presenters.past_records import happened
 from clusters.presenters.words.states import StateMark
 
 REACHED = frozenset({AccessState.DIRECT, AccessState.FILE_SYSTEM_REDIRECTED, AccessState.BLOCK_REDIRECTED})

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.keys import Key
 from clusters.domain.observing.move_methods import MOVE_STATUSES, Method
 from clusters.models import Cluster, Operation, Transition
-from clusters.presenters.until_moment import happened_to
+from clusters.presenters.past_records import happened_to
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.durations import duration

@@ -10,7 +10,7 @@ from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.texts import incident_title, restarted_text, unsettled_text
 from clusters.presenters.lists.facts import Note
-from clusters.presenters.until_moment import open_incidents
+from clusters.presenters.past_records import open_incidents
 
 
 def incident_notes(cluster: Cluster, subject: Key, without: RuleCode | None = None) -> tuple[Note, ...]:

@@ -12,7 +12,7 @@ from clusters.domain.items import Resource
 from clusters.domain.log import Level
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import state_of
-from clusters.presenters.until_moment import happened
+from clusters.presenters.past_records import happened
 from clusters.presenters.words.events import event_text
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.states import LEVEL, mark

@@ -12,7 +12,7 @@ from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
 from clusters.models.lookups import Prepared
 from clusters.presenters.current_state import cached_until_change, moment_of
-from clusters.presenters.until_moment import open_incidents
+from clusters.presenters.past_records import open_incidents
 
 
 @dataclass(frozen=True, slots=True)

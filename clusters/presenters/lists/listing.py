@@ -25,7 +25,7 @@ from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.sorted_objects import SORTED_LISTS, SortedObjects, sort_objects
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.lists.stored_conditions import matching_events, matching_operations
-from clusters.presenters.until_moment import STATUS_THEN, happened, operation_then, requested
+from clusters.presenters.past_records import STATUS_THEN, happened, operation_then, requested
 from clusters.presenters.words.searching import events_with, states_with
 
 STORED: dict[str, type[Model]] = {"event": LogEntry, "operation": Operation}

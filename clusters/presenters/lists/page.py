@@ -16,7 +16,7 @@ from clusters.presenters.lists.query_form import QueryForm, present_form
 from clusters.presenters.lists.rows import Row, present_row
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.lists.summary import Contact, contact_of
-from clusters.presenters.lists.until import UNTIL, has_until, with_until
+from clusters.presenters.lists.until_column import UNTIL, has_until, with_until
 from clusters.presenters.words.names import names_of
 
 

@@ -17,7 +17,7 @@ from clusters.presenters.current_state import cached_until_change, moment_of, sn
 from clusters.presenters.lists.issues import Issue, find_issues, severity
 from clusters.presenters.lists.quorum import QuorumWords, quorum_words
 from clusters.presenters.lists.role_counts import role_counts
-from clusters.presenters.until_moment import sources_then
+from clusters.presenters.past_records import sources_then
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence

@@ -17,7 +17,7 @@ from clusters.presenters.details.tables import FACTS, table_tab
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, Note
 from clusters.presenters.operations.pane import present_op
-from clusters.presenters.until_moment import happened
+from clusters.presenters.past_records import happened
 from clusters.presenters.words import events, states
 from clusters.presenters.words.fields import field_word, value_word
 from clusters.presenters.words.names import Names

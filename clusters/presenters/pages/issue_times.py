@@ -13,7 +13,7 @@ from clusters.domain.states import DrainState
 from clusters.models import Cluster, Incident, Transition
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.summary import summarize
-from clusters.presenters.until_moment import happened, open_incidents
+from clusters.presenters.past_records import happened, open_incidents
 from clusters.presenters.words import states
 
 

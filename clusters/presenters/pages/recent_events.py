@@ -16,7 +16,7 @@ from clusters.models.lookups import Prepared
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.conditions import Conditions
 from clusters.presenters.lists.specification import ListSpec
-from clusters.presenters.until_moment import happened
+from clusters.presenters.past_records import happened
 
 RECENT = timedelta(days=1)
 WARNING = 2

@@ -17,7 +17,7 @@ from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import Summary, summarize
 from clusters.presenters.operations.pane import count_by_status
 from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level
-from clusters.presenters.until_moment import open_operations
+from clusters.presenters.past_records import open_operations
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
 

@@ -6,7 +6,7 @@ from clusters.domain.text.typing_mistakes import WORD, corrected
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.pages.search_results import names_in
-from clusters.presenters.search.offered import console_pages
+from clusters.presenters.search.name_results import console_pages
 from clusters.presenters.search.offers import offers
 from clusters.presenters.search.ranking import Searcher
 

@@ -7,7 +7,7 @@ from clusters.domain.commands import CLUSTER
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.pages.search_results import Hit, object_hit
-from clusters.presenters.search.offered import cluster_hit, console_hit
+from clusters.presenters.search.name_results import cluster_hit, console_hit
 from clusters.presenters.search.offers import KINDS, Offer, offers
 from clusters.presenters.search.open_pages import OpenPage, read_page
 from clusters.presenters.search.places import CONSOLE_PAGES

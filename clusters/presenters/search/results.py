@@ -11,7 +11,7 @@ from functools import partial
 from clusters.domain.items import key_of
 from clusters.domain.text.search_text import Match, normalize, object_name
 from clusters.presenters.pages.search_results import Candidate, Hit, best_matches, candidate_hit, event_hits
-from clusters.presenters.search.offered import offered
+from clusters.presenters.search.name_results import offered
 from clusters.presenters.search.offers import KINDS
 from clusters.presenters.search.open_pages import OpenPage
 from clusters.presenters.search.ranking import (
@@ -23,7 +23,7 @@ from clusters.presenters.search.ranking import (
     rank_of,
     with_numbers,
 )
-from clusters.presenters.search.requested import nodes_to_select, objects_to_select, requested
+from clusters.presenters.search.request_results import nodes_to_select, objects_to_select, requested
 from clusters.presenters.search.suggestions import frequent_actions
 from clusters.presenters.search.terms import explained
 

@@ -13,12 +13,12 @@ from clusters.domain.text.search_text import Match
 from clusters.presenters.actions.list_actions import LIST_ACTIONS
 from clusters.presenters.current_state import state_of
 from clusters.presenters.pages.search_results import Candidate, Hit
-from clusters.presenters.search.offered import cluster_hit, console_hit, selected_hits
+from clusters.presenters.search.name_results import cluster_hit, console_hit, selected_hits
 from clusters.presenters.search.offers import Offer, offers
 from clusters.presenters.search.places import CONSOLE_PAGES
 from clusters.presenters.search.ranking import MAX_HITS, Searcher
 from clusters.presenters.search.recent import recent_hits
-from clusters.presenters.search.requested import object_hits
+from clusters.presenters.search.request_results import object_hits
 
 MAX_FOR_SELECTED = 4
 MAX_SUGGESTIONS = 3

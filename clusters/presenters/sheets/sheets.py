@@ -26,8 +26,8 @@ from clusters.presenters.lists import listing
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import ListSpec
+from clusters.presenters.past_records import operation_then
 from clusters.presenters.sheets import changes as changesheet
-from clusters.presenters.until_moment import operation_then
 from clusters.presenters.words.names import Names, names_of
 
 ROWS_PER_QUERY = 500

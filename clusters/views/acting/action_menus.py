@@ -19,7 +19,7 @@ from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.listing import find
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.operations.actions import operation_menu
-from clusters.presenters.until_moment import operation_then, requested
+from clusters.presenters.past_records import operation_then, requested
 from clusters.presenters.words import counts
 from clusters.presenters.words.names import name_of
 from clusters.views.frame import UserRequest

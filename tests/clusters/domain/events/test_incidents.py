@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clusters.domain.incidents.earlier import incident_before
+from clusters.domain.incidents.earlier_incident import incident_before
 from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
 from clusters.domain.incidents.failures import MAX_EARLIER_ROLES
 from clusters.domain.incidents.incident import Incident, Outcome

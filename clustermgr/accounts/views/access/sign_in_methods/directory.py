@@ -9,6 +9,6 @@ from clusters.views.frame import UserRequest
 
 
 def context(request: UserRequest) -> dict[str, Any]:
-    """Return the values for accounts/ways/directory.html."""
+    """Return the values for accounts/sign_in_methods/directory.html."""
     directory = configuration.current()
     return {"directory": directory, "directory_status": directory and status.of(directory, timezone.now())}

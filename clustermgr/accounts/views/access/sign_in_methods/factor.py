@@ -7,5 +7,5 @@ from clusters.views.frame import UserRequest
 
 
 def context(request: UserRequest) -> dict[str, Any]:
-    """Return the values for accounts/ways/factor.html."""
+    """Return the values for accounts/sign_in_methods/factor.html."""
     return {"factor_rule": requirement.rule().value}

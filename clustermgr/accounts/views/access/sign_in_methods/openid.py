@@ -13,7 +13,7 @@ from clusters.views.frame import UserRequest
 
 
 def context(request: UserRequest) -> dict[str, Any]:
-    """Return the values for accounts/ways/openid.html."""
+    """Return the values for accounts/sign_in_methods/openid.html."""
     return {"openid_providers": [_line(provider) for provider in OpenIdProvider.objects.order_by("name", "pk")]}
 
 

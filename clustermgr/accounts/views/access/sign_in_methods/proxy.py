@@ -10,7 +10,7 @@ from clusters.views.frame import UserRequest
 
 
 def context(request: UserRequest) -> dict[str, Any]:
-    """Return the values for accounts/ways/proxy.html."""
+    """Return the values for accounts/sign_in_methods/proxy.html."""
     proxy = proxy_settings()
     named = named_in_request(request)
     addresses = (network if network.num_addresses > 1 else network.network_address for network in proxy.networks)

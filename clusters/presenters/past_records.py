@@ -11,7 +11,7 @@ from typing import Any
 from django.db.models import Case, F, Q, QuerySet, Value, When
 
 from clusters.domain import codec
-from clusters.domain.incidents.earlier import incident_before
+from clusters.domain.incidents.earlier_incident import incident_before
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import say

@@ -17,7 +17,7 @@ from clusters.presenters.search.offers import Offer, offers
 from clusters.presenters.search.phrases import Phrase, best_phrase, explanation, phrases_of
 from clusters.presenters.search.places import CONSOLE_PAGES, COPY_PAGES, ConsolePage
 from clusters.presenters.search.ranking import Ranked, Searcher, rank_of
-from clusters.presenters.search.requested import MAX_CHECKED, candidates_for, object_hits
+from clusters.presenters.search.request_results import MAX_CHECKED, candidates_for, object_hits
 from clusters.presenters.words.sentences import sentence
 
 MAX_NODES = 3
