@@ -8,12 +8,16 @@ from django.http import HttpRequest
 from django.template.response import TemplateResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
 
 INTERNALS = "internals"
 
 
 class Administration(AdminSite):
     """Groups the tables whose page sets `is_internal`."""
+
+    site_header = lazy("Cluster Console: administration")
+    site_title = site_header
 
     def __init__(self, name: str = "admin") -> None:
         super().__init__(name)

@@ -9,7 +9,6 @@ from collections.abc import Collection
 from functools import partial
 from typing import TYPE_CHECKING
 
-from django.contrib import admin
 from django.db.models import Model
 from django.utils.translation import gettext_lazy as lazy
 
@@ -84,5 +83,3 @@ TEXTS = (
     model_names(models.Outage, lazy("time without a response"), lazy("times without a response")),
     model_names(models.Blob, lazy("stored simulation"), lazy("stored simulations")),
 )
-
-admin.site.site_header = admin.site.site_title = lazy("Cluster Console: administration")
