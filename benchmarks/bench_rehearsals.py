@@ -20,7 +20,7 @@ from benchmarks.support.report import Figures, add_json, show
 from clustermgr.backends.simulator.machines import samples
 from clustermgr.rehearsals.domain.results import Verdict
 from clustermgr.rehearsals.services.low_priority import call_with_low_priority
-from clustermgr.server.backend_table.rehearsals import run_drills
+from clustermgr.server.backend_table.rehearsals import run_rehearsals
 from clusters.domain.items import key_of
 from clusters.domain.state import State
 
@@ -38,7 +38,7 @@ def with_sites(state: State) -> State:
 async def measure(state: State) -> Figures:
     """Run the rehearsals, and a timer beside them."""
     began, used, delays = time.monotonic(), time.process_time(), []
-    run = asyncio.create_task(call_with_low_priority(run_drills, state, AT, "UTC", timeout_s=TIMEOUT_SECONDS))
+    run = asyncio.create_task(call_with_low_priority(run_rehearsals, state, AT, "UTC", timeout_s=TIMEOUT_SECONDS))
     while not run.done():
         asleep = time.monotonic()
         await asyncio.sleep(TICK_SECONDS)

@@ -164,7 +164,7 @@ DEFAULT_FROM_EMAIL = text("CLUSTERMGR_MAIL_FROM", f"console@{gethostname()}")
 # The table of backends. The apps use these paths, so that they import no backend
 BACKEND_FACTORY = "clustermgr.server.backend_table.connect"
 BACKEND_CONNECTION_TESTS = "clustermgr.server.backend_table.real.CONNECTION_TESTS"
-BACKEND_DRILLS = "clustermgr.server.backend_table.rehearsals.run_drills"
+BACKEND_DRILLS = "clustermgr.server.backend_table.rehearsals.run_rehearsals"
 BACKEND_LOG_SOURCES = "clustermgr.server.backend_table.real.LOG_SOURCES"
 BACKEND_RECORDINGS = "clustermgr.server.backend_table.recordings"
 BACKEND_SETUPS = "clustermgr.server.backend_table.setups"

@@ -7,7 +7,7 @@ from clusters.admin.names import model_names
 from clusters.admin.readonly import ReadOnly, SeenBySuperusers, show
 
 
-class DrillAdmin(ReadOnly, SeenBySuperusers):
+class RehearsalAdmin(ReadOnly, SeenBySuperusers):
     """Other users see the same on the page of each cluster."""
 
 
@@ -23,6 +23,6 @@ for _model, _columns in (
     (models.NightlyDrill, "cluster hour"),
     (models.AcceptedLoss, "cluster key reason accepted_by_name accepted_at"),
 ):
-    show(_model, DrillAdmin, _columns, "cluster", fields=_columns.split(), readonly_fields=_columns.split())
+    show(_model, RehearsalAdmin, _columns, "cluster", fields=_columns.split(), readonly_fields=_columns.split())
 
 show(models.Recording, ReadOnly, "name cluster started_at job", "cluster", exclude=models.Recording.LARGE_FIELDS)

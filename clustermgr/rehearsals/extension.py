@@ -15,6 +15,6 @@ EXTENSION = Extension(
     api=("clustermgr.rehearsals.api",),
     workers=(
         "clustermgr.rehearsals.worker.recordings.RecordingWorker",
-        "clustermgr.rehearsals.worker.runs.DrillWorker",
+        "clustermgr.rehearsals.worker.runs.RehearsalWorker",
     ),
 )

@@ -132,3 +132,19 @@ def test_css_classes_and_ids_are_named_in_words():
     assert {"form-row", "tree-item", "host-key-list"} <= names
     known = SHORT_WORDS | TONES
     assert not {name for name in names for word in re.findall("[a-z]+", name) if len(word) < 4 and word not in known}
+
+
+STORED_DRILLS = re.compile(
+    r"DrillRun|NightlyDrill|\.drill_runs|\"(one_open_drill_run|drill_runs|nightly_drill|drill-[a-z-]+)\"|BACKEND_DRILLS"
+    r"|DRILL-NODE|\.drill\b|\bdrill: RehearsalKind"
+)
+"""Models, their relations, message codes, a setting, and what stored reports contain."""
+
+
+def test_rehearsals_are_called_drills_only_in_what_is_stored():
+    sources = [path for package in PRODUCT for path in (ROOT / package).rglob("*.py") if "migrations" not in path.parts]
+    assert not [
+        str(path.relative_to(ROOT))
+        for path in (*sources, *static_files("*.css", "*.js"), *(ROOT / "templates").rglob("*.html"))
+        if "drill" in STORED_DRILLS.sub("", path.read_text(encoding="utf-8")).lower()
+    ]

@@ -10,11 +10,11 @@ from pydantic import Field
 
 from clustermgr.rehearsals.domain.results import Outcome
 from clustermgr.rehearsals.models import DrillRun
-from clustermgr.rehearsals.presenters import page as drill_page
+from clustermgr.rehearsals.presenters import page as rehearsal_page
 from clustermgr.rehearsals.presenters.findings import present_findings
 from clustermgr.rehearsals.presenters.report import answer_of
 from clustermgr.rehearsals.presenters.rows import Compared
-from clustermgr.rehearsals.services import runs as drill_runs
+from clustermgr.rehearsals.services import runs as rehearsal_runs
 from clusters.api.caller import ApiRequest
 from clusters.api.reading.lists import Page, Paging, list_response
 from clusters.api.routes import route
@@ -86,7 +86,7 @@ def start_rehearsals(request: ApiRequest, cluster: str) -> HttpResponse:
 
     If a run has not ended yet, the answer is that run.
     """
-    row = drill_runs.request(request.caller.cluster(cluster), request.caller.user, timezone.now())
+    row = rehearsal_runs.request(request.caller.cluster(cluster), request.caller.user, timezone.now())
     return json_response(_describe(row), 202)
 
 
@@ -112,13 +112,13 @@ def get_rehearsals(request: ApiRequest, cluster: str, run: str, query: Query[Wai
 def cancel_rehearsals(request: ApiRequest, cluster: str, run: str) -> HttpResponse:
     """Cancel a run of the ready-made rehearsals."""
     row = row_of(request.caller.cluster(cluster).drill_runs.all(), run)
-    changed = drill_runs.cancel(row, request.caller.user, timezone.now())
+    changed = rehearsal_runs.cancel(row, request.caller.user, timezone.now())
     row.refresh_from_db()
     return json_response({**_describe(row), "changed": changed})
 
 
 def _describe(row: DrillRun) -> dict[str, Any]:
-    compared = drill_page.compare(row, names_of(state_of(row.cluster)))
+    compared = rehearsal_page.compare(row, names_of(state_of(row.cluster)))
     findings = present_findings(compared, "") if compared else ()
     return {
         "id": str(row.pk),
@@ -129,7 +129,7 @@ def _describe(row: DrillRun) -> dict[str, Any]:
         "requested_by": row.requested_by_name or None,
         "requested_at": row.requested_at,
         "ended_at": row.ended_at,
-        "error": message_or_null(drill_runs.error_of(row), {}),
+        "error": message_or_null(rehearsal_runs.error_of(row), {}),
         "answer": answer_of(compared) if compared else None,
         "results": [_result(compared, outcome) for outcome in compared.report.outcomes] if compared else [],
         "findings": [
@@ -142,8 +142,8 @@ def _describe(row: DrillRun) -> dict[str, Any]:
 def _state(row: DrillRun) -> str:
     if row.ended_at is None:
         return "running" if row.attempts else "waiting"
-    error = drill_runs.error_of(row)
-    return "cancelled" if error == drill_runs.CANCELLED else "failed" if error else "done"
+    error = rehearsal_runs.error_of(row)
+    return "cancelled" if error == rehearsal_runs.CANCELLED else "failed" if error else "done"
 
 
 def _result(compared: Compared, outcome: Outcome) -> dict[str, Any]:

@@ -11,7 +11,7 @@ from clusters.domain.states import DiskUse, WitnessKind
 from clusters.domain.values.node_states import IN_SERVICE
 
 
-class Drill(StrEnum):
+class RehearsalKind(StrEnum):
     """The kinds of rehearsals, in the order of a report."""
 
     NODE = "node"
@@ -25,14 +25,14 @@ class Drill(StrEnum):
 class Case:
     """One rehearsal. `target` is the id of the node or volume, or the name of the site."""
 
-    drill: Drill
+    drill: RehearsalKind  # stored reports have this name
     target: str = ""
     name: str = ""
 
     @property
     def key(self) -> str:
         """What identifies its row in all reports. The cases with the witness share one row."""
-        return f"{self.drill}:{'' if self.drill is Drill.WITNESS else self.target}"
+        return f"{self.drill}:{'' if self.drill is RehearsalKind.WITNESS else self.target}"
 
 
 def cases_of(state: State) -> tuple[Case, ...]:
@@ -42,12 +42,13 @@ def cases_of(state: State) -> tuple[Case, ...]:
     volumes = sorted(
         (disk for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME), key=lambda disk: disk.name
     )
+    has_witness = witness_kind(state) is not WitnessKind.NONE
     return (
-        *(Case(Drill.NODE, node.id, node.name) for node in nodes),
-        *(Case(Drill.WITNESS, node.id, node.name) for node in nodes if witness_kind(state) is not WitnessKind.NONE),
-        *(Case(Drill.SITE, site, site) for site in sites if site and len(sites) > 1),
-        *(Case(Drill.VOLUME, disk.id, disk.name) for disk in volumes),
-        Case(Drill.PATCHING),
+        *(Case(RehearsalKind.NODE, node.id, node.name) for node in nodes),
+        *(Case(RehearsalKind.WITNESS, node.id, node.name) for node in nodes if has_witness),
+        *(Case(RehearsalKind.SITE, site, site) for site in sites if site and len(sites) > 1),
+        *(Case(RehearsalKind.VOLUME, disk.id, disk.name) for disk in volumes),
+        Case(RehearsalKind.PATCHING),
     )
 
 
@@ -56,18 +57,20 @@ def faults_of(case: Case, state: State) -> Iterator[Fault]:
 
     No cluster reports where its disks are. A disk witness is at one of the sites, so it fails with each of them.
     """
-    if case.drill is Drill.WITNESS or (case.drill is Drill.SITE and witness_kind(state) is WitnessKind.DISK):
+    if case.drill is RehearsalKind.WITNESS or (
+        case.drill is RehearsalKind.SITE and witness_kind(state) is WitnessKind.DISK
+    ):
         yield Fault(FaultType.WITNESS)
-    if case.drill is Drill.VOLUME:
+    if case.drill is RehearsalKind.VOLUME:
         yield Fault(FaultType.VOLUME, case.target)
     yield from (Fault(FaultType.POWER, node.id) for node in failing_nodes(case, state))
 
 
 def failing_nodes(case: Case, state: State) -> list[Node]:
     """Return the nodes that lose their power."""
-    if case.drill is Drill.SITE:
+    if case.drill is RehearsalKind.SITE:
         return [node for node in serving_nodes(state) if node.site == case.target]
-    has_node = case.drill in (Drill.NODE, Drill.WITNESS)
+    has_node = case.drill in (RehearsalKind.NODE, RehearsalKind.WITNESS)
     return [node for node in serving_nodes(state) if has_node and node.id == case.target]
 
 

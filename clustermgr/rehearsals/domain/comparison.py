@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from clustermgr.rehearsals.domain.cases import Drill
+from clustermgr.rehearsals.domain.cases import RehearsalKind
 from clustermgr.rehearsals.domain.results import RANKS, Outcome, Verdict
 
 ByKey = Mapping[str, Outcome]
@@ -14,7 +14,8 @@ def harm(outcome: Outcome) -> tuple[int, int]:
     if outcome.is_expected:
         return 0, 0
     if outcome.verdict is Verdict.LOSES:
-        return RANKS[outcome.verdict], outcome.lost_groups if outcome.case.drill is Drill.VOLUME else outcome.lost
+        lost = outcome.lost_groups if outcome.case.drill is RehearsalKind.VOLUME else outcome.lost
+        return RANKS[outcome.verdict], lost
     return RANKS[outcome.verdict], 0
 
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from enum import StrEnum
 
-from clustermgr.rehearsals.domain.cases import Case, Drill
+from clustermgr.rehearsals.domain.cases import Case, RehearsalKind
 from clusters.domain.codec import register
 from clusters.domain.messages import NOTHING, Message
 
@@ -74,7 +74,7 @@ class Outcome:
     @property
     def is_expected(self) -> bool:
         """Whether only that is lost which no cluster can save: single machines on a failed volume."""
-        return self.case.drill is Drill.VOLUME and self.verdict is Verdict.LOSES and not self.lost_groups
+        return self.case.drill is RehearsalKind.VOLUME and self.verdict is Verdict.LOSES and not self.lost_groups
 
 
 @dataclass(frozen=True, slots=True)

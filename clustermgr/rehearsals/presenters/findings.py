@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clustermgr.maintenance.presenters.validation.remedies import LABELS, Button
-from clustermgr.rehearsals.domain.cases import Drill
+from clustermgr.rehearsals.domain.cases import RehearsalKind
 from clustermgr.rehearsals.domain.comparison import by_key
 from clustermgr.rehearsals.domain.results import Change, Cure, Finding, Obstacle, Outcome, Report, Verdict
 from clustermgr.rehearsals.presenters.rows import Compared
@@ -102,7 +102,7 @@ def _why(finding: Finding, compared: Compared) -> str:
         "condition": condition(case), "roles": roles, "left": finding.votes_left, "votes": finding.votes,
     }  # fmt: skip
     parts = [first, sentence(finding.reason, compared.names)]
-    if finding.obstacle is Obstacle.QUORUM and case.drill is Drill.SITE and compared.report.has_disk_witness:
+    if finding.obstacle is Obstacle.QUORUM and case.drill is RehearsalKind.SITE and compared.report.has_disk_witness:
         parts.append(_("The disk witness counts as lost with the site."))
     if others := len({other.key for other in finding.cases}) - 1:
         text = ngettext(

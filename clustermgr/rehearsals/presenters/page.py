@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from clustermgr.rehearsals.models import AcceptedLoss, DrillRun, NightlyDrill
 from clustermgr.rehearsals.presenters.rows import Compared
 from clustermgr.rehearsals.services import nights
-from clustermgr.rehearsals.services import runs as drill_runs
+from clustermgr.rehearsals.services import runs as rehearsal_runs
 from clusters.models import Cluster
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
@@ -16,17 +16,17 @@ from clusters.presenters.words.sentences import sentence
 
 def compare(row: DrillRun, names: Names) -> Compared | None:
     """Return the report of a run with what it is compared with; None if it has none."""
-    if (report := drill_runs.report_of(row)) is None:
+    if (report := rehearsal_runs.report_of(row)) is None:
         return None
     acceptances = {loss.key: _acceptance(loss) for loss in AcceptedLoss.objects.filter(cluster=row.cluster)}
-    accepted = {key: outcome for key, outcome in drill_runs.accepted_of(row.cluster).items() if key in acceptances}
-    return Compared(report, drill_runs.earlier_of(row), accepted, acceptances, names)
+    accepted = {key: outcome for key, outcome in rehearsal_runs.accepted_of(row.cluster).items() if key in acceptances}
+    return Compared(report, rehearsal_runs.earlier_of(row), accepted, acceptances, names)
 
 
 def warnings(cluster: Cluster, nightly: NightlyDrill | None, now: datetime) -> Iterator[str]:
     """Yield why the newest report is older than it should be, or why there is none."""
     last = DrillRun.objects.filter(cluster=cluster, ended_at__isnull=False).first()
-    if last and (error := drill_runs.error_of(last)):
+    if last and (error := rehearsal_runs.error_of(last)):
         first = _("The nightly rehearsals could not run.") if last.is_nightly else _("The last run has no result.")
         yield f"{first} {sentence(error)}"
     if nightly and nights.is_late(nightly, now):

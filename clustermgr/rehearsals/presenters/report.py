@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clustermgr.maintenance.presenters.validation.report import Figure
-from clustermgr.rehearsals.domain.cases import Drill
+from clustermgr.rehearsals.domain.cases import RehearsalKind
 from clustermgr.rehearsals.domain.comparison import harm
 from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict
 from clustermgr.rehearsals.presenters.findings import ShownFinding, present_findings
@@ -37,7 +37,7 @@ class ShownReport:
         return max(len(self.findings) - MAX_PRINTED, 0)
 
 
-def present_drills(compared: Compared, slug: str) -> ShownReport:
+def present_rehearsals(compared: Compared, slug: str) -> ShownReport:
     """Return the report. Its buttons lead to the cluster `slug`."""
     report = compared.report
     worse = [outcome for outcome in report.outcomes if compared.is_worse(outcome)]
@@ -69,7 +69,7 @@ def answer_of(compared: Compared) -> str:
     parts = []
     if all(outcome.verdict is Verdict.SURVIVES for outcome in outcomes):
         return _("The cluster survives all rehearsals.")
-    if all(outcome.verdict is Verdict.SURVIVES for outcome in outcomes if outcome.case.drill is Drill.NODE):
+    if all(outcome.verdict is Verdict.SURVIVES for outcome in outcomes if outcome.case.drill is RehearsalKind.NODE):
         parts.append(_("The cluster survives the loss of any one node."))
     if open_losses:
         parts.append(outcome_sentence(max(open_losses, key=_importance)))
@@ -88,7 +88,7 @@ def _urgency(finding: ShownFinding) -> tuple[bool, bool]:
 
 
 def _importance(outcome: Outcome) -> tuple[bool, int, int]:
-    return outcome.verdict is Verdict.STOPS, -list(Drill).index(outcome.case.drill), outcome.lost
+    return outcome.verdict is Verdict.STOPS, -list(RehearsalKind).index(outcome.case.drill), outcome.lost
 
 
 def _figures(outcomes: Sequence[Outcome], worse: int) -> Iterator[Figure]:
@@ -103,7 +103,7 @@ def _figures(outcomes: Sequence[Outcome], worse: int) -> Iterator[Figure]:
 
 
 def _assumptions(report: Report) -> Iterator[str]:
-    if any(outcome.case.drill is Drill.SITE for outcome in report.outcomes):
+    if any(outcome.case.drill is RehearsalKind.SITE for outcome in report.outcomes):
         yield _("Shared volumes and a file share witness are assumed to survive the loss of a site.")
     if report.assumes_owners:
         yield _("The possible owners of virtual machines are not read from Windows, so all nodes count as allowed.")

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clustermgr.rehearsals.domain.cases import Drill
+from clustermgr.rehearsals.domain.cases import RehearsalKind
 from clustermgr.rehearsals.domain.comparison import ByKey, harm, is_accepted, is_worse
 from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict, badness
 from clustermgr.rehearsals.words.outcomes import heading, lost_word, outcome_mark, row_name
@@ -16,7 +16,7 @@ from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
-MAX_PRINTED = {Drill.NODE: 6, Drill.VOLUME: 4, Drill.SITE: 2}
+MAX_PRINTED = {RehearsalKind.NODE: 6, RehearsalKind.VOLUME: 4, RehearsalKind.SITE: 2}
 """Rows of each kind that fit on one sheet of paper. The worst are printed."""
 
 
@@ -66,15 +66,15 @@ class Section:
 
 
 def sections(compared: Compared) -> Iterator[Section]:
-    for drill in Drill:
-        if outcomes := [outcome for outcome in compared.report.outcomes if outcome.case.drill is drill]:
+    for kind in RehearsalKind:
+        if outcomes := [outcome for outcome in compared.report.outcomes if outcome.case.drill is kind]:
             worst_first = sorted(outcomes, key=lambda found: (compared.is_worse(found), badness(found)), reverse=True)
-            rest = worst_first[MAX_PRINTED.get(drill, 1) :]
+            rest = worst_first[MAX_PRINTED.get(kind, 1) :]
             rows = tuple(_row(compared, outcome, is_printed=outcome not in rest) for outcome in outcomes)
-            yield Section(heading(drill), rows, _not_printed(rest))
+            yield Section(heading(kind), rows, _not_printed(rest))
 
 
-def drill_lines(compared: Compared) -> Iterator[Line]:
+def rehearsal_lines(compared: Compared) -> Iterator[Line]:
     """Yield the headings and all rows."""
     yield (
         _("Rehearsal"), _("What fails"), _("Result"), _("Roles that restart"), _("Roles that are lost"),

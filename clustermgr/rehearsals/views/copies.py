@@ -16,8 +16,8 @@ from clustermgr.rehearsals.forms import EARLIER, REPLACE, ChoicesForm, CopyForm
 from clustermgr.rehearsals.models import NightlyDrill
 from clustermgr.rehearsals.presenters.copy import copied_parts
 from clustermgr.rehearsals.services import copies
-from clustermgr.rehearsals.services import nights as drill_nights
-from clustermgr.rehearsals.services import runs as drill_runs
+from clustermgr.rehearsals.services import nights as rehearsal_nights
+from clustermgr.rehearsals.services import runs as rehearsal_runs
 from clustermgr.rehearsals.services.setup_format import setup_format
 from clusters.access import permissions
 from clusters.domain.items import Role
@@ -57,9 +57,9 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         _add_error(form, refused)
         return _show(request, visit, form, 422)
     if "nightly" in request.POST and _may_add_nights(visit):
-        drill_nights.schedule(cluster, NIGHTLY_HOUR, visit.user, timezone.now())
+        rehearsal_nights.schedule(cluster, NIGHTLY_HOUR, visit.user, timezone.now())
     if "rehearse" in request.POST:
-        drill_runs.request(added, visit.user, timezone.now())
+        rehearsal_runs.request(added, visit.user, timezone.now())
     return redirect("rehearsals" if "rehearse" in request.POST else "cluster", added.slug)
 
 

@@ -8,11 +8,11 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from django_htmx.http import HttpResponseClientRefresh
 
 from clustermgr.rehearsals.models import DrillRun, NightlyDrill
-from clustermgr.rehearsals.presenters import page as drill_page
-from clustermgr.rehearsals.presenters.report import present_drills
-from clustermgr.rehearsals.presenters.rows import drill_lines
-from clustermgr.rehearsals.services import nights as drill_nights
-from clustermgr.rehearsals.services import runs as drill_runs
+from clustermgr.rehearsals.presenters import page as rehearsal_page
+from clustermgr.rehearsals.presenters.report import present_rehearsals
+from clustermgr.rehearsals.presenters.rows import rehearsal_lines
+from clustermgr.rehearsals.services import nights as rehearsal_nights
+from clustermgr.rehearsals.services import runs as rehearsal_runs
 from clustermgr.rehearsals.words.outcomes import outcome_sentence
 from clusters.models import Cluster, Copy
 from clusters.operations.services import Refused
@@ -30,13 +30,13 @@ USUAL_HOUR = 2
 def page(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the newest report, and the run that has not ended."""
     cluster = visit.cluster
-    row = drill_runs.with_reports(visit.cluster).first()
-    compared = drill_page.compare(row, visit.names) if row else None
+    row = rehearsal_runs.with_reports(visit.cluster).first()
+    compared = rehearsal_page.compare(row, visit.names) if row else None
     nightly = NightlyDrill.objects.filter(cluster=cluster).first()
     context = {
         "run": row,
-        "report": present_drills(compared, cluster.slug) if compared else None,
-        "warnings": list(drill_page.warnings(cluster, nightly, timezone.now())),
+        "report": present_rehearsals(compared, cluster.slug) if compared else None,
+        "warnings": list(rehearsal_page.warnings(cluster, nightly, timezone.now())),
         "nightly": nightly,
         "original": _original(visit),
         **_progress(visit),
@@ -48,7 +48,7 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
 @cluster_view
 def start(request: UserRequest, visit: Visit) -> HttpResponse:
     """Request a run."""
-    drill_runs.request(visit.cluster, visit.user, timezone.now())
+    rehearsal_runs.request(visit.cluster, visit.user, timezone.now())
     return _show_page(request, visit)
 
 
@@ -64,7 +64,7 @@ def progress(request: UserRequest, visit: Visit) -> HttpResponse:
 @cluster_view
 def cancel(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     """Cancel a run."""
-    drill_runs.cancel(get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), visit.user, timezone.now())
+    rehearsal_runs.cancel(get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), visit.user, timezone.now())
     return _show_page(request, visit)
 
 
@@ -81,7 +81,7 @@ def nights(request: UserRequest, visit: Visit) -> HttpResponse:
     if hour and hour not in HOURS:
         return HttpResponseBadRequest(_("Choose an hour from 0 to 23."), content_type="text/plain; charset=utf-8")
     try:
-        drill_nights.schedule(visit.cluster, HOURS.get(hour), visit.user, timezone.now())
+        rehearsal_nights.schedule(visit.cluster, HOURS.get(hour), visit.user, timezone.now())
     except Refused as refused:
         return refusal(request, refused.message)
     return _show_page(request, visit)
@@ -96,12 +96,12 @@ def accept(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     key = request.GET.get("row", "")
     try:
         if request.method != "POST":
-            context = {"loss": outcome_sentence(drill_runs.loss_in(row, key)), "href": request.get_full_path()}
+            context = {"loss": outcome_sentence(rehearsal_runs.loss_in(row, key)), "href": request.get_full_path()}
             return render(request, "rehearsals/_accept.html", context)
         if "withdraw" in request.POST:
-            drill_runs.withdraw(row, key, visit.user)
+            rehearsal_runs.withdraw(row, key, visit.user)
         else:
-            drill_runs.accept(row, key, request.POST.get("reason", ""), visit.user, timezone.now())
+            rehearsal_runs.accept(row, key, request.POST.get("reason", ""), visit.user, timezone.now())
     except Refused as refused:
         return refusal(request, refused.message)
     return _show_page(request, visit)
@@ -111,10 +111,10 @@ def accept(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
 @cluster_view
 def sheet(request: UserRequest, visit: Visit, number: int) -> HttpResponseBase:
     """Return the table of a report as a CSV file."""
-    compared = drill_page.compare(get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), visit.names)
+    compared = rehearsal_page.compare(get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), visit.names)
     if compared is None:
         raise Http404
-    return sheet_response(request, f"{visit.cluster.slug}-rehearsals-{number}", drill_lines(compared))
+    return sheet_response(request, f"{visit.cluster.slug}-rehearsals-{number}", rehearsal_lines(compared))
 
 
 def _progress(visit: Visit) -> dict[str, object]:

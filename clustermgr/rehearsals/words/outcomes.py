@@ -3,28 +3,28 @@
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clustermgr.rehearsals.domain.cases import Case, Drill
+from clustermgr.rehearsals.domain.cases import Case, RehearsalKind
 from clustermgr.rehearsals.domain.results import Outcome, Verdict
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.states import StateMark
 
 
-def heading(drill: Drill) -> str:
+def heading(kind: RehearsalKind) -> str:
     return {
-        Drill.NODE: _("One node fails"),
-        Drill.WITNESS: _("The witness and one node fail: the worst case"),
-        Drill.SITE: _("A site fails"),
-        Drill.VOLUME: _("A volume fails"),
-        Drill.PATCHING: _("All nodes are patched tonight"),
-    }[drill]
+        RehearsalKind.NODE: _("One node fails"),
+        RehearsalKind.WITNESS: _("The witness and one node fail: the worst case"),
+        RehearsalKind.SITE: _("A site fails"),
+        RehearsalKind.VOLUME: _("A volume fails"),
+        RehearsalKind.PATCHING: _("All nodes are patched tonight"),
+    }[kind]
 
 
 def row_name(outcome: Outcome) -> str:
     """Return what fails."""
     case = outcome.case
-    if case.drill is Drill.WITNESS:
+    if case.drill is RehearsalKind.WITNESS:
         return _("Witness and %(node)s") % {"node": case.name}
-    if case.drill is not Drill.PATCHING:
+    if case.drill is not RehearsalKind.PATCHING:
         return case.name
     has_ended = outcome.verdict in (Verdict.SURVIVES, Verdict.LOSES)
     return _("All nodes, in %(time)s") % {"time": duration(outcome.duration_s)} if has_ended else _("All nodes")
@@ -33,11 +33,11 @@ def row_name(outcome: Outcome) -> str:
 def condition(case: Case) -> str:
     """Return the first half of a sentence."""
     return {
-        Drill.NODE: _("If %(name)s fails"),
-        Drill.WITNESS: _("If the witness and %(name)s fail"),
-        Drill.SITE: _("If site %(name)s fails"),
-        Drill.VOLUME: _("If volume %(name)s fails"),
-        Drill.PATCHING: _("If all nodes are patched"),
+        RehearsalKind.NODE: _("If %(name)s fails"),
+        RehearsalKind.WITNESS: _("If the witness and %(name)s fail"),
+        RehearsalKind.SITE: _("If site %(name)s fails"),
+        RehearsalKind.VOLUME: _("If volume %(name)s fails"),
+        RehearsalKind.PATCHING: _("If all nodes are patched"),
     }[case.drill] % {"name": case.name}
 
 

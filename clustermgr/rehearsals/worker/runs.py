@@ -38,7 +38,7 @@ CLAIMS = RunClaims(DrillRun, order=("is_nightly", "pk"))  # users wait for their
 log = logging.getLogger(__name__)
 
 
-class DrillWorker:
+class RehearsalWorker:
     """Carries out one run at a time."""
 
     def __init__(self, process: str = "", pause_s: float = PAUSE_SECONDS) -> None:

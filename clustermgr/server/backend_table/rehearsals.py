@@ -11,7 +11,7 @@ from clustermgr.rehearsals.services.low_priority import report_progress
 from clusters.domain.state import State
 
 
-def run_drills(state: State, at: datetime, time_zone: str) -> Report:
+def run_rehearsals(state: State, at: datetime, time_zone: str) -> Report:
     """Run all rehearsals on a copy of the state. This is called in a process of its own."""
     # The cache keeps the same percentage from being sent again.
     return run_all(state, at, ZoneInfo(time_zone), MACHINES, lru_cache(maxsize=1)(report_progress))

@@ -8,14 +8,14 @@ from tests.walls.browser.test_wall import ADD_WALL, SCREEN
 
 pytestmark = pytest.mark.browser
 
-NODE, COPY = "UTR-HV02", "/clusters/drill-ground/"
+NODE, COPY = "UTR-HV02", "/clusters/trial-ground/"
 WATCH = """selectors => {
   const read = () => [...document.querySelectorAll(selectors.join())].map(one => one.className + one.id);
   const before = JSON.stringify(read());
   window.differences = [];
   new MutationObserver(() => {
     const now = JSON.stringify(read());
-    if (now !== before || /drill.ground/i.test(document.body.innerHTML)) window.differences.push(now);
+    if (now !== before || /trial.ground/i.test(document.body.innerHTML)) window.differences.push(now);
   }).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
 }"""
 """Notes each moment in which these elements differ, or the page names the copy. A reload loses the list."""
@@ -31,7 +31,7 @@ def test_a_rehearsal_changes_neither_the_wall_nor_the_original(console, sign_in)
     original.evaluate(WATCH, ["#treebox > div", "[data-notice]", "#strip", "#rows > *"])
 
     visitor = Visitor(console, "admin", console.password)
-    visitor.post("/clusters/utrecht/copy/", name="Drill ground")
+    visitor.post("/clusters/utrecht/copy/", name="Trial ground")
     page.goto(f"{COPY}nodes/")
     expect(page.locator("#main")).to_contain_text(NODE)
     visitor.post(f"{COPY}do/break-power?kind=node", key=NODE, token="rehearsal")

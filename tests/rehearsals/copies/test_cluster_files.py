@@ -28,7 +28,7 @@ def in_process(monkeypatch):
 
 
 def upload(browser, raw, name=""):
-    return browser.post("/clusters/add/file/", {"file": SimpleUploadedFile("drill.txt", raw), "name": name})
+    return browser.post("/clusters/add/file/", {"file": SimpleUploadedFile("trial.txt", raw), "name": name})
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
@@ -80,8 +80,8 @@ def test_the_page_shows_the_line_and_names_a_scenario_after_its_file(db, in_proc
     browser = browser_of(User.objects.create_superuser("root"))
     wrong = upload(browser, b"cluster\nvm <b> memory=<i>\n")
     assert (wrong.status_code, "line 2" in wrong.text, "<i>" in wrong.text) == (422, True, False)
-    assert upload(browser, SETUP.encode()).headers["Location"] == "/clusters/drill/"
-    assert "Copy from the file drill.txt" in browser.get("/clusters/drill/").text
+    assert upload(browser, SETUP.encode()).headers["Location"] == "/clusters/trial/"
+    assert "Copy from the file trial.txt" in browser.get("/clusters/trial/").text
 
 
 @pytest.mark.storm
@@ -94,7 +94,7 @@ def test_a_file_that_takes_too_long_is_refused(db, monkeypatch):
 
 
 def test_addcluster_loads_a_file(db, in_process, tmp_path):
-    (file := tmp_path / "drill.txt").write_text(SETUP)
+    (file := tmp_path / "trial.txt").write_text(SETUP)
     call_command("addcluster", "trial", "--file", file, "--name", "Trial")
     assert Cluster.objects.get(slug="trial", name="Trial").is_copy
     for arguments, reason in (

@@ -15,9 +15,9 @@ from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.rehearsals.domain.nights import is_due
 from clustermgr.rehearsals.models import DrillRun, NightlyDrill
 from clustermgr.rehearsals.services import nights
-from clustermgr.rehearsals.services import runs as drill_runs
+from clustermgr.rehearsals.services import runs as rehearsal_runs
 from clustermgr.rehearsals.services.copies import create_copy
-from clustermgr.rehearsals.worker import runs as drill_worker
+from clustermgr.rehearsals.worker import runs as rehearsal_worker
 from clusters.contract.backend import Observation, Source
 from clusters.domain.items import Node, Role
 from clusters.ledger import lease, ledger
@@ -39,9 +39,9 @@ def in_this_process(monkeypatch):
     async def call(function, *args, **limits):
         return function(*args)
 
-    for module in (drill_worker, claims):
+    for module in (rehearsal_worker, claims):
         monkeypatch.setattr(module, "in_database_thread", lambda function, *args: sync_to_async(function)(*args))
-    monkeypatch.setattr(drill_worker, "call_with_low_priority", call)
+    monkeypatch.setattr(rehearsal_worker, "call_with_low_priority", call)
 
 
 @pytest.fixture
@@ -59,7 +59,7 @@ def observe(cluster, state):
 
 
 def step(process="one"):
-    async_to_sync(drill_worker.DrillWorker(process, pause_s=0.01).step)()
+    async_to_sync(rehearsal_worker.RehearsalWorker(process, pause_s=0.01).step)()
 
 
 def run(client):
@@ -116,7 +116,7 @@ def test_cancelling_stops_the_work(cluster, alice, monkeypatch):
         await sync_to_async(alice.post)(f"{PAGE}{row.pk}/cancel/")
         await asyncio.Event().wait()
 
-    monkeypatch.setattr(drill_worker, "call_with_low_priority", cancelled_meanwhile)
+    monkeypatch.setattr(rehearsal_worker, "call_with_low_priority", cancelled_meanwhile)
     assert "The run was cancelled." in run(alice)
 
 
@@ -165,7 +165,7 @@ def test_accepted_loss_sends_no_alert_until_it_grows(cluster, alice, nightly):
     address = f"{PAGE}{row.pk}/accept/?row="
     statuses = [
         alice.post(address + outcome.case.key, {"reason": "Licence"}).status_code
-        for outcome in drill_runs.report_of(row).outcomes
+        for outcome in rehearsal_runs.report_of(row).outcomes
     ]
     assert statuses.count(302) == 3  # the other rows have no loss
     page = text(alice.get(PAGE))
@@ -180,7 +180,7 @@ def test_accepted_loss_sends_no_alert_until_it_grows(cluster, alice, nightly):
 
 def test_night_that_could_not_run_is_shown_and_reported_once(cluster, alice, nightly, monkeypatch):
     night()
-    monkeypatch.setattr(drill_worker, "RESPONSE_TIME", timedelta(0))
+    monkeypatch.setattr(rehearsal_worker, "RESPONSE_TIME", timedelta(0))
     StoredSource.objects.update(seen_at=timezone.now() - timedelta(hours=1))
     assert night() == night() == ["The nightly rehearsals of T could not run"]
     page = text(alice.get(PAGE))
@@ -196,7 +196,7 @@ def test_night_that_a_restart_has_interrupted_waits_until_the_cluster_responds(c
     assert DrillRun.objects.get().ended_at is None
     observe(cluster, states.cluster())
     step()
-    assert drill_runs.report_of(DrillRun.objects.get())
+    assert rehearsal_runs.report_of(DrillRun.objects.get())
     assert not AlertMessage.objects.exists()
 
 

@@ -15,7 +15,7 @@ from clusters.domain.items import Disk
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, Priority, WitnessKind
 
-KEY = "drill-change"
+KEY = "rehearsal-change"
 MEMORY_STEP_MB = 16 * 1024
 MAX_VOLUMES_TRIED = 3
 

@@ -9,7 +9,7 @@ from clustermgr.backends.simulator.rehearsals import changes
 from clustermgr.backends.simulator.rehearsals.changes import Candidate
 from clustermgr.backends.simulator.rehearsals.machines import Machines
 from clustermgr.backends.simulator.rehearsals.trial import MAX_TIMERS, Subjects, Trial, rehearse
-from clustermgr.rehearsals.domain.cases import Case, Drill, failing_nodes, faults_of, serving_nodes
+from clustermgr.rehearsals.domain.cases import Case, RehearsalKind, failing_nodes, faults_of, serving_nodes
 from clustermgr.rehearsals.domain.results import MAX_SUBJECTS, Cure, Finding, Obstacle, Subject, Verdict, badness
 from clusters.domain.faults import FaultType
 from clusters.domain.items import Witness
@@ -32,11 +32,11 @@ class Investigation:
     def findings(self, trials: Iterable[Trial]) -> Iterator[Finding]:
         """Yield the findings, those that stop the cluster first."""
         # Losses of single nodes are the most likely, so they are explained first.
-        order = list(Drill)
+        order = list(RehearsalKind)
         worst_first = sorted(trials, key=lambda trial: badness(trial.outcome), reverse=True)
         worst_first.sort(key=lambda trial: order.index(trial.outcome.case.drill))
-        for drill in Drill:
-            if stopped := [trial for trial in worst_first if trial.lacks_quorum and trial.outcome.case.drill is drill]:
+        for kind in RehearsalKind:
+            if stopped := [trial for trial in worst_first if trial.lacks_quorum and trial.outcome.case.drill is kind]:
                 yield self._about_quorum(stopped)
         for obstacle in OF_ROLES:
             if met := [trial for trial in worst_first if obstacle in trial.obstacles.values()]:
@@ -117,7 +117,7 @@ def _is_better(after: Trial, before: Trial) -> bool:
 
 
 def _is_patching(trial: Trial) -> bool:
-    return trial.outcome.case.drill is Drill.PATCHING
+    return trial.outcome.case.drill is RehearsalKind.PATCHING
 
 
 def _cases(trials: Iterable[Trial]) -> tuple[Case, ...]:

@@ -14,7 +14,7 @@ from clustermgr.backends.simulator.rehearsals.findings import MAX_CHANGE_MS, Inv
 from clustermgr.backends.simulator.rehearsals.interruptions import is_serving
 from clustermgr.backends.simulator.rehearsals.machines import Machines, groups_of
 from clustermgr.backends.simulator.rehearsals.trial import MAX_TIMERS, Subjects, Trial, rehearse
-from clustermgr.rehearsals.domain.cases import Case, Drill, cases_of, serving_nodes, witness_kind
+from clustermgr.rehearsals.domain.cases import Case, RehearsalKind, cases_of, serving_nodes, witness_kind
 from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict, badness
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say
@@ -93,9 +93,9 @@ def _rehearse(start: Engine, case: Case, subjects: Subjects, may_continue: Calla
 
 def _doubt(observed: State, machines: Machines, outcome: Outcome) -> Message:
     """Return what the copy does not know and the outcome depends on, or NOTHING."""
-    if outcome.case.drill is Drill.VOLUME:
+    if outcome.case.drill is RehearsalKind.VOLUME:
         return say("drill-disks-unread") if machines.has_unread_disks(observed) else NOTHING
-    if outcome.verdict is Verdict.STOPS and outcome.case.drill is Drill.NODE and observed.cluster.survives:
+    if outcome.verdict is Verdict.STOPS and outcome.case.drill is RehearsalKind.NODE and observed.cluster.survives:
         return say("drill-votes-differ")
     is_unread = any(node.is_memory_unknown for node in serving_nodes(observed))
     return say("drill-memory-unread") if is_unread and outcome.verdict is Verdict.SURVIVES else NOTHING

@@ -10,7 +10,7 @@ from clustermgr.backends.simulator.rehearsals.machines import needs_volume
 from clustermgr.backends.simulator.rehearsals.obstacles import obstacles_of, obstacles_to_leaving
 from clustermgr.backends.simulator.rehearsals.patching import patch_all
 from clustermgr.maintenance.domain.patching.run import NodeWork
-from clustermgr.rehearsals.domain.cases import Case, Drill, failing_nodes, faults_of
+from clustermgr.rehearsals.domain.cases import Case, RehearsalKind, failing_nodes, faults_of
 from clustermgr.rehearsals.domain.results import Obstacle, Outcome, Verdict
 from clusters.domain.commands import InjectFault
 from clusters.domain.messages import NOTHING, Message, say
@@ -49,7 +49,7 @@ def rehearse(start: Engine, case: Case, subjects: Subjects, may_continue: Callab
     try:
         if not may_continue(0):
             raise TimeoutError
-        blocked = patch_all(engine, may_continue) if case.drill is Drill.PATCHING else None
+        blocked = patch_all(engine, may_continue) if case.drill is RehearsalKind.PATCHING else None
         duration_s = (engine.now - start.now) // 1000
         _fail(engine, case, interruptions, subjects)
     except TimeoutError:
@@ -72,7 +72,7 @@ def _fail(engine: Engine, case: Case, interruptions: Interruptions, subjects: Su
     for node in failing_nodes(case, engine.facts):
         interruptions.stopped |= dict.fromkeys(subjects.running & engine.facts.role_ids_on(node.id), engine.now)
     for number, fault in enumerate(list(faults_of(case, engine.facts))):
-        engine.submit(f"drill-{number}", InjectFault(fault))
+        engine.submit(f"rehearsal-{number}", InjectFault(fault))
     for _ in range(2):
         engine.run_until(engine.now + WAIT_MS)
         settle(engine)
@@ -80,13 +80,13 @@ def _fail(engine: Engine, case: Case, interruptions: Interruptions, subjects: Su
 
 def _losses(engine: Engine, case: Case, interruptions: Interruptions, subjects: Subjects) -> Trial:
     lost = set(interruptions.stopped)
-    if case.drill is Drill.VOLUME:
+    if case.drill is RehearsalKind.VOLUME:
         # The simulator stops only the machines whose first disk is there.
         lost |= {role for role in subjects.running if needs_volume(engine.facts, role, case.target)}
     returned = [ms for role, ms in interruptions.returned.items() if role not in lost]
     verdict = Verdict.LOSES if lost else Verdict.SURVIVES
     outcome = Outcome(case, verdict, len(returned), len(lost), -(-max(returned, default=0) // 1000))
-    if case.drill is not Drill.VOLUME:
+    if case.drill is not RehearsalKind.VOLUME:
         obstacles = obstacles_of(engine, sorted(lost))
         others = (engine.facts.role(role).information for role, found in obstacles.items() if found is Obstacle.OTHER)
         return Trial(outcome, obstacles, other_reason=next(others, NOTHING))
