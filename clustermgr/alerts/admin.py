@@ -7,11 +7,10 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.accounts.admin.users import ConsoleRecords
 from clustermgr.alerts import models
 from clustermgr.alerts.services.channels import EVENT_SELECTION, SERVICES
 from clusters.admin.names import model_names
-from clusters.admin.readonly import SeenBySuperusers
+from clusters.admin.readonly import ConsoleRecords, SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS
 
 TEXTS = (

@@ -11,9 +11,9 @@ from django.utils.translation import gettext_lazy as lazy
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from clustermgr.alerts import presenters as page
 from clustermgr.alerts.forms import AddressForm, QuietForm, SilenceForm, places, read_rules
 from clustermgr.alerts.models import AlertAddress, AlertMessage, QuietHours, Silence
+from clustermgr.alerts.presenters import page
 from clustermgr.alerts.services import outbox, quiet, trial
 from clustermgr.alerts.services.channels import SERVICES
 from clustermgr.alerts.services.rules import Settings

@@ -8,12 +8,11 @@ from django.forms import ChoiceField, ModelForm
 from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.accounts.admin.users import ConsoleRecords
 from clustermgr.walls import models
 from clustermgr.walls.forms import LANGUAGES, TIME_ZONES, WallForm
 from clustermgr.walls.services import screens, settings
 from clusters.admin.names import model_names
-from clusters.admin.readonly import SeenBySuperusers
+from clusters.admin.readonly import ConsoleRecords, SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS
 
 if TYPE_CHECKING:

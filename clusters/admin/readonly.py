@@ -82,6 +82,16 @@ class SeenBySuperusers(BySuperusers, InPlainWords):
         return _is_superuser(request)
 
 
+class ConsoleRecords(BySuperusers, InPlainWords):
+    """The base of pages for records that the console writes itself. They can only be deleted."""
+
+    def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+        return False
+
+    def has_change_permission(self, request: HttpRequest, obj: Any = None) -> bool:
+        return False
+
+
 class Scoped(InPlainWords):
     """Limits rows to clusters that the user may read. `cluster_path` is the lookup from a row to its cluster."""
 

@@ -1,10 +1,24 @@
 """Reads the thresholds that administrators changed."""
 
 from collections import defaultdict
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 
-from clustermgr.alerts.models import AlertRule
 from clusters.domain.incidents.problems import Thresholds
-from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.values.tables import Rows
+
+
+@dataclass(frozen=True, slots=True)
+class ChangedThreshold:
+    """The threshold of a rule for one cluster, or for all if `cluster_id` is None."""
+
+    rule: str
+    cluster_id: int | None
+    limit: int
+
+
+THRESHOLD_READERS: Rows[Callable[[], Iterable[ChangedThreshold]]] = Rows()
+"""Functions that read stored thresholds. All other rules keep their defaults."""
 
 
 class ChangedThresholds:
@@ -12,12 +26,9 @@ class ChangedThresholds:
 
     def __init__(self) -> None:
         self._by_cluster: dict[int | None, dict[str, int]] = defaultdict(dict)
-        rows = AlertRule.objects.values_list("rule", "cluster_id", "threshold", "only_after_min")
-        for rule, cluster_id, threshold, minutes in rows:
-            # A drain is stuck after the time that its alerts wait.
-            limit = minutes if rule == RuleCode.DRAIN_STUCK else threshold
-            if limit is not None:
-                self._by_cluster[cluster_id][rule] = limit
+        for read in THRESHOLD_READERS:
+            for changed in read():
+                self._by_cluster[changed.cluster_id][changed.rule] = changed.limit
 
     def of(self, cluster_id: int) -> Thresholds:
         """Return those of one cluster. Its own come before those for all clusters."""

@@ -8,11 +8,10 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.accounts.admin.users import ConsoleRecords
 from clustermgr.accounts.presenters.tokens import scope_name
 from clusters.access import tokens
 from clusters.admin.names import model_names
-from clusters.admin.readonly import SeenBySuperusers
+from clusters.admin.readonly import ConsoleRecords, SeenBySuperusers
 from clusters.models import ApiToken, Program
 from clusters.presenters.words.fields import FIELDS
 

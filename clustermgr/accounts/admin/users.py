@@ -18,7 +18,7 @@ from django.utils.translation import gettext as _
 from clustermgr.accounts.services import administrators
 from clustermgr.accounts.services.right_words import last_administrator
 from clusters.access import company_accounts, permissions
-from clusters.admin.readonly import BySuperusers, InPlainWords
+from clusters.admin.readonly import BySuperusers, ConsoleRecords
 from clusters.models import CompanyAccount, GroupGrant, HiddenColumns, RefusedSignIn, SavedQuery, WrongTries
 
 if TYPE_CHECKING:
@@ -127,16 +127,6 @@ class PeopleGroupAdmin(BySuperusers, GroupAdmin):
         if permissions.audience(request.user).reads is not None:
             raise PermissionDenied
         return super().history_view(request, *args, **options)
-
-
-class ConsoleRecords(BySuperusers, InPlainWords):
-    """The base of pages for records that the console writes itself. They can only be deleted."""
-
-    def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:
-        return False
-
-    def has_change_permission(self, request: HttpRequest, obj: Any = None) -> bool:
-        return False
 
 
 @admin.register(WrongTries)

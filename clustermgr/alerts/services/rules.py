@@ -1,11 +1,12 @@
 """The rules as administrators have set them."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 
 from clustermgr.alerts.models import AlertRule
 from clusters.domain.incidents.rules import RULES, Rule, RuleCode
+from clusters.incidents.thresholds import ChangedThreshold
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +53,16 @@ class Settings:
                 threshold = threshold if row.threshold is None else row.threshold
                 minutes = minutes if row.only_after_min is None else row.only_after_min
         return Setting(rule, enabled, threshold, minutes)
+
+
+def changed_thresholds() -> Iterator[ChangedThreshold]:
+    """Yield the thresholds for incidents that administrators have set."""
+    rows = AlertRule.objects.values_list("rule", "cluster_id", "threshold", "only_after_min")
+    for rule, cluster_id, threshold, minutes in rows:
+        # A drain is stuck after the time that its alerts wait.
+        limit = minutes if rule == RuleCode.DRAIN_STUCK else threshold
+        if limit is not None:
+            yield ChangedThreshold(rule, cluster_id, limit)
 
 
 def save(cluster_id: int | None, chosen: Iterable[Setting]) -> None:

@@ -6,15 +6,14 @@ from enum import IntEnum
 
 from django.urls import reverse
 from django.utils.functional import Promise
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.alerts.models import QuietHours
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.pages import ObjectPage
 
@@ -45,10 +44,6 @@ class ConsolePage:
     def address(self) -> str:
         """The address of the page, and of the part that is meant."""
         return reverse(self.url_name, args=self.arguments) + (f"#{self.part}" if self.part else "")
-
-
-def _quiet_hours() -> str:
-    return str(QuietHours.enabled_hours() or _("Off"))
 
 
 def _always(state: State, key: Key) -> bool:
@@ -97,37 +92,24 @@ COPY_PAGES = (
 )
 """Pages that only a copy has. Their addresses need its slug."""
 
-CONSOLE_PAGES = (
-    ConsolePage("start", lazy("All clusters"), "home", "start"),
-    ConsolePage("incidents", lazy("Incidents"), "history", "incidents"),
-    ConsolePage("handover", lazy("Handover"), "clipboard-list", "handover"),
-    ConsolePage("alerts", lazy("Alerts"), "bell", "alerts", Account.SUPERUSER),
-    ConsolePage("alert-rules", lazy("Rules for alerts"), "bell", "alerts", Account.SUPERUSER, "rules", True),
-    ConsolePage(
-        name="alert-quiet-hours",
-        label=lazy("Quiet hours"),
-        icon="moon",
-        url_name="alerts",
-        account=Account.SUPERUSER,
-        part="quiet",
-        is_setting=True,
-        present_value=_quiet_hours,
-    ),
-    ConsolePage(
-        "alert-silences", lazy("Silence for maintenance"), "bell", "alerts", Account.SUPERUSER, "silences", True
-    ),
-    ConsolePage("walls", lazy("Walls"), "device-tv", "walls", Account.SUPERUSER),
-    ConsolePage("add", lazy("Add cluster"), "plus", "add", Account.SUPERUSER),
-    ConsolePage("administration", lazy("Administration"), "settings", "admin:index", Account.STAFF),
-    ConsolePage("access", lazy("Access"), "users", "access"),
-    ConsolePage("access-give", lazy("Give access"), "plus", "access-give", Account.SUPERUSER),
-    ConsolePage("access-sign-in", lazy("Ways to sign in"), "login", "access-sign-in", Account.SUPERUSER),
-    ConsolePage("view-as", lazy("View as"), "eye", "view-as", Account.SUPERUSER),
-    ConsolePage("health", lazy("Console health"), "stethoscope", "health", Account.SUPERUSER),
-    ConsolePage("factors", lazy("Second factor"), "key", "factors"),
-    ConsolePage("sessions", lazy("My sessions"), "shield-lock", "sessions"),
-    ConsolePage("tokens", lazy("Tokens"), "plug", "tokens"),
-    ConsolePage("programs", lazy("Programs"), "plug", "tokens", Account.SUPERUSER, "programs"),
-    ConsolePage("documentation", lazy("Documentation"), "file-text", "document", arguments=("terms",)),
-    ConsolePage("password", lazy("Change password"), "lock", "password_change", is_setting=True),
+CONSOLE_PAGES = Rows(
+    [
+        ConsolePage("start", lazy("All clusters"), "home", "start"),
+        ConsolePage("incidents", lazy("Incidents"), "history", "incidents"),
+        ConsolePage("handover", lazy("Handover"), "clipboard-list", "handover"),
+        ConsolePage("walls", lazy("Walls"), "device-tv", "walls", Account.SUPERUSER),
+        ConsolePage("add", lazy("Add cluster"), "plus", "add", Account.SUPERUSER),
+        ConsolePage("administration", lazy("Administration"), "settings", "admin:index", Account.STAFF),
+        ConsolePage("access", lazy("Access"), "users", "access"),
+        ConsolePage("access-give", lazy("Give access"), "plus", "access-give", Account.SUPERUSER),
+        ConsolePage("access-sign-in", lazy("Ways to sign in"), "login", "access-sign-in", Account.SUPERUSER),
+        ConsolePage("view-as", lazy("View as"), "eye", "view-as", Account.SUPERUSER),
+        ConsolePage("health", lazy("Console health"), "stethoscope", "health", Account.SUPERUSER),
+        ConsolePage("factors", lazy("Second factor"), "key", "factors"),
+        ConsolePage("sessions", lazy("My sessions"), "shield-lock", "sessions"),
+        ConsolePage("tokens", lazy("Tokens"), "plug", "tokens"),
+        ConsolePage("programs", lazy("Programs"), "plug", "tokens", Account.SUPERUSER, "programs"),
+        ConsolePage("documentation", lazy("Documentation"), "file-text", "document", arguments=("terms",)),
+        ConsolePage("password", lazy("Change password"), "lock", "password_change", is_setting=True),
+    ]
 )

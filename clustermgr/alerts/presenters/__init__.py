@@ -1,0 +1,1 @@
+"""The page Alerts, and what alerts add to the handover and the search."""
