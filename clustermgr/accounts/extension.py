@@ -3,12 +3,20 @@
 from django.db.models.signals import post_delete, pre_delete
 
 from clustermgr.accounts import admin
+from clustermgr.accounts.services.confirmation import confirmation_error
+from clustermgr.accounts.services.factors import requirement
 from clustermgr.accounts.services.factors import stored as stored_factors
 from clustermgr.accounts.services.openid import provider_secrets
 from clusters.extending import Extension, on
+from clusters.live.visitors import SESSION_REFUSALS
 from clusters.models import CompanyAccount
+from clusters.views.acting.confirmation import IDENTITY_CHECKS
 
 EXTENSION = Extension(
+    rules=(
+        IDENTITY_CHECKS.plus(confirmation_error),
+        SESSION_REFUSALS.plus(requirement.is_overdue),
+    ),
     texts=admin.TEXTS,
     signals=(
         on(post_delete, stored_factors.delete_secret, sender="mfa.Authenticator"),

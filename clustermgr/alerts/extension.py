@@ -25,9 +25,7 @@ def _report_entry(instance: AuditEntry, created: bool, raw: bool, **also: object
 EXTENSION = Extension(
     rules=(THRESHOLD_READERS.plus(rules.changed_thresholds),),
     texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
-    pages=(
-        CONSOLE_PAGES.plus(*search.PAGES, at=3),
-    ),
+    pages=(CONSOLE_PAGES.plus(*search.PAGES, at=3),),
     signals=(on(post_save, _report_entry, sender=AuditEntry),),
     api=("clustermgr.alerts.api",),
     workers=("clustermgr.alerts.worker.alerts.AlertWorker", "clustermgr.alerts.worker.token_reminders.TokenWorker"),

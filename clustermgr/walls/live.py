@@ -1,4 +1,4 @@
-"""The page of a status wall: its view and its regions.
+"""The page of a status wall: its view, its regions, and the screens that open it.
 
 The view depends only on the wall, not on who looks at it. So all screens of a wall share every update.
 """
@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from clustermgr.walls.models import Wall
+from clustermgr.walls.models import Screen, Wall
 from clustermgr.walls.presenters.board import Board, present_board
 from clustermgr.walls.presenters.footer import present_capacity, present_moves
 from clustermgr.walls.presenters.heading import present_heading
@@ -15,9 +15,14 @@ from clustermgr.walls.presenters.planned_work import present_planned
 from clustermgr.walls.presenters.problems import present_problems
 from clustermgr.walls.presenters.settings import WallSettings, decode, settings_of
 from clustermgr.walls.presenters.strips import present_strips
+from clustermgr.walls.services import screens
 from clustermgr.walls.services.access import audience_of, cluster_ids, find_wall
 from clusters.access.permissions import Audience
+from clusters.ledger.notify import Account
+from clusters.live import page_limit
+from clusters.live.addresses import match_of
 from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View, by_name
+from clusters.live.visitors import Cookies, KeyHolder
 from clusters.models import Cluster
 
 
@@ -45,6 +50,33 @@ def find_view(slug: str, audience: Audience) -> View | None:
     """Return the view of a wall for users who may read all its clusters; None for all others."""
     wall = find_wall(slug, audience)
     return view_of_wall(wall) if wall else None
+
+
+def _find_screen(cookies: Cookies, address: str) -> Screen | None:
+    """Return the screen, if the address is that of its wall. Its key opens no other page."""
+    screen = screens.screen_of(cookies)
+    return screen if screen and _is_wall(address, screen.wall.slug) else None
+
+
+def _is_wall(address: str, slug: str) -> bool:
+    match = match_of(address)
+    return match is not None and match.url_name == "wall" and match.kwargs == {"slug": slug}
+
+
+def _account_of_screen(cookies: Cookies, address: str) -> Account | None:
+    screen = _find_screen(cookies, address)
+    return screens.account(screen) if screen else None
+
+
+def _view_of_screen(cookies: Cookies, address: str) -> View | None:
+    screen = _find_screen(cookies, address)
+    if screen is None:
+        return None
+    screens.record_use(screen, page_limit.accounts())
+    return view_of_wall(screen.wall)
+
+
+SCREENS = KeyHolder(cookie_name=screens.cookie_name, find_account=_account_of_screen, find_view=_view_of_screen)
 
 
 def context_of_wall(view: View, clusters: list[Cluster]) -> dict[str, Any]:

@@ -8,7 +8,6 @@ from functools import lru_cache
 from django.db.models import QuerySet
 from django.db.models.fields.json import KT
 
-from clustermgr.walls.models import Wall
 from clusters.access import permissions
 from clusters.access.permissions import Audience, User
 from clusters.models import Cluster
@@ -54,8 +53,3 @@ def disabled_clusters(user: User) -> QuerySet[Cluster]:
     """Return the disabled clusters, if the user may enable them."""
     disabled = Cluster.objects.filter(enabled=False).order_by("name", "pk")
     return disabled if permissions.may_configure(user) else disabled.none()
-
-
-def any_wall_masks_names() -> bool:
-    """Return whether a wall shows masked names, which users can then search for."""
-    return Wall.objects.filter(masked=True).exists()

@@ -3,7 +3,9 @@
 Users, sessions and screens are read again at each check, because all of them can end while the page is open.
 """
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import datetime
 from importlib import import_module
 from typing import Any
 
@@ -16,36 +18,62 @@ from django.contrib.sessions.backends.base import SessionBase
 from django.utils import timezone
 from django.utils.crypto import constant_time_compare
 
-from clustermgr.accounts.services.factors import requirement
-from clustermgr.walls import live as wall_view
-from clustermgr.walls.models import Screen
-from clustermgr.walls.services import screens
 from clusters.access import permissions, view_as
+from clusters.domain.values.tables import Rows
 from clusters.ledger.notify import Account
-from clusters.live import page_limit, page_views
-from clusters.live.addresses import match_of
+from clusters.live import page_views
 from clusters.live.regions import View
 from clusters.models.lookups import rows
 
 Scope = Mapping[str, Any]
+Cookies = Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KeyHolder:
+    """A kind of visitor without a user, whose browser has a key in a cookie.
+
+    Both functions get the cookies and the address of the page, and return None unless the key opens this page.
+    """
+
+    cookie_name: Callable[[], str]
+    find_account: Callable[[Cookies, str], Account | None]
+    find_view: Callable[[Cookies, str], View | None]
+
+
+KEY_HOLDERS: Rows[KeyHolder] = Rows()
+
+SESSION_REFUSALS: Rows[Callable[[User, SessionBase, datetime], bool]] = Rows()
+"""Functions that return whether a session must not see live pages now. While there is none, no session may."""
 
 
 async def find_account(scope: Scope, address: str) -> Account | None:
     """Return the id of the screen or user that has opened this page; None for others."""
-    if screens.cookie_name() in scope.get("cookies", {}) and (screen := await _find_screen(scope, address)):
-        return screens.account(screen)
+    for holder in _key_holders(scope):
+        find = database_sync_to_async(holder.find_account, thread_sensitive=False)
+        account: Account | None = await find(scope["cookies"], address)
+        if account is not None:
+            return account
     user_id: int | None = scope["user"].pk
     return user_id
 
 
 def _find_view_now(scope: Scope, address: str, language: str) -> View | None:
     """Return what the visitor may see at this address now."""
-    if screen := _find_screen_now(scope, address):
-        screens.record_use(screen, page_limit.accounts())
-        return wall_view.view_of_wall(screen.wall)
+    for holder in _key_holders(scope):
+        if view := holder.find_view(scope["cookies"], address):
+            return view
     user = _shown_user(scope)
     supported = language if language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE
     return page_views.view_of(address, permissions.audience(user), supported) if user else None
+
+
+find_view = database_sync_to_async(_find_view_now, thread_sensitive=False)
+
+
+def _key_holders(scope: Scope) -> list[KeyHolder]:
+    """Return the kinds of visitor whose cookie the browser has sent."""
+    return [holder for holder in KEY_HOLDERS if holder.cookie_name() in scope.get("cookies", {})]
 
 
 def signed_in_user(scope: Scope) -> AbstractBaseUser | None:
@@ -79,22 +107,9 @@ def _signed_in_user(scope: Scope, stored: SessionBase | None) -> User | None:
     return next((user for user in found if user.is_active and (stored is None or _is_signed_in(user, stored))), None)
 
 
-def _find_screen_now(scope: Scope, address: str) -> Screen | None:
-    """Return the screen, if the address is that of its wall. Its key opens no other page."""
-    screen = screens.screen_of(scope.get("cookies", {}))
-    return screen if screen and _is_wall(address, screen.wall.slug) else None
-
-
-find_view = database_sync_to_async(_find_view_now, thread_sensitive=False)
-_find_screen = database_sync_to_async(_find_screen_now, thread_sensitive=False)
-
-
-def _is_wall(address: str, slug: str) -> bool:
-    match = match_of(address)
-    return match is not None and match.url_name == "wall" and match.kwargs == {"slug": slug}
-
-
 def _is_signed_in(user: User, stored: SessionBase) -> bool:
-    """Return whether the session still exists, the password is the same, and no second factor is overdue."""
+    """Return whether the session still exists, the password is the same, and nothing refuses the session."""
     is_valid = constant_time_compare(stored.get(HASH_SESSION_KEY, ""), user.get_session_auth_hash())
-    return is_valid and not requirement.is_overdue(user, stored, timezone.now())
+    if not is_valid or not SESSION_REFUSALS:
+        return False
+    return not any(refuses(user, stored, timezone.now()) for refuses in SESSION_REFUSALS)

@@ -6,13 +6,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from clustermgr.walls.presenters.masked_search import find_masked
 from clusters.access import permissions, selectors
 from clusters.domain.actions.definition import Tier
 from clusters.domain.text.search_text import normalize
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
-from clusters.presenters.pages.search_results import MAX_ON_PAGE, Hit, find_all
+from clusters.presenters.pages.search_results import MASKED_NAME_FINDERS, MAX_ON_PAGE, Hit, find_all
 from clusters.presenters.search.corrections import without_mistakes
 from clusters.presenters.search.open_pages import OpenPage, read_page
 from clusters.presenters.search.places import Account
@@ -33,7 +32,7 @@ def find(request: UserRequest) -> HttpResponse:
     text = request.GET.get("q", "")[:MAX_LETTERS]
     searcher = _searcher(request)
     query = text.strip()
-    masked = find_masked(searcher.clusters, query)
+    masked = tuple(hit for find_masked in MASKED_NAME_FINDERS for hit in find_masked(searcher.clusters, query))
     if request.htmx:
         return render(
             request, "clusters/search/_hits.html", _hits(searcher, text, masked, request.GET.getlist("recent"))

@@ -24,6 +24,7 @@ from django.views.decorators.http import require_safe
 
 from clustermgr.accounts.domain.directories import DirectoryKind
 from clustermgr.accounts.services import entrance, ways
+from clustermgr.accounts.services.confirmation import wait_message
 from clustermgr.accounts.services.directory import configuration
 from clustermgr.accounts.services.directory.backend import record_unidentified
 from clustermgr.accounts.services.factors import passkeys
@@ -32,7 +33,6 @@ from clusters.access.company_accounts import SourceUnavailable
 from clusters.access.signin import SignInWay
 from clusters.access.throttle import Attempt, MustWait
 from clusters.models import ApiToken
-from clusters.views.acting.confirmation import wait_message
 from clusters.views.content_policy import allow_also
 from clusters.views.frame import Crumb, render_denial, themes
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from django.urls import reverse
 
-from clusters.access import selectors
+from clustermgr.walls.models import Wall
 from clusters.ledger.masked_numbers import objects_with
 from clusters.models import Cluster
 from clusters.presenters.board.names import number_of
@@ -20,7 +20,7 @@ CLUSTER = re.compile(r"cluster\s+([a-z]{1,4})", re.IGNORECASE | re.ASCII)
 def find_masked(clusters: Sequence[Cluster], query: str) -> tuple[Hit, ...]:
     """Return the objects of these clusters that have this masked name; none if no wall shows masked names."""
     hits = tuple(_find(clusters, " ".join(query.split())))
-    return hits if hits and selectors.any_wall_masks_names() else ()
+    return hits if hits and Wall.objects.filter(masked=True).exists() else ()
 
 
 def _find(clusters: Sequence[Cluster], query: str) -> Iterator[Hit]:

@@ -21,6 +21,7 @@ from clusters.domain.keys import Key
 from clusters.domain.text.amounts import is_between
 from clusters.domain.text.ip_addresses import found_address, is_address_text
 from clusters.domain.text.search_text import Match, match
+from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import cached_until_change, state_of
@@ -79,6 +80,10 @@ class Found:
 
     hits: tuple[Hit, ...] = ()
     full: bool = False
+
+
+MASKED_NAME_FINDERS: Rows[Callable[[Sequence[Cluster], str], Sequence[Hit]]] = Rows()
+"""Functions that return the objects of these clusters that are shown somewhere under this masked name."""
 
 
 def find_all(clusters: Sequence[Cluster], query: str, limit: int = MAX_PER_KIND) -> Found:

@@ -10,11 +10,11 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
 from clustermgr.accounts.services import entrance
+from clustermgr.accounts.services.confirmation import check_code
 from clustermgr.accounts.services.factors import checks, passkeys, stage, stored
 from clusters.access import signin
 from clusters.access.signin import SignInWay
 from clusters.audit.refusals import record_refused_sign_in
-from clusters.views.acting.confirmation import check_code
 from clusters.views.frame import UserRequest
 from clusters.views.login_required import signed_in
 

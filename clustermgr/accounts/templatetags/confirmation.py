@@ -1,4 +1,4 @@
-"""The parts of pages in which people prove who they are. The view `confirmation` checks what they enter."""
+"""The parts of pages in which people prove who they are. The service `confirmation` checks what they enter."""
 
 from typing import Any
 
