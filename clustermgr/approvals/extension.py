@@ -1,10 +1,12 @@
 """What the app for approvals adds to the core."""
 
 from clustermgr.approvals import admin
+from clustermgr.approvals.presenters import second_accounts_panel
 from clustermgr.approvals.words import sentences
 from clusters.extending import Extension, on
 from clusters.models import Approval
 from clusters.operations import approvals
+from clusters.presenters.pages.added_panels import ACCESS_PANELS
 from clusters.presenters.words.sentences import catalogue_plus
 
 
@@ -16,6 +18,7 @@ def _report_request(approval: Approval, **also: object) -> None:
 
 EXTENSION = Extension(
     texts=(*catalogue_plus(sentences.SENTENCES), *admin.TEXTS),
+    pages=(ACCESS_PANELS.plus(second_accounts_panel),),
     signals=(on(approvals.requested, _report_request),),
     api=("clustermgr.approvals.api",),
 )

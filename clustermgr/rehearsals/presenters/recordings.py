@@ -17,6 +17,7 @@ from clustermgr.rehearsals.words import recordings as words
 from clusters.domain import codec
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
+from clusters.presenters.pages.added_panels import AddedPanel
 from clusters.presenters.words import states
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import Names, names_of, subject_name
@@ -105,6 +106,11 @@ def present_recorder(cluster: Cluster) -> Recorder:
     last = list(enumerate(recorded_steps.read_steps(row, state), start=1))[-MAX_PANEL_STEPS:]
     names = names_of(state)
     return Recorder(cluster.slug, True, tuple(_line(number, step, names) for number, step in last), state.cluster.alive)
+
+
+def recorder_panel(cluster: Cluster) -> AddedPanel:
+    """Return the recorder as a part of the break panel."""
+    return AddedPanel("rehearsals/recordings/_recorder.html", {"recorder": present_recorder(cluster)})
 
 
 def present_listed(row: Recording) -> ListedRecording:

@@ -5,9 +5,9 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from clustermgr.rehearsals.presenters.recordings import present_recorder
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key, parse_key
+from clusters.presenters.pages.added_panels import BREAK_PANELS, panels_context
 from clusters.presenters.pages.break_panel import guests_on, possible_faults, power_cut, present_panel, targets
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
@@ -31,7 +31,7 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
     selected = _target(request) if "target" in request.GET else key_of(guests[0]) if guests else None
     context = {
         "panel": present_panel(visit.cluster),
-        "recorder": present_recorder(visit.cluster),
+        **panels_context([present(visit.cluster) for present in BREAK_PANELS]),
         "kind": "break",
         "chosen": chosen,
         "about_node": possible_faults(visit.cluster, "node", chosen, rights),

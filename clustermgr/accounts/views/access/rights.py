@@ -16,10 +16,10 @@ from clustermgr.accounts.presenters.right_lines import ends_soon, matching, righ
 from clustermgr.accounts.services.holders import key_of
 from clustermgr.accounts.services.rights_overview import Overview
 from clustermgr.accounts.views.access.sources import source_names
-from clustermgr.approvals.services import second_accounts
 from clusters.access import permissions, selectors, view_as
 from clusters.domain.items import Node, Role
 from clusters.presenters.current_state import state_of
+from clusters.presenters.pages.added_panels import ACCESS_PANELS, panels_context
 from clusters.views.access_frame import manages_access, render_access_page
 from clusters.views.frame import UserRequest
 from clusters.views.login_required import signed_in
@@ -41,10 +41,8 @@ def page(request: UserRequest) -> HttpResponse:
     ending = [held for held in found if ends_soon(held, overview.now)]
     shown = Paginator(ending if request.GET.get("ending") else found, PAGE_SIZE).get_page(request.GET.get("page"))
     people, changing = overview.count_people()
-    doubled = second_accounts.all_groups()
     content = {
-        "second_accounts": doubled[:PAGE_SIZE],
-        "more_second_accounts": len(doubled[PAGE_SIZE:]),
+        **panels_context([present() for present in ACCESS_PANELS]),
         "lines": [right_line(overview, held, sources) for held in shown],
         "page": shown,
         "people": people,
