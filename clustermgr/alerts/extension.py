@@ -3,12 +3,13 @@
 from django.db.models.signals import post_save
 
 from clustermgr.alerts import admin, words
-from clustermgr.alerts.presenters import search
+from clustermgr.alerts.presenters import handover, search
 from clustermgr.alerts.services import rules
 from clusters.domain.audit.events import AuditEvent
 from clusters.extending import Extension, on
 from clusters.incidents.thresholds import THRESHOLD_READERS
 from clusters.models import AuditEntry
+from clusters.presenters.pages.handover import FURTHER_SECTIONS
 from clusters.presenters.search.places import CONSOLE_PAGES
 from clusters.presenters.words.sentences import catalogue_plus
 
@@ -25,7 +26,10 @@ def _report_entry(instance: AuditEntry, created: bool, raw: bool, **also: object
 EXTENSION = Extension(
     rules=(THRESHOLD_READERS.plus(rules.changed_thresholds),),
     texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
-    pages=(CONSOLE_PAGES.plus(*search.PAGES, at=3),),
+    pages=(
+        FURTHER_SECTIONS.plus(handover.silences_section),
+        CONSOLE_PAGES.plus(*search.PAGES, at=3),  # after Handover
+    ),
     signals=(on(post_save, _report_entry, sender=AuditEntry),),
     api=("clustermgr.alerts.api",),
     workers=("clustermgr.alerts.worker.alerts.AlertWorker", "clustermgr.alerts.worker.token_reminders.TokenWorker"),

@@ -9,7 +9,7 @@ from django.utils import timezone
 from ninja import Query
 from pydantic import Field
 
-from clustermgr.approvals.presenters import present_outcome
+from clustermgr.approvals.presenters.requests import present_outcome
 from clustermgr.approvals.services import contents, deciding
 from clustermgr.approvals.services.details import Details, present_details
 from clustermgr.approvals.words.titles import outcome_mark, title_of

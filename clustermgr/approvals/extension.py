@@ -1,7 +1,7 @@
 """What the app for approvals adds to the core."""
 
 from clustermgr.approvals import admin
-from clustermgr.approvals.presenters import second_accounts_panel
+from clustermgr.approvals.presenters.second_accounts import second_accounts_panel
 from clustermgr.approvals.words import sentences
 from clusters.extending import Extension, on
 from clusters.models import Approval

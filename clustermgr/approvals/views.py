@@ -14,7 +14,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 from django_htmx.http import HttpResponseClientRefresh
 
-from clustermgr.approvals.presenters import count_for, mark_seen, present_card, present_requests
+from clustermgr.approvals.presenters.requests import count_for, mark_seen, present_card, present_requests
 from clustermgr.approvals.services import contents, deciders, deciding, levels
 from clustermgr.approvals.services.details import present_details
 from clustermgr.approvals.words.titles import LEVELS

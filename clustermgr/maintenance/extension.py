@@ -37,7 +37,7 @@ EXTENSION = Extension(
         REGIONS.plus_new(live.REGIONS),
         PATCHING_LINKS.plus(open_patching),
         FURTHER_FACTS.plus(validation_fact),
-        FURTHER_SECTIONS.plus(patching_section),
+        FURTHER_SECTIONS.plus(patching_section, at=0),  # before the silenced alerts
     ),
     signals=(
         on(post_save, audit.record_run, sender=PatchingRun),

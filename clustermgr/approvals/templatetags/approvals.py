@@ -5,7 +5,7 @@ from typing import Any
 from django import template
 from django.utils import timezone
 
-from clustermgr.approvals.presenters import count_for
+from clustermgr.approvals.presenters.requests import count_for
 from clusters.operations import approvals
 
 register = template.Library()

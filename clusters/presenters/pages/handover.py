@@ -6,10 +6,8 @@ from datetime import datetime
 from typing import Any
 
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from clustermgr.alerts.models import Silence
 from clusters.domain.items import Node
 from clusters.domain.observing.lifecycle import CRITICAL, role_severity
 from clusters.domain.operations import OPEN
@@ -69,7 +67,6 @@ def present_handover(clusters: Sequence[Cluster]) -> tuple[Section, ...]:
     """Return the sections of the page for these clusters."""
     by_id = {cluster.pk: cluster for cluster in clusters}
     operations = Operation.objects.filter(cluster__in=by_id, status__in=OPEN).order_by("id")
-    silences = Silence.objects.filter(cluster__in=by_id, ends_at__gt=timezone.now())
     incidents = Incident.objects.filter(cluster__in=by_id, ended_at=None).order_by("-level", "-id")
 
     def stored(present: Callable[[Cluster, Any], HandoverLine], rows: Iterable[Any]) -> list[HandoverLine]:
@@ -86,7 +83,6 @@ def present_handover(clusters: Sequence[Cluster]) -> tuple[Section, ...]:
         section("nodes", _("Unavailable and paused nodes"), _("All nodes are up and accept roles."), current(_nodes)),
         section("operations", _("Open operations"), _("No operations in progress."), stored(_operation, operations)),
         *(present(clusters) for present in FURTHER_SECTIONS),
-        section("silences", _("Silenced alerts"), _("No alerts are silenced."), stored(_silence, silences)),
         section(
             "roles",
             _("Roles away from their preferred node"),
@@ -156,23 +152,6 @@ def _operation(cluster: Cluster, operation: Operation) -> HandoverLine:
         who=op.who,
         reason=op.reason,
         at=operation.requested_at,
-    )
-
-
-def _silence(cluster: Cluster, silence: Silence) -> HandoverLine:
-    node = state_of(cluster).find(Node, silence.node)
-    name = (node.name if node else silence.node) or _("All alerts of the cluster")
-    href = reverse("node", args=[cluster.slug, node.id]) if node else reverse("cluster", args=[cluster.slug])
-    return HandoverLine(
-        name=name,
-        href=href,
-        cluster=cluster.name,
-        mark=None,
-        text="",
-        who=silence.created_by_name,
-        reason=silence.reason,
-        at=silence.begins_at,
-        until=silence.ends_at,
     )
 
 

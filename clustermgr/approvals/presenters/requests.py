@@ -1,4 +1,4 @@
-"""The content of the page Requests, the count in the top bar, and the panel on the page Access."""
+"""The content of the page Requests, and the count in the top bar."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from clustermgr.approvals.services import contents, deciders, deciding, levels, second_accounts
+from clustermgr.approvals.services import contents, deciders, deciding, levels
 from clustermgr.approvals.services.details import Details, present_details
 from clustermgr.approvals.words.titles import LEVELS, MAX_NAMES, outcome_mark, title_of
 from clusters.access import permissions, selectors
@@ -19,14 +19,12 @@ from clusters.domain.requests.approvals import LIFETIME, Level, Outcome, Topic, 
 from clusters.models import Approval, ApprovalRule, Cluster
 from clusters.operations import approvals
 from clusters.presenters.current_state import state_of
-from clusters.presenters.pages.added_panels import AddedPanel
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.requesters import with_token
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
 MAX_WAITING = MAX_DECIDED = 50
-MAX_SECOND_ACCOUNTS = 50
 
 
 @dataclass(frozen=True, slots=True)
@@ -193,13 +191,3 @@ def _level_line(cluster: Cluster, own: Level, general: Level) -> LevelLine:
     level = own if cluster.is_copy else highest((own, general))
     lacks_people = level is not Level.OFF and not levels.has_two_people(cluster)
     return LevelLine(cluster.slug, cluster.name, str(LEVELS[level][0]), lacks_people)
-
-
-def second_accounts_panel() -> AddedPanel:
-    """Return the accounts that count as one person."""
-    groups = second_accounts.all_groups()
-    context = {
-        "second_accounts": groups[:MAX_SECOND_ACCOUNTS],
-        "more_second_accounts": len(groups[MAX_SECOND_ACCOUNTS:]),
-    }
-    return AddedPanel("approvals/secondaccounts.html", context)

@@ -1,0 +1,1 @@
+"""The page Requests, and what approval adds to the page Access."""
