@@ -105,3 +105,12 @@ def test_logs_are_downloaded_one_at_a_time(api, reader):
     assert api.get(logs).json()["code"] == "logs-in-progress"
     assert api.get(f"{logs}/latest").json()["minutes"] == 5
     assert api.post(f"{logs}/latest/cancel").json()["failure"]["code"] == "logs-cancelled"
+
+
+@pytest.mark.parametrize(("kind", "address"), [("patching", PATCHING), ("validation", VALIDATIONS)])
+def test_a_new_run_is_among_the_changes_of_its_cluster(api, kind, address):
+    position = api.get("clusters/ams/changes").json()["position"]
+    run = api.post(address).json()
+    answer = api.get("clusters/ams/changes", since=position, kind=address.rpartition("/")[2], objects="yes").json()
+    assert answer["changes"] == {kind: {str(run["id"]): False}}
+    assert answer["objects"] == {kind: {str(run["id"]): run}}
