@@ -26,6 +26,7 @@ from clusters.domain.items import Item, Resource
 from clusters.domain.state import State
 from vms.domain.hardware import IntegrationService
 from vms.domain.items import VirtualMachine
+from vms.domain.rules import STORED_CLASSES
 
 T = TypeVar("T")
 
@@ -76,6 +77,8 @@ def _guid(text: str) -> str:
 
 
 def main() -> None:
+    for addition in STORED_CLASSES:  # Django would do this
+        addition.install()
     parser = ArgumentParser(description=__doc__)
     add_json(parser)
     options = parser.parse_args()

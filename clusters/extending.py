@@ -31,6 +31,11 @@ class Extension:
     def additions(self) -> tuple[Addition, ...]:
         return (*self.stored, *self.actions, *self.rules, *self.texts, *self.pages, *self.signals)
 
+    def install(self) -> None:
+        """Add all of it."""
+        for addition in self.additions:
+            addition.install()
+
 
 def on(signal: Signal, receiver: Callable[..., object], sender: object = None) -> Addition:
     """Return the addition that calls the receiver for each such signal."""
@@ -45,8 +50,7 @@ class App(AppConfig):
         return cast(Extension, import_module(f"{self.name}.extension").EXTENSION)
 
     def ready(self) -> None:
-        for addition in self.extension.additions:
-            addition.install()
+        self.extension.install()
 
 
 def extensions() -> list[Extension]:

@@ -1,17 +1,64 @@
 """What the core puts into its own tables."""
 
+from functools import partial
+
+from django.urls import register_converter
+
 from clusters import admin
-from clusters.extending import Extension
+from clusters.access import signals as access_signals
+from clusters.audit import signals as audit_signals
+from clusters.domain import codec
+from clusters.domain.forecast import Forecast
+from clusters.domain.values.tables import Addition
+from clusters.extending import Extension, on
+from clusters.ledger import identities, snapshots
+from clusters.ledger.kinds import STORED_KINDS
+from clusters.ledger.past import states
+from clusters.live import loaded_changes
 from clusters.live.board_view import BOARD_REGIONS
 from clusters.live.core_regions import CORE_REGIONS
 from clusters.live.regions import REGIONS
+from clusters.operations import replaced_roles
+from clusters.presenters import current_state
+from clusters.presenters.actions.critical_events import CRITICAL_EVENTS
+from clusters.presenters.actions.pages import OBJECT_PAGES
+from clusters.presenters.board import processors, tiles
+from clusters.presenters.details import places, roles
+from clusters.presenters.lists import moves, role_counts
+from clusters.presenters.operations import details as operations
+from clusters.presenters.pages import spare_capacity
 from clusters.presenters.words import catalogue
+from clusters.views.key_converter import KeyConverter
+
+
+def _forget_api_texts(cluster_id: int) -> None:
+    from clusters.api.reading import texts  # slow to load
+
+    texts.forget(cluster_id)
+
+
+WITH_CACHES = (states, current_state, loaded_changes, processors, tiles, moves, role_counts, spare_capacity)
 
 EXTENSION = Extension(
+    stored=(
+        *codec.classes_plus(Forecast),
+        *STORED_KINDS,
+    ),
     texts=(*catalogue.TEXTS, *admin.TEXTS),
     pages=(
         REGIONS.plus_new(CORE_REGIONS),
         REGIONS.plus_new(BOARD_REGIONS),
+        *roles.TABS,
+        *places.TABS,
+        *operations.TABS,
+        OBJECT_PAGES.plus(CRITICAL_EVENTS),
+        Addition(partial(register_converter, KeyConverter, "key")),
+    ),
+    signals=(
+        on(identities.role_replaced, replaced_roles.end_references),
+        *access_signals.RECEIVERS,
+        *audit_signals.RECEIVERS,
+        snapshots.ON_REMOVAL.plus(*(module.forget for module in WITH_CACHES), _forget_api_texts),
     ),
     api=("clusters.api",),
     workers=("clusters.operations.supervisor.Supervisor", "clusters.incidents.worker.IncidentWorker"),

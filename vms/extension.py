@@ -1,16 +1,74 @@
 """What virtual machines add to the core."""
 
+from clusters.domain import protections
+from clusters.domain.actions import changes, goals, origins, registry, role_interruptions, side_effects
+from clusters.domain.requests import claims
+from clusters.domain.text import synonyms
 from clusters.extending import Extension
+from clusters.ledger import totals
+from clusters.ledger.mapping import kind_plus
 from clusters.live.page_views import LIVE_PAGES
 from clusters.live.regions import REGIONS
-from vms import admin, live, words
-from vms.presenters import command_lines
+from clusters.presenters.actions.pages import OBJECT_PAGES
+from clusters.presenters.pages import overview
+from vms import admin, live, models, words
+from vms.domain import items
+from vms.domain.actions import ACTIONS, SUPERSEDED, machine_losses
+from vms.domain.actions.goals import GOALS
+from vms.domain.actions.side_effects import SIDE_EFFECTS
+from vms.domain.commands import SetMachine, SetOfflineAction
+from vms.domain.comparison import COMPARISON
+from vms.domain.events import EVENTS
+from vms.domain.identities import IDENTITIES
+from vms.domain.protections import LOSSES, machines_on
+from vms.domain.rights import RIGHTS
+from vms.domain.rules import RULES, STORED_CLASSES
+from vms.domain.synonyms import SYNONYMS
+from vms.presenters import action_pages, balancing, checkpoints, command_lines, details, screen
+
+PROGRESS = ("migration_progress", "migration_round", "migration_left_mb")
 
 EXTENSION = Extension(
+    stored=(
+        *STORED_CLASSES,
+        kind_plus(items.VirtualMachine, models.VirtualMachine, volatile=PROGRESS),
+        kind_plus(items.GuestService, models.GuestService),
+        # What can be used for new machines is no part of the cluster's history.
+        kind_plus(items.StoredFile, models.StoredFile, has_history=False),
+        kind_plus(items.UnclusteredMachine, models.UnclusteredMachine, has_history=False),
+        kind_plus(items.HostOffer, models.HostOffer, has_history=False),
+    ),
+    actions=(
+        registry.ACTIONS.plus_new(registry.by_name(*ACTIONS)),
+        synonyms.SYNONYMS.plus(SYNONYMS),
+        goals.GOALS.plus(GOALS),
+        side_effects.FIELDS.plus(SIDE_EFFECTS),
+        claims.SUPERSEDED.plus(SUPERSEDED),
+        claims.SETTINGS.plus(SetMachine.name, SetOfflineAction.name),
+        changes.MERGED.plus(SetMachine),
+        origins.OF_FORMS.plus({SetMachine.name: "configure-machine"}),
+    ),
+    rules=(
+        *RULES,
+        *RIGHTS,
+        *IDENTITIES,
+        *COMPARISON,
+        *EVENTS,
+        protections.LOSSES.plus(LOSSES),
+        protections.STORED_ON.plus(machines_on),
+        role_interruptions.MOVES_LIVE.plus(machine_losses.moves_live),
+        role_interruptions.TAKEN_OFFLINE.plus(machine_losses.turned_off),
+        totals.EVENTS.plus({20415: (totals.LIVE_MIGRATIONS, "blackout_ms")}),
+    ),
     texts=(*words.TEXTS, *command_lines.TEXTS, *admin.TEXTS),
     pages=(
         LIVE_PAGES.plus_new(live.PAGES),
         REGIONS.plus_new(live.REGIONS),
+        *checkpoints.TABS,
+        *details.TABS,
+        *action_pages.LINKS,
+        OBJECT_PAGES.plus(action_pages.CAPACITY_PAGE, action_pages.NEW_MACHINE_PAGE, screen.SCREEN_PAGE),
+        overview.PANELS.plus(balancing.panel_address),
     ),
     api=("vms.api",),
 )

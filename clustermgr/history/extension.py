@@ -1,9 +1,13 @@
 """What the app for the time bar and comparisons adds to the core."""
 
-from clustermgr.history.presenters.comparison import around  # noqa: F401
+from clustermgr.history.presenters.comparison import around
 from clusters.extending import Extension
 from clusters.live.page_views import LIVE_PAGES, ONLY_STRIP
+from clusters.presenters.details.details import TABS
 
 EXTENSION = Extension(
-    pages=(LIVE_PAGES.plus_new({"compare": ONLY_STRIP}),),
+    pages=(
+        LIVE_PAGES.plus_new({"compare": ONLY_STRIP}),
+        *(TABS[kind].plus(around.TAB, at=0) for kind in around.STATES),
+    ),
 )

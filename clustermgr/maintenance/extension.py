@@ -4,11 +4,14 @@ from django.db.models.signals import post_save
 
 from clustermgr.maintenance import admin, live, words
 from clustermgr.maintenance.domain import log_downloads
+from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clustermgr.maintenance.presenters.patching.handover import patching_section
 from clustermgr.maintenance.presenters.patching.open_run import open_patching
 from clustermgr.maintenance.presenters.validation.last_result import validation_fact
 from clustermgr.maintenance.services import audit, patching, retention
+from clusters.domain import codec
 from clusters.extending import Extension, on
 from clusters.incidents.reported import REPORTERS
 from clusters.ledger.ledger import WITHOUT_CONTROLLER
@@ -25,6 +28,7 @@ EXTENSION = Extension(
     stored=(
         RUN_MODELS.plus_new({"patching": PatchingRun, "validation": ValidationRun}),
         OLD_ROWS.plus_new({"patching runs": retention.old_patching_runs, "validation reports": retention.old_reports}),
+        *codec.classes_plus(Run, Validation),
     ),
     rules=(
         UPDATING_REFUSALS.plus(patching.against_updating),

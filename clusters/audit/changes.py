@@ -3,7 +3,7 @@
 It receives the signals of the tables in `RECORDED`. `QuerySet.update` and `bulk_create` send none.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -16,6 +16,8 @@ from django.utils import translation
 from clusters.audit import entries, origin
 from clusters.domain.audit.entry import time_text
 from clusters.domain.audit.events import AuditEvent
+from clusters.domain.values.tables import Addition
+from clusters.extending import on
 from clusters.models import Cluster
 
 BEFORE = "_audit_before"
@@ -69,15 +71,15 @@ RECORDED = {
 NAMES = {"ciphertext": "secret", "tier": "permission", "user_permissions": "permissions"}
 
 
-def connect() -> None:
-    """Receive the signals of all these tables."""
+def receivers() -> Iterator[Addition]:
+    """Yield the receivers for the signals of all these tables."""
     for model in apps.get_models():
         if model._meta.label in RECORDED:
-            pre_save.connect(_remember, sender=model)
-            post_save.connect(_saved, sender=model)
-            pre_delete.connect(_deleted, sender=model)
+            yield on(pre_save, _remember, sender=model)
+            yield on(post_save, _saved, sender=model)
+            yield on(pre_delete, _deleted, sender=model)
             for field in model._meta.many_to_many:
-                m2m_changed.connect(_members_changed, sender=field.remote_field.through)
+                yield on(m2m_changed, _members_changed, sender=field.remote_field.through)
 
 
 def record_change(row: Model, change: str, details: Mapping[str, object], event: AuditEvent | None = None) -> None:

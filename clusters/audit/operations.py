@@ -9,18 +9,13 @@ from django.db.models.signals import post_save
 
 from clusters.audit import entries
 from clusters.domain.audit.events import AuditEvent
+from clusters.extending import on
 from clusters.ledger.endings import operation_ended
 from clusters.models import Operation
 from clusters.models.run import StoredRun
 
 SECRET = re.compile("password|secret")
 WITHOUT_COMMAND = {"open-screen": AuditEvent.SCREEN_SHOWN, "validate-cluster": None}  # None: its run is recorded
-
-
-def connect() -> None:
-    """Receive the signals of operations."""
-    post_save.connect(_operation_saved, sender=Operation)
-    operation_ended.connect(_operation_ended)
 
 
 def _operation_saved(instance: Operation, created: bool, raw: bool, **also: Any) -> None:
@@ -52,3 +47,6 @@ def _values(command: object) -> list[str]:
         for name, value in fields
         if name != "$" and value not in (None, "", []) and not SECRET.search(name)
     ]
+
+
+RECEIVERS = (on(post_save, _operation_saved, sender=Operation), on(operation_ended, _operation_ended))

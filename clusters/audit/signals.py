@@ -12,16 +12,7 @@ from clusters.audit import changes, operations, origin, refusals
 from clusters.audit.changes import RECORDED
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
-
-
-def connect() -> None:
-    """Receive all signals that lead to entries."""
-    user_logged_in.connect(_signed_in)
-    user_logged_out.connect(_signed_out)
-    user_login_failed.connect(_sign_in_failed)
-    post_save.connect(_changed_in_administration, sender=LogEntry)
-    changes.connect()
-    operations.connect()
+from clusters.extending import on
 
 
 def _signed_in(request: HttpRequest, user: origin.Person, **also: Any) -> None:
@@ -51,3 +42,14 @@ def _changed_in_administration(instance: LogEntry, created: bool, raw: bool, **a
     event = AuditEvent.ADMINISTRATION_CHANGED
     name = model._meta.model_name
     record(event, instance.user, instance.object_repr, object=name, change=change, text=text)
+
+
+RECEIVERS = (
+    on(user_logged_in, _signed_in),
+    on(user_logged_out, _signed_out),
+    on(user_login_failed, _sign_in_failed),
+    on(post_save, _changed_in_administration, sender=LogEntry),
+    *changes.receivers(),
+    *operations.RECEIVERS,
+)
+"""For all signals that lead to entries."""

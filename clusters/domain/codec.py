@@ -23,25 +23,24 @@ from clusters.domain import (
     unclustered_disks,
 )
 from clusters.domain.renamed_codes import current_code
+from clusters.domain.values.tables import Addition, Table
 
 Json = Any
 """JSON data, which has no static type."""
 
 _PLAIN = frozenset({str, int, float, bool, type(None)})
 
-_CLASSES: dict[str, type] = {}
-_TAGS: dict[type, str] = {}
-
-UPCASTS: dict[str, Callable[[dict[str, Json]], dict[str, Json]]] = {}
-"""By tag: a function that converts the dictionary of an older version."""
+RENAMED_FIELDS = {"badness": "severity", "because": "placement_reasons", "unfit": "failed_nodes"}
+"""Fields of roles with another name in released versions. Scenarios can use both."""
 
 
 class Unreadable(ValueError):
     """The stored data has a class or fields that this version does not know."""
 
 
-def register(*classes: type) -> None:
-    """Allow classes to be stored. The tag is the class's `kind` or `name`, and must be unique."""
+def _by_tag(*classes: type) -> dict[str, type]:
+    """Return the classes by their tags: a class's `kind` or `name`. Raises ValueError if two have the same one."""
+    tagged: dict[str, type] = {}
     for cls in classes:
         # A field of that name is a descriptor, not a text. The tag begins with the label of an app, so that both may
         # use the same word. Features have the label of the core, as their models do.
@@ -50,13 +49,35 @@ def register(*classes: type) -> None:
         if not isinstance(tag, str):
             tag = getattr(cls, "name", None)
         tag = f"{label}.{tag if isinstance(tag, str) else cls.__name__}"
-        if _CLASSES.setdefault(tag, cls) is not cls:
+        if tagged.setdefault(tag, cls) is not cls:
             raise ValueError(f"two classes want the tag {tag}")
-        _TAGS[cls] = tag
+    return tagged
+
+
+def _with_present_names(role: dict[str, Json]) -> dict[str, Json]:
+    return {RENAMED_FIELDS.get(name, name): value for name, value in role.items()} if "badness" in role else role
+
+
+_CLASSES = Table(_by_tag(
+    items.ClusterInfo, items.Node, items.Network, items.Interface, items.Disk, items.VolumeAccess, items.Witness,
+    items.Role, items.Resource, items.GroupSet, items.ActiveFault, items.Limits, messages.Message,
+    keys.Key, faults.Fault, affinity.AffinityRule, unclustered_disks.UnclusteredDisk, storage_pools.StoragePool,
+    protections.Protection, *commands.COMMANDS,
+))  # fmt: skip
+_TAGS = Table({cls: tag for tag, cls in _CLASSES.items()})
+
+UPCASTS: Table[str, Callable[[dict[str, Json]], dict[str, Json]]] = Table({"clusters.role": _with_present_names})
+"""By tag: a function that converts the dictionary of an older version."""
+
+
+def classes_plus(*classes: type) -> tuple[Addition, ...]:
+    """Return the additions that allow these classes to be stored. The start fails if a tag is used already."""
+    tagged = _by_tag(*classes)
+    return _CLASSES.plus_new(tagged), _TAGS.plus({cls: tag for tag, cls in tagged.items()})
 
 
 def encode(value: object) -> Json:
-    """Return the value as JSON data. Registered dataclasses have their tag in "$"."""
+    """Return the value as JSON data. Dataclasses that can be stored have their tag in "$"."""
     # Compare types instead of using isinstance, because a StrEnum is also a str.
     kind: Any = type(value)
     if kind in _PLAIN:
@@ -156,23 +177,3 @@ def _names(kind: type) -> tuple[str, ...]:
 @cache
 def _hints(kind: type) -> dict[str, Any]:
     return get_type_hints(kind)
-
-
-register(
-    items.ClusterInfo, items.Node, items.Network, items.Interface, items.Disk, items.VolumeAccess, items.Witness,
-    items.Role, items.Resource, items.GroupSet, items.ActiveFault, items.Limits, messages.Message,
-    keys.Key, faults.Fault, affinity.AffinityRule, unclustered_disks.UnclusteredDisk, storage_pools.StoragePool,
-    protections.Protection,
-)  # fmt: skip
-register(*commands.COMMANDS)
-
-
-RENAMED_FIELDS = {"badness": "severity", "because": "placement_reasons", "unfit": "failed_nodes"}
-"""Fields of roles with another name in released versions. Scenarios can use both."""
-
-
-def _with_present_names(role: dict[str, Json]) -> dict[str, Json]:
-    return {RENAMED_FIELDS.get(name, name): value for name, value in role.items()} if "badness" in role else role
-
-
-UPCASTS["clusters.role"] = _with_present_names

@@ -8,7 +8,6 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from clusters.domain import codec
 from clusters.domain.bookings import INACTIVE, memory_in_use
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -128,9 +127,6 @@ class Forecast:
     def count(self, effect: RoleEffect) -> int:
         """Return the number of roles with that effect."""
         return dict(self.counts).get(effect.value, 0)
-
-
-codec.register(Forecast)
 
 
 def compare(

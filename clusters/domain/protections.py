@@ -16,6 +16,7 @@ from clusters.domain.items import Disk, Resource, key_of
 from clusters.domain.keys import Key, parse_key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.values.tables import Rows, Table
 
 KINDS = ("role", "disk", "cluster")
 """Kinds of objects that can be protected. A virtual machine is protected as its role."""
@@ -120,18 +121,20 @@ def _unshared_disk(state: State, command: commands.SetDisk) -> Iterable[Key]:
     return _disk_with_users(state, command.disk) if ("shared", "off") in command.values else ()
 
 
-STORED_ON: list[Callable[[State, str], Iterable[Key]]] = []
+STORED_ON: Rows[Callable[[State, str], Iterable[Key]]] = Rows()
 """Functions that return the roles with files on a disk. `vms` adds its own."""
 
-LOSSES: dict[type, Callable[[State, Command], Iterable[Key]]] = dict(
-    [
-        for_command(commands.RemoveRole, lambda state, command: role_with_disks(state, command.role)),
-        for_command(commands.RemoveResource, _resource_with_role),
-        for_command(commands.RemoveDisk, lambda state, command: _disk_with_users(state, command.disk)),
-        for_command(commands.RepairDisk, lambda state, command: _disk_with_users(state, command.disk)),
-        for_command(commands.AssignDisk, lambda state, command: _disk_with_role(state, command.disk)),
-        for_command(commands.SetDisk, _unshared_disk),
-        for_command(commands.EvictNode, lambda state, command: (CLUSTER,)),
-    ]
+LOSSES: Table[type, Callable[[State, Command], Iterable[Key]]] = Table(
+    dict(
+        [
+            for_command(commands.RemoveRole, lambda state, command: role_with_disks(state, command.role)),
+            for_command(commands.RemoveResource, _resource_with_role),
+            for_command(commands.RemoveDisk, lambda state, command: _disk_with_users(state, command.disk)),
+            for_command(commands.RepairDisk, lambda state, command: _disk_with_users(state, command.disk)),
+            for_command(commands.AssignDisk, lambda state, command: _disk_with_role(state, command.disk)),
+            for_command(commands.SetDisk, _unshared_disk),
+            for_command(commands.EvictNode, lambda state, command: (CLUSTER,)),
+        ]
+    )
 )
 """By command: the objects that it deletes or removes, or from which it takes a part. `vms` adds its own."""

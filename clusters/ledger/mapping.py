@@ -1,6 +1,6 @@
 """Converts items to database rows and back, by the names of their fields.
 
-Apps register their kinds in `ready`. The item's `id` is stored in the column `key`, enumerations by their value, and
+Apps add their kinds with `kind_plus`. The item's `id` is stored in the column `key`, enumerations by their value, and
 JSON columns through the codec. All other values are stored unchanged.
 """
 
@@ -20,6 +20,7 @@ from clusters.domain import codec
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
 from clusters.domain.observing.json_texts import json_texts
+from clusters.domain.values.tables import Addition, Table
 from clusters.models import Observed
 from clusters.models.lookups import Prepared
 
@@ -73,22 +74,28 @@ def _changed_rows(model: type[Observed], columns: tuple[str, ...]) -> Prepared[A
     return Prepared(lambda cluster, since: present.filter(cluster_id=cluster, seq__gt=since).values_list(*columns))
 
 
-_MAPPINGS: dict[str, Mapping] = {}
+_MAPPINGS: Table[str, Mapping] = Table()
 
 
-def register(item: type[Item], model: type[Observed], volatile: Sequence[str] = (), has_history: bool = True) -> None:
-    """Store items of this class in this model."""
+def kind_plus(
+    item: type[Item], model: type[Observed], *, volatile: Sequence[str] = (), has_history: bool = True
+) -> Addition:
+    """Return the addition that stores items of this class in this model. The codec must know their parts by then."""
+    return Addition(lambda: _MAPPINGS.plus({item.kind: _mapping(item, model, volatile, has_history)}).install())
+
+
+def _mapping(item: type[Item], model: type[Observed], volatile: Sequence[str], has_history: bool) -> Mapping:
     hints = get_type_hints(item)
     own = fields(item)  # type: ignore[arg-type]  # a protocol cannot say that its classes are dataclasses
     columns = tuple("key" if field.name == "id" else field.name for field in own)
     pairs = zip(own, columns, strict=True)
     converters = [_converters(hints[field.name], model, column, field.default) for field, column in pairs]
     stored, read = zip(*converters, strict=True)
-    _MAPPINGS[item.kind] = Mapping(item, model, tuple(volatile), has_history, columns, stored, read)
+    return Mapping(item, model, tuple(volatile), has_history, columns, stored, read)
 
 
 def of(kind: str) -> Mapping:
-    """Return the mapping of a kind. Raises KeyError if no app registered it."""
+    """Return the mapping of a kind. Raises KeyError if no app added it."""
     return _MAPPINGS[kind]
 
 
@@ -98,7 +105,7 @@ def is_observed(kind: str) -> bool:
 
 
 def mappings() -> tuple[Mapping, ...]:
-    """Return all mappings in the order of their registration."""
+    """Return all mappings in the order in which they were added."""
     return tuple(_MAPPINGS.values())
 
 

@@ -15,6 +15,7 @@ from clusters.domain.items import key_of
 from clusters.domain.keys import Key
 from clusters.domain.observing.changes import Change, apply
 from clusters.domain.state import State
+from clusters.domain.values.tables import Rows
 from clusters.ledger import mapping
 from clusters.ledger.changes_since import Changed, changes_since
 from clusters.ledger.database import open_transactions
@@ -52,7 +53,9 @@ def cluster_time(snapshot: Snapshot, wall: datetime | None) -> datetime:
 _snapshots: dict[int, Snapshot] = {}
 _committing: dict[int, Snapshot] = {}
 _locks: dict[int, Lock] = {}
-_removal_callbacks: list[Callable[[int], None]] = []
+
+ON_REMOVAL: Rows[Callable[[int], None]] = Rows()
+"""Functions with which other caches forget a cluster that was removed. They get its id."""
 
 
 def current(cluster_id: int) -> Snapshot:
@@ -113,18 +116,13 @@ def committing(cluster_id: int, snapshot: Snapshot) -> Iterator[None]:
 
 
 def forget_removed() -> None:
-    """Forget clusters that were removed, here and in all caches that use `on_removal`."""
+    """Forget clusters that were removed, here and in the caches of `ON_REMOVAL`."""
     existing = set(Ledger.objects.values_list("cluster_id", flat=True))
     for cluster_id in [*_snapshots]:
         if cluster_id not in existing:
             _snapshots.pop(cluster_id, None)
-            for forget in _removal_callbacks:
+            for forget in ON_REMOVAL:
                 forget(cluster_id)
-
-
-def on_removal(forget: Callable[[int], None]) -> None:
-    """Register a function that is called with the id of each removed cluster."""
-    _removal_callbacks.append(forget)
 
 
 _heads = Prepared(

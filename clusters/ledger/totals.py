@@ -9,11 +9,12 @@ from django.db.models import F
 
 from clusters.domain.log import LogEntry
 from clusters.domain.operations import Status
+from clusters.domain.values.tables import Table
 from clusters.models import Total
 
 LIVE_MIGRATIONS = "live-migrations"  # with the time that the virtual machines did not respond
 
-EVENTS: dict[int, tuple[str, str]] = {}
+EVENTS: Table[int, tuple[str, str]] = Table()
 """The events to count: by code, the name of the total and the parameter with the duration in milliseconds."""
 
 

@@ -68,14 +68,12 @@ def _load_change(old: Mark, new: Mark) -> Loaded:
 def _load(cluster_id: int) -> Cluster | None:
     cluster = selectors.cluster_by_id(permissions.EVERYTHING, cluster_id)
     if cluster is None:
-        _forget(cluster_id)
+        forget(cluster_id)
         return None
     _last_loaded[cluster_id] = load_state_once(cluster)
     return cluster
 
 
-def _forget(cluster_id: int) -> None:
+def forget(cluster_id: int) -> None:
+    """Forget a cluster that was removed."""
     _last_loaded.pop(cluster_id, None)
-
-
-snapshots.on_removal(_forget)

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from django.db.models import Max, Q
 
-from clusters.domain.actions import field_effects
+from clusters.domain.actions import side_effects
 from clusters.domain.actions.command_risks import effects_beyond
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import Operation, Status
@@ -35,7 +35,7 @@ def without_risen(cluster_id: int, observed: State | None, stored: Sequence[Oper
 
 
 def _unaccepted(cluster_id: int, operation: Operation, state: State) -> tuple[Message, ...]:
-    if not any(field_effects.effects(operation.command, state)):
+    if not any(side_effects.effects(operation.command, state)):
         return ()
     # The changes of one object in one request were accepted together, and each finds what the earlier ones left.
     subject = operation.command.subject

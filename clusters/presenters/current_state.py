@@ -23,8 +23,6 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 Version = tuple[str | int, ...]
-Results = defaultdict[int, dict[object, tuple[Version, object]]]
-"""By cluster, language and arguments. There are few different arguments, so nothing has to be removed."""
 
 MAX_COMBINED = 16  # results about several clusters
 
@@ -37,8 +35,11 @@ VERSION_FIELDS = (
 _loaded: dict[int, tuple[tuple[object, ...], Cluster]] = {}
 """By id: the values of `VERSION_FIELDS`, and the cluster with its state."""
 
-_caches: list[Results] = []
-_combined: list[OrderedDict[Any, Any]] = []
+_results: defaultdict[int, dict[object, tuple[Version, object]]] = defaultdict(dict)
+"""By cluster, then by function, language and arguments. There are few different arguments, so nothing is removed."""
+
+_combined: defaultdict[object, OrderedDict[object, Any]] = defaultdict(OrderedDict)
+"""The results about several clusters, by function."""
 
 
 def snapshot_of(cluster: Cluster) -> Snapshot:
@@ -134,24 +135,22 @@ def cached_until_change(compute: Callable[Concatenate[Cluster, P], T]) -> Callab
     The function may depend on nothing else: not on the time, the user or other clusters. Results are only kept for
     clusters whose state was loaded with `load_states_once`.
     """
-    results: Results = defaultdict(dict)
-    _caches.append(results)
 
     @wraps(compute)
     def cached(cluster: Cluster, /, *args: P.args, **kwargs: P.kwargs) -> T:
         version = version_of(cluster)
         if version is None and moment_of(cluster) is None:
             return compute(cluster, *args, **kwargs)
-        key = get_language(), args, *kwargs.items()
+        key = compute, get_language(), args, *kwargs.items()
         if version is None:
             own: dict[object, T] = vars(cluster)["_results"]
-            if (compute, key) not in own:
-                own[compute, key] = compute(cluster, *args, **kwargs)
-            return own[compute, key]
-        known_version, result = results[cluster.pk].get(key, (None, None))
+            if key not in own:
+                own[key] = compute(cluster, *args, **kwargs)
+            return own[key]
+        known_version, result = _results[cluster.pk].get(key, (None, None))
         if known_version != version:
             result = compute(cluster, *args, **kwargs)
-            results[cluster.pk][key] = version, result
+            _results[cluster.pk][key] = version, result
         return cast(T, result)
 
     return cast(Callable[Concatenate[Cluster, P], T], cached)
@@ -159,8 +158,6 @@ def cached_until_change(compute: Callable[Concatenate[Cluster, P], T]) -> Callab
 
 def cached_until_any_change(compute: Callable[[list[Cluster]], T]) -> Callable[[list[Cluster]], T]:
     """Do the same for a function of several clusters. Users may see different clusters, so several results are kept."""
-    results: OrderedDict[object, T] = OrderedDict()
-    _combined.append(results)
 
     @wraps(compute)
     def cached(clusters: list[Cluster]) -> T:
@@ -168,6 +165,7 @@ def cached_until_any_change(compute: Callable[[list[Cluster]], T]) -> Callable[[
         if any(version is None for _, version in versions):
             return compute(clusters)
         key = get_language(), versions
+        results: OrderedDict[object, T] = _combined[compute]
         result = results.get(key)
         if result is None:
             result = results[key] = compute(clusters)
@@ -181,18 +179,12 @@ def cached_until_any_change(compute: Callable[[list[Cluster]], T]) -> Callable[[
 def clear_caches() -> None:
     """Forget all clusters and results (for tests)."""
     _loaded.clear()
-    for combined in _combined:
-        combined.clear()
-    for results in _caches:
-        results.clear()
+    _combined.clear()
+    _results.clear()
 
 
-def _forget(cluster_id: int) -> None:
+def forget(cluster_id: int) -> None:
+    """Forget a cluster that was removed."""
     _loaded.pop(cluster_id, None)
-    for combined in _combined:
-        combined.clear()
-    for results in _caches:
-        results.pop(cluster_id, None)
-
-
-snapshots.on_removal(_forget)
+    _combined.clear()
+    _results.pop(cluster_id, None)

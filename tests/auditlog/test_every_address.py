@@ -17,9 +17,8 @@ from django.utils import timezone
 
 from clustermgr.auditlog.services import connections
 from clustermgr.maintenance.services.logs import downloads
-from clustermgr.server.api import addresses  # noqa: F401 (fills ROUTES)
+from clustermgr.server.api.addresses import ROUTES
 from clusters.admin import bulk
-from clusters.api.routes import ROUTES
 from clusters.audit.changes import RECORDED
 from clusters.domain.audit.events import REFUSALS
 from clusters.domain.commands import StopRole

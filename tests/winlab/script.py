@@ -12,9 +12,10 @@ from clustermgr.backends.simulator.scenario.language import Block, Line, parse
 from clustermgr.backends.simulator.scenario.progress import Progress
 from clustermgr.backends.simulator.scenario.transcript import Transcript
 from clusters.domain.log import Transition
-from vms.domain.rules import add_rules
+from vms.domain.rules import RULES, STORED_CLASSES
 
-add_rules()
+for addition in (*STORED_CLASSES, *RULES):  # the lab runs without Django, which would do this
+    addition.install()
 
 
 @dataclass

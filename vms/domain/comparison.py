@@ -53,9 +53,9 @@ def _corrections(machine: VirtualMachine) -> dict[str, Any]:
     }
 
 
-def add_comparison() -> None:
-    """Add machines to the tables of `clusters`."""
-    COMPARED[VirtualMachine.kind] = FIELDS
-    EFFECTS.update(EFFECTS_OF_COMMANDS)
-    PARENTS[VirtualMachine.kind] = "role", "role"
-    CORRECTIONS[VirtualMachine.kind] = _corrections
+COMPARISON = (
+    COMPARED.plus({VirtualMachine.kind: FIELDS}),
+    EFFECTS.plus(EFFECTS_OF_COMMANDS),
+    PARENTS.plus({VirtualMachine.kind: ("role", "role")}),
+    CORRECTIONS.plus({VirtualMachine.kind: _corrections}),
+)

@@ -17,8 +17,8 @@ def identity_of(state: State, role: str) -> str:
     return machine.created_at.isoformat() if machine.created_at else "from the beginning"
 
 
-def add_identities() -> None:
-    """Add machines to the tables of `clusters`."""
-    identities.IDENTITIES[VirtualMachine.kind] = identity_of
-    identities.CREATIONS.add(CreateMachine.name)
-    identities.DELETIONS.add(DeleteMachine.name)
+IDENTITIES = (
+    identities.IDENTITIES.plus({VirtualMachine.kind: identity_of}),
+    identities.CREATIONS.plus(CreateMachine.name),
+    identities.DELETIONS.plus(DeleteMachine.name),
+)

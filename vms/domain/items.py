@@ -10,7 +10,6 @@ from datetime import datetime
 from enum import IntEnum, StrEnum
 from typing import ClassVar
 
-from clusters.domain.codec import register
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.values.legible import Named
 from vms.domain.hardware import (
@@ -221,4 +220,4 @@ class HostOffer(Named):
     local_switches: tuple[str, ...] = ()  # those of `switches` that do not leave the node: internal and private ones
 
 
-register(VirtualMachine, GuestService, StoredFile, UnclusteredMachine, HostOffer)
+ITEMS = (VirtualMachine, GuestService, StoredFile, UnclusteredMachine, HostOffer)

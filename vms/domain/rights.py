@@ -2,14 +2,13 @@
 
 from collections.abc import Iterator
 
-from clusters.domain.actions import field_effects
+from clusters.domain.actions import side_effects
 from clusters.domain.commands import CLUSTER, Command
 from clusters.domain.messages import say
 from clusters.domain.requests.rights import action_sets, reach
 from clusters.domain.requests.rights.reach import Need
 from clusters.domain.state import State
 from vms.domain import commands
-from vms.domain.actions.side_effects import add_side_effects
 from vms.domain.items import FileType, StoredFile, VirtualMachine
 
 OF_MACHINES = frozenset({
@@ -21,16 +20,6 @@ OF_MACHINES = frozenset({
 })  # fmt: skip
 
 CHANGE_FILES = (commands.DeleteMachine, commands.MoveStorage, commands.ApplyCheckpoint, commands.DeleteCheckpoint)
-
-
-def add_rights() -> None:
-    """Add the actions and commands of virtual machines to the tables of limited permissions and approval."""
-    action_sets.OF_MACHINES.update(OF_MACHINES)
-    action_sets.IRREVERSIBLE.update(("remove-machine", "delete-checkpoint"))
-    reach.MOVES.extend((commands.LiveMigrate, commands.QuickMigrate))
-    reach.FINDERS.extend((_turned_off_later, _foreign_files, _shared_disks))
-    reach.TAG_CHANGES.append(_changed_tags)
-    add_side_effects()
 
 
 def _changed_values(command: Command, state: State, field: str) -> Iterator[tuple[VirtualMachine | None, str]]:
@@ -47,7 +36,7 @@ def _changed_tags(command: Command, state: State) -> Iterator[str]:
 
 def _turned_off_later(command: Command, state: State) -> Iterator[Need]:
     """A setting that makes other actions turn the machine off needs the permission to do so."""
-    if any(effect.is_later for effect in field_effects.effects(command, state)):
+    if any(effect.is_later for effect in side_effects.effects(command, state)):
         yield Need(command.subject, say("offline-action-needs-turn-off"), "turn-off")
 
 
@@ -77,3 +66,13 @@ def _shared_disks(command: Command, state: State) -> Iterator[Need]:
 
 def _files(machine: VirtualMachine) -> set[str]:
     return {disk.path.casefold() for disk in machine.disks if disk.path}
+
+
+RIGHTS = (
+    action_sets.OF_MACHINES.plus(*OF_MACHINES),
+    action_sets.IRREVERSIBLE.plus("remove-machine", "delete-checkpoint"),
+    reach.MOVES.plus(commands.LiveMigrate, commands.QuickMigrate),
+    reach.FINDERS.plus(_turned_off_later, _foreign_files, _shared_disks),
+    reach.TAG_CHANGES.plus(_changed_tags),
+)
+"""What the actions and commands of virtual machines add to the tables of limited permissions and approval."""

@@ -18,7 +18,7 @@ from clusters.domain.state import State
 from clusters.presenters.actions.cures import TO_LEAVE, CureText
 from clusters.presenters.actions.links import PAGES
 from clusters.presenters.actions.list_actions import LIST_ACTIONS
-from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage
+from clusters.presenters.actions.pages import ObjectPage
 from clusters.presenters.details.return_offer import MOVES
 from clusters.presenters.lists.page import CREATION
 from clusters.presenters.operations.details import REMEDIES, Remedy
@@ -35,46 +35,52 @@ def _creation_refusal(state: State, key: Key, rights: Rights) -> Message:
     return registry.check_action(registry.ACTIONS["create-machine"], state, [CLUSTER], rights).refusal
 
 
-PAGES["create-machine"] = lambda slug, key: reverse("new-machine", args=[slug])
-PAGES["configure-machine"] = lambda slug, key: reverse("machine-settings", args=[slug, key.id])
-PAGES["evacuate-volume"] = lambda slug, key: reverse("evacuation", args=[slug, key.id])
-REMEDIES["create-vm"] = _removal_of_leftovers
-TO_LEAVE["live-migrate-best"] = CureText(
-    lazy("Repeats the live migration, to the best available node."),
-    lazy("Try again"),
-    "refresh",
-    lazy("No interruption."),
-    immediate=True,
+CURES = {
+    "live-migrate-best": CureText(
+        lazy("Repeats the live migration, to the best available node."),
+        lazy("Try again"),
+        "refresh",
+        lazy("No interruption."),
+        immediate=True,
+    ),
+    "quick-migrate-best": CureText(
+        lazy("Saves the virtual machine and continues it on another node."),
+        lazy("Quick migration"),
+        "player-track-next",
+        lazy("Not available while %(memory)s of memory is saved and read."),
+    ),
+    "shut-down": CureText(lazy("Shuts the guest down."), cost=lazy("Not available until it is started again.")),
+}
+CAPACITY_PAGE = ObjectPage(
+    "capacity",
+    lazy("Capacity planning…"),
+    "stack-2",
+    lambda state, key: key.kind == "cluster",
+    lambda state, key, rights: NOTHING,
+    lambda slug, key: reverse("capacity", args=[slug]),
 )
-TO_LEAVE["quick-migrate-best"] = CureText(
-    lazy("Saves the virtual machine and continues it on another node."),
-    lazy("Quick migration"),
-    "player-track-next",
-    lazy("Not available while %(memory)s of memory is saved and read."),
+NEW_MACHINE_PAGE = ObjectPage(
+    name="new-machine",
+    label=format_lazy("{}…", lazy("New virtual machine")),
+    icon="device-desktop",
+    applies=lambda state, key: key.kind == "node",
+    refusal=_creation_refusal,
+    address=lambda slug, key: f"{reverse('new-machine', args=[slug])}?{urlencode({'node': key.id})}",
+    group=Group.POWER,
+    place=50,
 )
-TO_LEAVE["shut-down"] = CureText(lazy("Shuts the guest down."), cost=lazy("Not available until it is started again."))
-MOVES.insert(0, "live-migrate")
-LIST_ACTIONS["role"] = ("create-machine", *LIST_ACTIONS["role"])
-CREATION["role"] = format_lazy("{}…", lazy("New virtual machine")), "new-machine"
-OBJECT_PAGES.append(
-    ObjectPage(
-        "capacity",
-        lazy("Capacity planning…"),
-        "stack-2",
-        lambda state, key: key.kind == "cluster",
-        lambda state, key, rights: NOTHING,
-        lambda slug, key: reverse("capacity", args=[slug]),
-    )
-)
-OBJECT_PAGES.append(
-    ObjectPage(
-        name="new-machine",
-        label=format_lazy("{}…", lazy("New virtual machine")),
-        icon="device-desktop",
-        applies=lambda state, key: key.kind == "node",
-        refusal=_creation_refusal,
-        address=lambda slug, key: f"{reverse('new-machine', args=[slug])}?{urlencode({'node': key.id})}",
-        group=Group.POWER,
-        place=50,
-    )
+
+LINKS = (
+    PAGES.plus(
+        {
+            "create-machine": lambda slug, key: reverse("new-machine", args=[slug]),
+            "configure-machine": lambda slug, key: reverse("machine-settings", args=[slug, key.id]),
+            "evacuate-volume": lambda slug, key: reverse("evacuation", args=[slug, key.id]),
+        }
+    ),
+    REMEDIES.plus({"create-vm": _removal_of_leftovers}),
+    TO_LEAVE.plus(CURES),
+    MOVES.plus("live-migrate", at=0),
+    LIST_ACTIONS["role"].plus("create-machine", at=0),
+    CREATION.plus({"role": (format_lazy("{}…", lazy("New virtual machine")), "new-machine")}),
 )

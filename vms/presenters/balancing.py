@@ -26,7 +26,6 @@ from clusters.operations.services import connection_error
 from clusters.presenters.actions.links import address
 from clusters.presenters.current_state import snapshot_of, state_of
 from clusters.presenters.lists.rows import href
-from clusters.presenters.pages import overview
 from clusters.presenters.words.actions import choice_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -150,4 +149,6 @@ def _move(cluster: Cluster, state: State, found: Recommendation, names: Mapping[
     )
 
 
-overview.PANELS.append(lambda slug: reverse("balancing", args=[slug]))
+def panel_address(slug: str) -> str:
+    """Return the address of the panel on the overview."""
+    return reverse("balancing", args=[slug])

@@ -15,7 +15,7 @@ from clusters.domain.actions import registry
 from clusters.domain.keys import Key
 from clusters.presenters.actions.links import address
 from clusters.presenters.current_state import snapshot_of
-from clusters.presenters.details.details import Subject, TabSpec, add_tabs
+from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
 from clusters.presenters.words import values
 from vms.domain.hardware import Checkpoint
 from vms.domain.items import Power, VirtualMachine
@@ -149,8 +149,10 @@ def _is_machine(subject: Subject) -> bool:
     return subject.state.find(VirtualMachine, subject.id) is not None
 
 
-add_tabs(
-    "role",
-    TabSpec("checkpoints", lazy("Checkpoints"), "vms/_checkpoints.html", present_checkpoints, _is_machine),
-    before="history",
+TABS = (
+    tabs_plus(
+        "role",
+        TabSpec("checkpoints", lazy("Checkpoints"), "vms/_checkpoints.html", present_checkpoints, _is_machine),
+        before="history",
+    ),
 )

@@ -12,7 +12,7 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.states import DiskUse, RoleType
 from clusters.presenters.actions.links import address, properties_address
-from clusters.presenters.details.details import Subject, TabSpec, add_tabs
+from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
 from clusters.presenters.details.places import selected
 from clusters.presenters.details.readings import readings_address
 from clusters.presenters.details.roles import policy_facts, role_meters, role_notes, why_facts
@@ -258,7 +258,11 @@ def machines_on(subject: Subject) -> Table:
 
 
 SUMMARY = TabSpec("summary", lazy("Summary"), "vms/_summary.html", machine_summary, is_machine)
-add_tabs("role", SUMMARY, before="summary")
-add_tabs("role", TabSpec("offline", lazy("Offline action"), "vms/_offline.html", offline, is_machine), before="history")
-add_tabs("role", TabSpec("guests", lazy("Services inside"), TABLE, guests, has_guests), before="history")
-add_tabs("disk", TabSpec("machines", lazy("Virtual machines"), TABLE, machines_on), before="events")
+TABS = (
+    tabs_plus("role", SUMMARY, before="summary"),
+    tabs_plus(
+        "role", TabSpec("offline", lazy("Offline action"), "vms/_offline.html", offline, is_machine), before="history"
+    ),
+    tabs_plus("role", TabSpec("guests", lazy("Services inside"), TABLE, guests, has_guests), before="history"),
+    tabs_plus("disk", TabSpec("machines", lazy("Virtual machines"), TABLE, machines_on), before="events"),
+)

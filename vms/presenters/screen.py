@@ -15,7 +15,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.links import address
-from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage
+from clusters.presenters.actions.pages import ObjectPage
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -98,15 +98,13 @@ def _picture(name: str, machine: VirtualMachine) -> tuple[str, ...]:
             return f"{system} {name} tty1", "", f"{name} login: _"
 
 
-OBJECT_PAGES.append(
-    ObjectPage(
-        name=OpenScreen.name,
-        label=format_lazy("{}…", lazy("Connect")),
-        icon="device-desktop",
-        applies=is_machine,
-        refusal=lambda state, key, rights: refusal(state, key.id, rights),
-        address=lambda slug, key: reverse("machine-screen", args=[slug, key.id]),
-        group=Group.POWER,
-        place=0,
-    )
+SCREEN_PAGE = ObjectPage(
+    name=OpenScreen.name,
+    label=format_lazy("{}…", lazy("Connect")),
+    icon="device-desktop",
+    applies=is_machine,
+    refusal=lambda state, key, rights: refusal(state, key.id, rights),
+    address=lambda slug, key: reverse("machine-screen", args=[slug, key.id]),
+    group=Group.POWER,
+    place=0,
 )

@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from clustermgr.rehearsals.domain.cases import Case, RehearsalKind
-from clusters.domain.codec import register
 from clusters.domain.messages import NOTHING, Message
 
 MAX_SUBJECTS = 20  # that a finding names
@@ -117,9 +116,6 @@ class Report:
     has_disk_witness: bool = False
     is_windows: bool = True
     assumes_owners: bool = False  # the possible owners of machines were not read, and count as unrestricted
-
-
-register(Report)
 
 
 def badness(outcome: Outcome) -> tuple[int, bool, int, int]:

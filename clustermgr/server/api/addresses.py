@@ -1,8 +1,6 @@
-"""Makes the API from the table of routes."""
+"""Makes the API from the routes of all apps."""
 
 import inspect
-import pkgutil
-from importlib import import_module
 from typing import cast
 
 from django.http import HttpRequest
@@ -10,16 +8,18 @@ from django.urls import path
 from ninja import NinjaAPI
 from ninja.security import HttpBearer
 
+from clusters.api.acting.actions import action_routes
 from clusters.api.caller import ApiRequest, Caller, identify
 from clusters.api.problems import Problem
-from clusters.api.routes import ROUTES, Route
+from clusters.api.reading.addresses import kind_routes
+from clusters.api.routes import Route, declared
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.values.legible import legible
-from clusters.extending import extensions
 
 PREFIX = "api/v1/"
 YES = frozenset({"1", "on", "t", "true", "y", "yes"})  # as pydantic reads a flag
+ROUTES = (*kind_routes(), *declared(Route), *action_routes())
 
 
 class Token(HttpBearer):
@@ -52,12 +52,6 @@ def _refuse_unknown_parameters(request: HttpRequest, route: Route) -> None:
             raise Problem(422, say("api-parameter-unknown", name=field), field=field)
 
 
-def _import_routes() -> None:
-    for name in (name for extension in extensions() for name in extension.api):
-        for module in pkgutil.walk_packages(getattr(import_module(name), "__path__", ()), f"{name}."):
-            import_module(module.name)
-
-
 def _add(route: Route) -> None:
     summary, _, description = (inspect.getdoc(route.view) or "").partition("\n")
     api.api_operation(
@@ -82,7 +76,6 @@ api = NinjaAPI(
     urls_namespace="api",
 )
 api._exception_handlers.clear()  # all errors reach `clustermgr.server.api.errors`
-_import_routes()
 # An id can contain "/", so addresses that end with one come last.
 for _route in sorted(ROUTES, key=lambda route: (route.path.rpartition("/")[2].startswith("{"), route.path)):
     _add(_route)

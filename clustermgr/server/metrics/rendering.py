@@ -23,7 +23,7 @@ from clustermgr.server.metrics.definitions import (
 )
 from clustermgr.server.metrics.figures import Figures, read_contacts, read_figures
 from clustermgr.server.upgrades import registry
-from clusters.ledger import lease, snapshots
+from clusters.ledger import lease
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once, version_of
@@ -56,9 +56,6 @@ def render(now: datetime, *, with_roles: bool) -> str:
 def forget(cluster_id: int) -> None:
     """Forget a cluster that was removed."""
     _texts.pop(cluster_id, None)
-
-
-snapshots.on_removal(forget)
 
 
 def _write_cluster(figures: Figures, *, with_roles: bool) -> Texts:

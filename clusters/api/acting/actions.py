@@ -1,4 +1,4 @@
-"""Adds an address for each row of the table of actions."""
+"""Makes an address for each row of the table of actions."""
 
 from django.http import HttpResponseBase
 from django.utils import translation
@@ -10,7 +10,7 @@ from clusters.api.acting.menu import scope_of
 from clusters.api.acting.requesting import ActionResult, request_action
 from clusters.api.caller import ApiRequest
 from clusters.api.reading.moments import moment_of
-from clusters.api.routes import route
+from clusters.api.routes import Route, route
 from clusters.domain.actions.definition import Action, Group
 from clusters.domain.actions.permits import LimitKind
 from clusters.domain.actions.registry import ACTIONS
@@ -27,7 +27,12 @@ REFERENCES = {
 DESCRIPTION = "With `check=yes`, nothing is requested: the answer has the effects, the forecast and the refusals."
 
 
-def _add(action: Action, *, is_first: bool) -> None:
+def action_routes() -> list[Route]:
+    """Return the addresses of all actions."""
+    return [_route(action, is_first=place == 0) for place, action in enumerate(ACTIONS.values())]
+
+
+def _route(action: Action, *, is_first: bool) -> Route:
     def view(request: ApiRequest, cluster: str, body: ActionBody, check: bool = False) -> HttpResponseBase:
         moment = moment_of(request.caller.cluster(cluster))
         return (check_action if check else request_action)(request, moment, action, body)
@@ -37,7 +42,7 @@ def _add(action: Action, *, is_first: bool) -> None:
     view.__name__ = f"action_{action.name.replace('-', '_')}"
     view.__annotations__["body"] = body_class(action)
     extra = {"x-risk": action.risk.name.lower(), "parameters": [idempotency.PARAMETER]}
-    route(
+    return route(
         "POST",
         f"clusters/{{cluster}}/actions/{action.name}",
         scope_of(action),
@@ -47,7 +52,3 @@ def _add(action: Action, *, is_first: bool) -> None:
         accepts_limits=action.name in possible_actions(LimitKind.CLUSTER),
         extra=extra if is_first else extra | {"responses": REFERENCES},
     )(view)
-
-
-for _place, _action in enumerate(ACTIONS.values()):
-    _add(_action, is_first=_place == 0)

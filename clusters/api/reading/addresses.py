@@ -12,26 +12,24 @@ from clusters.api.caller import ApiRequest
 from clusters.api.reading import unchanged
 from clusters.api.reading.filters import Searching, query_class, tests_of
 from clusters.api.reading.finding import find
-from clusters.api.reading.kinds import KINDS, Kind
+from clusters.api.reading.kinds import Kind, shown_kinds
 from clusters.api.reading.lists import Age, ClusterPage, age_of, joined_response, page_of, refuse_unknown_parameters
 from clusters.api.reading.moments import Moment, moment_of
 from clusters.api.reading.texts import texts_of
 from clusters.api.reading.unchanged import tag_of, unless_unchanged
-from clusters.api.routes import route
+from clusters.api.routes import Route, route
 from clusters.api.schemas import json_response
 from clusters.domain.requests.scopes import Scope
 
 TAG = "Objects"
 
 
-def add_kind(kind: Kind) -> None:
-    """Add a kind with its addresses."""
-    KINDS[kind.item.kind] = kind
-    _add_list(kind)
-    _add_object(kind)
+def kind_routes() -> list[Route]:
+    """Return the addresses of all kinds."""
+    return [make(kind) for kind in shown_kinds().values() for make in (_list_route, _object_route)]
 
 
-def _add_list(kind: Kind) -> None:
+def _list_route(kind: Kind) -> Route:
     def view(request: ApiRequest, cluster: str, query: Searching) -> HttpResponse:
         moment = moment_of(request.caller.cluster(cluster))
         refuse_unknown_parameters(request, query)
@@ -41,10 +39,10 @@ def _add_list(kind: Kind) -> None:
     view.__name__ = f"list_{kind.address.replace('-', '_')}"
     view.__doc__ = f"List the {kind.plural}.\n\nThe list is ordered by id. A filter can be given several times."
     items: Any = list[kind.shape], ...  # type: ignore[name-defined]
-    _add(kind.address, create_model(f"{_stem(kind)}List", __base__=ClusterPage, items=items), view)
+    return _route(kind.address, create_model(f"{_stem(kind)}List", __base__=ClusterPage, items=items), view)
 
 
-def _add_object(kind: Kind) -> None:
+def _object_route(kind: Kind) -> Route:
     def view(request: ApiRequest, cluster: str, key: str) -> HttpResponse:
         moment = moment_of(request.caller.cluster(cluster))
         item = find(moment.state, kind.item.kind, key)
@@ -53,13 +51,12 @@ def _add_object(kind: Kind) -> None:
 
     view.__name__ = f"get_{kind.singular.replace(' ', '_')}"
     view.__doc__ = f"Show one {kind.singular}.\n\nInstead of the id, a name is accepted if it is unique."
-    _add(f"{kind.address}/{{key:key}}", create_model(f"One{_stem(kind)}", __base__=(Age, kind.shape)), view)
+    return _route(f"{kind.address}/{{key:key}}", create_model(f"One{_stem(kind)}", __base__=(Age, kind.shape)), view)
 
 
-def _add(path: str, response: type, view: Callable[..., HttpResponse]) -> None:
-    route("GET", f"clusters/{{cluster}}/{path}", Scope.READ, response=response, tag=TAG, extra=unchanged.IN_SCHEMA)(
-        view
-    )
+def _route(path: str, response: type, view: Callable[..., HttpResponse]) -> Route:
+    address = f"clusters/{{cluster}}/{path}"
+    return route("GET", address, Scope.READ, response=response, tag=TAG, extra=unchanged.IN_SCHEMA)(view)
 
 
 def _stem(kind: Kind) -> str:

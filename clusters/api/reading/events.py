@@ -14,7 +14,7 @@ from clusters.api.reading import unchanged
 from clusters.api.reading.fields import Description
 from clusters.api.reading.filters import Searching, Values, require_known, words_in
 from clusters.api.reading.finding import Finder
-from clusters.api.reading.kinds import KINDS
+from clusters.api.reading.kinds import shown_kinds
 from clusters.api.reading.lists import ClusterPage, cluster_list_response, page_of, refuse_unknown_parameters
 from clusters.api.reading.moments import Moment, moment_of
 from clusters.api.reading.texts import Texts, texts_of
@@ -154,6 +154,6 @@ def _about(finder: Finder, text: str) -> str:
         return ""
     kind, _, name = text.partition("/")
     kind = kind.strip().casefold()
-    require_known("about", {kind}, KINDS)
+    require_known("about", {kind}, shown_kinds())
     # The events of a virtual machine are those of its role, which has the same id.
     return str(key_of(finder.find("role" if kind == "vm" else kind, name, "about")))

@@ -1,13 +1,16 @@
-"""The kinds of observed objects that the API shows. The modules in `objects` add them, and `vms` adds its own."""
+"""The kinds of observed objects that the API shows. The modules in `objects` have them, and `vms` has its own."""
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from clusters.api.reading.fields import Description
 from clusters.api.reading.references import References
+from clusters.api.routes import declared
 from clusters.api.schemas import Output
 from clusters.domain.items import Item
+from clusters.domain.values.tables import Table
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,5 +34,7 @@ class Kind:
         return self.address.replace("-", " ")
 
 
-KINDS: dict[str, Kind] = {}
-"""By the kind of their keys, such as "node"."""
+@cache
+def shown_kinds() -> Mapping[str, Kind]:
+    """Return the kinds of all apps by the kind of their keys, such as "node"."""
+    return Table({kind.item.kind: kind for kind in declared(Kind)})

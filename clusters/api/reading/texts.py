@@ -8,13 +8,12 @@ from typing import Any, TypeVar, cast
 from django.utils.translation import get_language
 
 from clusters.api.reading.fields import Description
-from clusters.api.reading.kinds import KINDS
+from clusters.api.reading.kinds import shown_kinds
 from clusters.api.reading.references import Answers, Lookups, References, are_unchanged
 from clusters.api.schemas import json_text
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.ledger import snapshots
 
 T = TypeVar("T")
 
@@ -83,7 +82,7 @@ class Texts:
         return self.described(key.kind, key.id).fields if self._has(key) else None
 
     def _has(self, key: Key) -> bool:
-        return key.kind in KINDS and key in self.state
+        return key.kind in shown_kinds() and key in self.state
 
     def _describe(self, item: Item) -> Described:
         kept = self._kept.setdefault(item.kind, {})
@@ -91,7 +90,7 @@ class Texts:
         if found and (found.item is item or found.item == item) and are_unchanged(found.answers, self.lookups):
             return found
         references = References(self.lookups)
-        found = kept[item.id] = Described(item, KINDS[item.kind].describe(item, references), references.answers)
+        found = kept[item.id] = Described(item, shown_kinds()[item.kind].describe(item, references), references.answers)
         return found
 
 
@@ -109,8 +108,6 @@ def texts_of(cluster_id: int, state: State) -> Texts:
     return texts
 
 
-def _forget(cluster_id: int) -> None:
+def forget(cluster_id: int) -> None:
+    """Forget a cluster that was removed."""
     _latest.pop(cluster_id, None)
-
-
-snapshots.on_removal(_forget)

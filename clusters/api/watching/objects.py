@@ -11,7 +11,7 @@ from django.utils.module_loading import import_string
 from clusters.api.acting.operation_values import operation_json
 from clusters.api.reading.clusters import describe_cluster
 from clusters.api.reading.events import describe_event
-from clusters.api.reading.kinds import KINDS
+from clusters.api.reading.kinds import shown_kinds
 from clusters.api.reading.texts import Texts, texts_of
 from clusters.api.tasks.incident_values import describe_incident
 from clusters.domain.items import ClusterInfo, Role
@@ -57,15 +57,15 @@ def _stored_kinds() -> Mapping[str, StoredKind]:
 
 def kinds_by_name() -> dict[str, str]:
     """Return each kind by its own name, by that of its list, and by the singular of that."""
-    lists = {kind.address: name for name, kind in KINDS.items()}
+    lists = {kind.address: name for name, kind in shown_kinds().items()}
     lists |= {kind.address: name for name, kind in _stored_kinds().items()}
-    singulars = {kind.singular: name for name, kind in KINDS.items()}
+    singulars = {kind.singular: name for name, kind in shown_kinds().items()}
     return singulars | lists | {name: name for name in (ClusterInfo.kind, *lists.values())}
 
 
 def as_shown(changed: Changed, cluster: Cluster, state: State) -> Changed:
     """Return the changes of the ledger with the kinds and ids of the API."""
-    shown = {kind: keys for kind, keys in changed.items() if kind in KINDS or kind in _stored_kinds()}
+    shown = {kind: keys for kind, keys in changed.items() if kind in shown_kinds() or kind in _stored_kinds()}
     if ClusterInfo.kind in changed or SOURCE in changed:
         shown[ClusterInfo.kind] = {cluster.slug: False}
     # The API shows a machine with the state of its role, which has the same id.

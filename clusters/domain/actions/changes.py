@@ -15,8 +15,9 @@ from clusters.domain.commands import (
     values_in,
 )
 from clusters.domain.keys import Key
+from clusters.domain.values.tables import Rows
 
-MERGED: list[type[WithValues]] = [SetRole, SetResource, SetNode, SetCluster, SetDependencies]
+MERGED: Rows[type[WithValues]] = Rows([SetRole, SetResource, SetNode, SetCluster, SetDependencies])
 """Commands of these classes for the same object become one. `vms` adds its own."""
 
 

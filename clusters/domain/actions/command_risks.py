@@ -4,17 +4,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from clusters.domain.actions import field_effects, registry
+from clusters.domain.actions import registry, side_effects
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.field_effects import Effect
 from clusters.domain.actions.origins import action_of
-from clusters.domain.actions.side_effects import add_side_effects
 from clusters.domain.commands import Command, values_in
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
-
-add_side_effects()
 
 NAMES = "names"
 """The parameter with the roles that an effect is about."""
@@ -25,7 +22,7 @@ def risk_of(command: Command, state: State) -> Risk:
 
     Dialogs, permissions and approval decide by it.
     """
-    return max((declared_risk(command, state), *(effect.risk for effect in field_effects.effects(command, state))))
+    return max((declared_risk(command, state), *(effect.risk for effect in side_effects.effects(command, state))))
 
 
 def immediate_risk(command: Command, state: State) -> Risk:
@@ -35,7 +32,7 @@ def immediate_risk(command: Command, state: State) -> Risk:
 
 def risk_for_tokens(command: Command, state: State) -> Risk:
     """Return the risk that decides which scope a token needs to approve the command."""
-    later = (effect.risk for effect in field_effects.effects(command, state) if effect.is_later)
+    later = (effect.risk for effect in side_effects.effects(command, state) if effect.is_later)
     return max((declared_risk(command, state), *later))
 
 
@@ -50,7 +47,7 @@ def declared_risk(command: Command, state: State) -> Risk:
 
 def highest_risk(command: Command) -> Risk:
     """Return a risk that no command of this class exceeds."""
-    return Risk.DESTROYS if field_effects.has_finders(type(command)) else _risk_of_class(command)
+    return Risk.DESTROYS if side_effects.has_finders(type(command)) else _risk_of_class(command)
 
 
 def effects_of(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
@@ -61,7 +58,7 @@ def effects_of(commands: Sequence[Command], state: State) -> tuple[Message, ...]
 
 def content_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
     """Return what the commands do because of their content and the state."""
-    return _joined(effect for command in commands for effect in field_effects.effects(command, state))
+    return _joined(effect for command in commands for effect in side_effects.effects(command, state))
 
 
 def immediate_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
@@ -74,12 +71,12 @@ def effects_beyond(command: Command, state: State, risk: int, immediate: int) ->
 
     Both count, so that a setting that destroys later does not cover an interruption now.
     """
-    effects = field_effects.effects(command, state)
+    effects = side_effects.effects(command, state)
     return _joined(effect for effect in effects if effect.risk > (risk if effect.is_later else immediate))
 
 
 def _immediate(commands: Sequence[Command], state: State) -> Iterator[Effect]:
-    return (effect for one in commands for effect in field_effects.effects(one, state) if not effect.is_later)
+    return (effect for one in commands for effect in side_effects.effects(one, state) if not effect.is_later)
 
 
 def _joined(effects: Iterable[Effect]) -> tuple[Message, ...]:

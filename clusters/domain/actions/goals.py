@@ -21,6 +21,7 @@ from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, Re
 from clusters.domain.text.name_lists import split_names
 from clusters.domain.unread import has_unread_dependencies, has_unread_maintenance, has_unread_owners
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.tables import Table
 from clusters.domain.values.traits import Trait
 
 Goal = Callable[[State, Command], bool]
@@ -144,49 +145,57 @@ def _all_nodes(*states: NodeState) -> Goal:
     return lambda state, command: bool(state.all(Node)) and all(node.state in states for node in state.all(Node))
 
 
-GOALS: dict[type, Goal] = dict(
-    [
-        object_goal(commands.PauseNode, Node, _is_paused),
-        object_goal(commands.ResumeNode, Node, _is_resumed),
-        object_goal(commands.StartNode, Node, lambda node, command: node.state in IN_SERVICE),
-        object_goal(commands.StopNode, Node, lambda node, command: node.state is NodeState.DOWN),
-        object_goal(
-            commands.SetNode,
-            Node,
-            lambda node, command: commands.present_values(node, command.values) == command.values,
-        ),
-        object_goal(commands.StartRole, Role, is_running),
-        object_goal(commands.StopRole, Role, lambda role, command: role.state is RoleState.OFFLINE),
-        object_goal(commands.MoveRole, Role, is_on_target),
-        object_goal(commands.BringOnline, Resource, lambda resource, command: resource.state is ResourceState.ONLINE),
-        object_goal(commands.TakeOffline, Resource, lambda resource, command: resource.state is ResourceState.OFFLINE),
-        for_command(commands.SetResource, _has_resource_settings),
-        for_command(commands.SetDependencies, _has_dependencies),
-        for_command(commands.SetDisk, _has_modes),
-        object_goal(
-            commands.MoveDisk, Disk, lambda disk, command: bool(command.target) and disk.owner == command.target
-        ),
-        object_goal(commands.BringDiskOnline, Disk, lambda disk, command: disk.state in WORKING),
-        object_goal(commands.TakeDiskOffline, Disk, lambda disk, command: disk.state is DiskState.OFFLINE),
-        for_command(
-            commands.MoveCore,
-            lambda state, command: bool(command.target) and command.target == state.cluster.current_host,
-        ),
-        for_command(commands.StartCluster, _all_nodes(*IN_SERVICE)),
-        for_command(commands.StopCluster, _all_nodes(NodeState.DOWN)),
-        for_command(commands.SetCluster, lambda state, command: set(command.values) <= set(state.cluster.properties)),
-        for_command(commands.SetWitness, _has_witness),
-        for_command(commands.AddAffinityRule, _has_rule),
-        for_command(commands.SetAffinityRule, _has_rule),
-        for_command(commands.AddStartSet, _has_start_set),
-        for_command(commands.ChangeStartSet, _has_start_set),
-        _mode_goal(commands.MaintainNode, upkeep.is_maintained),
-        _mode_goal(commands.MaintainCluster, upkeep.is_cluster_maintained),
-        _mode_goal(commands.ManageRole, lambda state, key: not upkeep.is_unmanaged(state, key)),
-        for_command(commands.InjectFault, _has_fault),
-        _simulated_goal(commands.ClearFault, lambda state, command: not state.all(ActiveFault)),
-        _simulated_goal(commands.SetClock, lambda state, command: state.cluster.speed == command.speed),
-        _simulated_goal(commands.SetLife, lambda state, command: state.cluster.alive == command.on),
-    ]
+GOALS: Table[type, Goal] = Table(
+    dict(
+        [
+            object_goal(commands.PauseNode, Node, _is_paused),
+            object_goal(commands.ResumeNode, Node, _is_resumed),
+            object_goal(commands.StartNode, Node, lambda node, command: node.state in IN_SERVICE),
+            object_goal(commands.StopNode, Node, lambda node, command: node.state is NodeState.DOWN),
+            object_goal(
+                commands.SetNode,
+                Node,
+                lambda node, command: commands.present_values(node, command.values) == command.values,
+            ),
+            object_goal(commands.StartRole, Role, is_running),
+            object_goal(commands.StopRole, Role, lambda role, command: role.state is RoleState.OFFLINE),
+            object_goal(commands.MoveRole, Role, is_on_target),
+            object_goal(
+                commands.BringOnline, Resource, lambda resource, command: resource.state is ResourceState.ONLINE
+            ),
+            object_goal(
+                commands.TakeOffline, Resource, lambda resource, command: resource.state is ResourceState.OFFLINE
+            ),
+            for_command(commands.SetResource, _has_resource_settings),
+            for_command(commands.SetDependencies, _has_dependencies),
+            for_command(commands.SetDisk, _has_modes),
+            object_goal(
+                commands.MoveDisk, Disk, lambda disk, command: bool(command.target) and disk.owner == command.target
+            ),
+            object_goal(commands.BringDiskOnline, Disk, lambda disk, command: disk.state in WORKING),
+            object_goal(commands.TakeDiskOffline, Disk, lambda disk, command: disk.state is DiskState.OFFLINE),
+            for_command(
+                commands.MoveCore,
+                lambda state, command: bool(command.target) and command.target == state.cluster.current_host,
+            ),
+            for_command(commands.StartCluster, _all_nodes(*IN_SERVICE)),
+            for_command(commands.StopCluster, _all_nodes(NodeState.DOWN)),
+            for_command(
+                commands.SetCluster, lambda state, command: set(command.values) <= set(state.cluster.properties)
+            ),
+            for_command(commands.SetWitness, _has_witness),
+            for_command(commands.AddAffinityRule, _has_rule),
+            for_command(commands.SetAffinityRule, _has_rule),
+            for_command(commands.AddStartSet, _has_start_set),
+            for_command(commands.ChangeStartSet, _has_start_set),
+            _mode_goal(commands.MaintainNode, upkeep.is_maintained),
+            _mode_goal(commands.MaintainCluster, upkeep.is_cluster_maintained),
+            _mode_goal(commands.ManageRole, lambda state, key: not upkeep.is_unmanaged(state, key)),
+            for_command(commands.InjectFault, _has_fault),
+            _simulated_goal(commands.ClearFault, lambda state, command: not state.all(ActiveFault)),
+            _simulated_goal(commands.SetClock, lambda state, command: state.cluster.speed == command.speed),
+            _simulated_goal(commands.SetLife, lambda state, command: state.cluster.alive == command.on),
+        ]
+    )
 )
 """By class of the command. Other commands have reached their goal if they are their own undo."""

@@ -5,6 +5,7 @@ from clusters.domain.actions.definition import Action
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import ClearFault, Command, InjectFault, fields_in, setting_text, values_in
 from clusters.domain.state import State
+from clusters.domain.values.tables import Table
 
 QUESTIONS_OF = {
     "name": "role_name",
@@ -16,7 +17,7 @@ QUESTIONS_OF = {
 }
 """By field of a command: the question that some action has for it under another name."""
 
-OF_FORMS = {"set-cluster": "set-cluster"}
+OF_FORMS = Table({"set-cluster": "set-cluster"})
 """By name of a command: the action whose form sets any of its values. `vms` adds its own."""
 
 

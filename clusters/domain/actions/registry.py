@@ -1,6 +1,6 @@
 """All actions, and which of them are possible on selected objects now.
 
-Menus, dialogs and the check of a request use the same functions. `vms` registers its own actions at the start.
+Menus, dialogs and the check of a request use the same functions. `vms` adds its own actions at the start.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -31,17 +31,25 @@ from clusters.domain.commands import Command, PatchNode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
+from clusters.domain.values.tables import Table
 from clusters.domain.versions.features import missing_feature
 
-ACTIONS: dict[str, Action] = {}
-"""All actions by name."""
 
-
-def register(*rows: Action) -> None:
-    """Add actions. Raises ValueError if a name exists already."""
+def by_name(*rows: Action) -> dict[str, Action]:
+    """Return these actions as entries of `ACTIONS`. Raises ValueError if two have the same name."""
+    named: dict[str, Action] = {}
     for row in rows:
-        if ACTIONS.setdefault(row.name, row) is not row:
+        if named.setdefault(row.name, row) is not row:
             raise ValueError(f"two actions are called {row.name}")
+    return named
+
+
+ACTIONS = Table(by_name(
+    *nodes.ACTIONS, *roles.ACTIONS, *storage.ACTIONS, *cluster.ACTIONS, *networks.ACTIONS, *placement.ACTIONS,
+    *start_sets.ACTIONS, *role_configuration.ACTIONS, *upkeep.ACTIONS, *faults.ACTIONS, *disks.ACTIONS,
+    *cluster_identity.ACTIONS, *reports.ACTIONS, *updating.ACTIONS,
+))  # fmt: skip
+"""All actions by name."""
 
 
 WITHOUT_ACTION: tuple[tuple[type, str], ...] = ((PatchNode, "node"),)
@@ -162,10 +170,3 @@ def _entry(action: Action, context: ActionContext, keys: Sequence[Key], rights: 
     checked = [(key, _check(action, context, key, rights) or shared) for key in keys]
     accepts = tuple(key for key, reason in checked if not reason)
     return Entry(action, accepts, tuple((key, reason) for key, reason in checked if reason))
-
-
-register(
-    *nodes.ACTIONS, *roles.ACTIONS, *storage.ACTIONS, *cluster.ACTIONS, *networks.ACTIONS, *placement.ACTIONS,
-    *start_sets.ACTIONS, *role_configuration.ACTIONS, *upkeep.ACTIONS, *faults.ACTIONS, *disks.ACTIONS,
-    *cluster_identity.ACTIONS, *reports.ACTIONS, *updating.ACTIONS,
-)  # fmt: skip

@@ -16,12 +16,13 @@ from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskUse, NetworkUse, ResourceState, RoleState
 from clusters.domain.text.name_lists import split_names
+from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
 
-MOVES_LIVE: list[Callable[[State, Role], bool]] = []
+MOVES_LIVE: Rows[Callable[[State, Role], bool]] = Rows()
 """Functions that return whether the cluster moves a running role without interrupting it. `vms` adds one."""
 
-TAKEN_OFFLINE: list[Callable[[State, str], Iterable[Effect]]] = []
+TAKEN_OFFLINE: Rows[Callable[[State, str], Iterable[Effect]]] = Rows()
 """Functions that return what else happens to the role with this id when it is taken offline. `vms` adds one."""
 
 MACHINE_RESOURCE = "virtual-machine"

@@ -28,17 +28,20 @@ from clusters.domain.states import (
     WitnessState,
 )
 from clusters.domain.values.node_states import IN_SERVICE, LOST
+from clusters.domain.values.tables import Table
 
-RECORDED_FIELDS: dict[str, tuple[str, ...]] = {
-    "cluster": ("has_quorum", "forced", "current_host"),
-    "node": ("state", "paused", "drain"),
-    "network": ("state",),
-    "disk": ("state", "owner", "use"),
-    "access": ("state",),
-    "witness": ("state",),
-    "role": ("owner", "status", "priority"),
-    "resource": ("state",),
-}
+RECORDED_FIELDS: Table[str, tuple[str, ...]] = Table(
+    {
+        "cluster": ("has_quorum", "forced", "current_host"),
+        "node": ("state", "paused", "drain"),
+        "network": ("state",),
+        "disk": ("state", "owner", "use"),
+        "access": ("state",),
+        "witness": ("state",),
+        "role": ("owner", "status", "priority"),
+        "resource": ("state",),
+    }
+)
 """The fields whose changes are recorded, by kind. `vms` adds its own."""
 
 MANUAL_FIELDS = frozenset({("node", "paused"), ("role", "priority"), ("disk", "use")})

@@ -1,15 +1,16 @@
 """Where events come from, by event ID: their source, and their task category. `vms` adds those of virtual machines."""
 
 from clusters.domain.events.ids import EventIds
+from clusters.domain.values.tables import Table
 
 CLUSTER_SERVICE = "cluster-service"
 """The source of all events that have no other one."""
-SOURCES: dict[str, EventIds] = {}
+SOURCES: Table[str, EventIds] = Table()
 """By name: the events of every other source. No event has two of them."""
 
 OTHER = "other"
 """The task category of all events that have no other one."""
-CATEGORIES: dict[str, EventIds] = {
+CATEGORIES: Table[str, EventIds] = Table({
     "nodes": EventIds(((1011, 1011), (1062, 1062), (1135, 1137), (1672, 1673), (1677, 1677), (1680, 1682))),
     "quorum": EventIds(((1061, 1061), (1177, 1177), (1558, 1558), (1561, 1568), (5396, 5396))),
     "roles": EventIds(
@@ -21,7 +22,7 @@ CATEGORIES: dict[str, EventIds] = {
     "networks": EventIds(((1125, 1131),)),
     "volumes": EventIds(((5120, 5121), (5136, 5136), (5142, 5142))),
     "fencing": EventIds(((90001, 90002),)),
-}  # fmt: skip
+})  # fmt: skip
 """By name: the events of each task category. No event is in two of them."""
 
 

@@ -13,10 +13,11 @@ from clusters.domain.log import Cause, Transition
 from clusters.domain.observing.changes import between
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskState
+from clusters.domain.values.tables import Rows
 
 QUORUM: Identity = (RuleCode.QUORUM.value, Key("cluster", "self"))
 
-VOLUMES: list[Callable[[State, str], str]] = []
+VOLUMES: Rows[Callable[[State, str], str]] = Rows()
 """Functions that return the volume with the files of a role, or "". Other apps add theirs."""
 
 

@@ -15,12 +15,13 @@ from clusters.domain.observing.changes import Change
 from clusters.domain.operations import Operation
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
+from clusters.domain.values.tables import Members, Table
 from clusters.domain.values.traits import Trait
 
-IDENTITIES: dict[str, Callable[[State, str], str]] = {}
+IDENTITIES: Table[str, Callable[[State, str], str]] = Table()
 """By kind of the items that have the id of their role: returns what identifies it, or "". `vms` adds its own."""
-CREATIONS = {CreateRole.name}
-DELETIONS: set[str] = set()
+CREATIONS = Members({CreateRole.name})
+DELETIONS: Members[str] = Members()
 """Names of the commands that create a role, and of those that delete its machine. `vms` adds its own."""
 
 

@@ -14,9 +14,10 @@ from clusters.domain.items import Node, Role, VolumeAccess
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DrainState, NodeState, RoleType
+from clusters.domain.values.tables import Rows
 from clusters.domain.versions.windows_versions import windows_version
 
-NEEDED_VOLUMES: list[Callable[[State, str], Collection[str]]] = []
+NEEDED_VOLUMES: Rows[Callable[[State, str], Collection[str]]] = Rows()
 """Functions that return the shared volumes that a role needs. Other apps add theirs."""
 
 

@@ -20,6 +20,7 @@ from clusters.domain.requests import harm_gate
 from clusters.domain.requests.out_of_service import against_restart, stranded_roles
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState
+from clusters.domain.values.tables import Rows
 
 LEAVING = (commands.StopNode, commands.EvictNode, commands.ShutDownNode)
 SWITCHING_OFF = (commands.ShutDownNode, commands.PatchNode)
@@ -39,7 +40,7 @@ class Machine:
     is_stopped: bool
 
 
-MACHINES: list[Callable[[State, Collection[str] | None], Iterable[Machine]]] = []
+MACHINES: Rows[Callable[[State, Collection[str] | None], Iterable[Machine]]] = Rows()
 """Functions that return the machines of a state, on some nodes or all. Other apps add theirs."""
 
 

@@ -11,6 +11,7 @@ from clusters.domain.faults import FaultType
 from clusters.domain.items import Disk, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
+from clusters.domain.values.tables import Members, Table
 
 DRAINING_COMMANDS = (commands.StopNode, commands.ShutDownNode, commands.EvictNode)
 RESOURCE_COMMANDS = (
@@ -22,13 +23,13 @@ RESOURCE_COMMANDS = (
     commands.SetDependencies,
 )
 
-SETTINGS = {
+SETTINGS = Members({
     "set-role", "set-resource", "set-dependencies", "set-node", "set-site", "set-cluster", "rename-cluster"
-}  # fmt: skip
+})  # fmt: skip
 """Names of commands that change settings. One request may contain several for the same object, which run one after the
 other. `vms` adds its own."""
 
-SUPERSEDED: dict[str, frozenset[str]] = {}
+SUPERSEDED: Table[str, frozenset[str]] = Table()
 """By command name: the commands on the same object that it cancels and replaces. `vms` adds its own at the start."""
 
 

@@ -5,6 +5,8 @@ The names are those of actions (`clusters/domain/actions`) and pages (`clusters/
 
 from collections.abc import Mapping, Sequence
 
+from clusters.domain.values.tables import Table
+
 FAILOVER_CLUSTER_MANAGER = "Failover Cluster Manager"
 KUBERNETES = "Kubernetes"
 PACEMAKER = "Pacemaker"
@@ -16,88 +18,95 @@ EVERYWHERE = ""
 Synonyms = Mapping[str, Mapping[str, Sequence[str]]]
 """By name of the action or page, and by product."""
 
-SYNONYMS: dict[str, Mapping[str, Sequence[str]]] = {
-    "pause-drain": {
-        VSPHERE: ("maintenance mode", "enter maintenance mode", "evacuate host", "onderhoudsmodus"),
-        PROXMOX: ("node maintenance",),
-        KUBERNETES: ("cordon",),
-        PACEMAKER: ("standby", "node standby"),
-        EVERYWHERE: ("empty a node", "onderhoud"),
-    },
-    "pause": {KUBERNETES: ("cordon",)},
-    "resume-fail-back": {
-        VSPHERE: ("exit maintenance mode",),
-        KUBERNETES: ("uncordon",),
-        PACEMAKER: ("unstandby", "node unstandby"),
-        EVERYWHERE: ("undo drain",),
-    },
-    "resume": {VSPHERE: ("exit maintenance mode",), KUBERNETES: ("uncordon",), PACEMAKER: ("unstandby",)},
-    "restart-node": {VSPHERE: ("reboot host",), EVERYWHERE: ("reboot",)},
-    "shut-down-node": {EVERYWHERE: ("power off node",)},
-    "delete-copy": {EVERYWHERE: ("remove copy",)},
-    "fence": {EVERYWHERE: ("stonith",)},
-    "clean-up": {PACEMAKER: ("cleanup", "resource cleanup")},
-    "evict": {VSPHERE: ("remove host",), PROXMOX: ("delnode",), EVERYWHERE: ("remove node",)},
-    "add-node": {VSPHERE: ("add host",), PROXMOX: ("join cluster",)},
-    "move-role": {PROXMOX: ("relocate",), EVERYWHERE: ("switch over", "switchover")},
-    "set-priority": {VSPHERE: ("restart priority", "VM restart priority")},
-    "set-preferred-owners": {
-        PROXMOX: ("HA groups", "HA group", "node affinity"),
-        VSPHERE: ("VM/Host rules", "host affinity"),
-        PACEMAKER: ("location constraint",),
-    },
-    "set-anti-affinity": {VSPHERE: ("separate virtual machines",), PACEMAKER: ("colocation constraint",)},
-    "set-witness": {
-        PROXMOX: ("qdevice",),
-        EVERYWHERE: ("quorum", "witness", "getuige", "votes", "stemmen", "split brain", "tiebreaker"),
-    },
-    "set-migration-networks": {VSPHERE: ("vMotion network",), PROXMOX: ("migration network",)},
-    "set-balancer": {
-        VSPHERE: ("DRS", "Distributed Resource Scheduler"),
-        PROXMOX: ("CRS",),
-        EVERYWHERE: ("balance nodes", "rebalance"),
-    },
-    "patching": {
-        FAILOVER_CLUSTER_MANAGER: ("CAU", "Cluster-Aware Updating"),
-        VSPHERE: ("Lifecycle Manager", "vLCM", "Update Manager"),
-        EVERYWHERE: ("update nodes", "updates", "WSUS", "rolling update", "bijwerken"),
-    },
-    "placement": {
-        VSPHERE: ("affinity rules", "VM/Host rules", "VM overrides"),
-        PROXMOX: ("HA rules", "HA groups"),
-        PACEMAKER: ("constraints", "colocation", "ordering"),
-        EVERYWHERE: ("anti-affinity", "boot order", "start order"),
-    },
-    "download-logs": {
-        FAILOVER_CLUSTER_MANAGER: ("Get-ClusterLog",),
-        VSPHERE: ("export system logs",),
-        PACEMAKER: ("crm_report",),
-        EVERYWHERE: ("support bundle", "collect logs"),
-    },
-    "validation": {EVERYWHERE: ("test cluster", "check cluster", "health check")},
-    "nodes": {VSPHERE: ("hosts", "ESXi hosts"), EVERYWHERE: ("servers",)},
-    "roles": {PROXMOX: ("HA resources",), PACEMAKER: ("resources",), EVERYWHERE: ("VMs", "services")},
-    "storage": {VSPHERE: ("datastores",), EVERYWHERE: ("disks", "volumes", "CSV", "LUN", "schijven")},
-    "networks": {VSPHERE: ("port groups",), EVERYWHERE: ("subnets", "NIC", "VLAN")},
-    "events": {EVERYWHERE: ("log", "event viewer", "logboek")},
-    "operations": {VSPHERE: ("recent tasks",), PROXMOX: ("task log", "tasks"), EVERYWHERE: ("jobs", "taken")},
-    "audit": {EVERYWHERE: ("who changed what", "who changed this", "wie heeft dit gewijzigd", "audit log", "history")},
-    "changes-friday": {EVERYWHERE: ("changes since Friday", "weekend", "wijzigingen sinds vrijdag")},
-    "changes-yesterday": {EVERYWHERE: ("compare two moments", "differences", "diff", "vergelijken", "verschillen")},
-    "break": {EVERYWHERE: ("simulate a failure", "chaos", "fault injection", "training")},
-    "connection": {EVERYWHERE: ("SSH key", "credentials", "time zone", "tijdzone")},
-    "incidents": {EVERYWHERE: ("outages", "problems", "storingen")},
-    "handover": {EVERYWHERE: ("shift report", "overdracht")},
-    "alerts": {VSPHERE: ("alarms",), EVERYWHERE: ("notifications", "e-mail", "Teams", "Slack", "webhook", "meldingen")},
-    "alert-quiet-hours": {EVERYWHERE: ("do not disturb", "niet storen")},
-    "alert-silences": {EVERYWHERE: ("maintenance window", "mute", "downtime", "onderhoudsvenster")},
-    "walls": {EVERYWHERE: ("dashboard", "TV", "kiosk", "NOC", "screens")},
-    "administration": {EVERYWHERE: ("users", "groups", "gebruikers")},
-    "access": {EVERYWHERE: ("permissions", "rights", "my rights", "RBAC", "rechten", "machtigingen")},
-    "access-sign-in": {EVERYWHERE: ("SSO", "single sign-on", "LDAP", "Active Directory", "OpenID", "Entra", "MFA")},
-    "view-as": {EVERYWHERE: ("impersonate", "effective permissions")},
-    "tokens": {EVERYWHERE: ("API", "API key", "access token", "REST", "API-sleutel")},
-    "programs": {EVERYWHERE: ("service account", "serviceaccount")},
-    "documentation": {EVERYWHERE: ("help", "manual", "handleiding")},
-    "password": {EVERYWHERE: ("wachtwoord",)},
-}
+SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
+    {
+        "pause-drain": {
+            VSPHERE: ("maintenance mode", "enter maintenance mode", "evacuate host", "onderhoudsmodus"),
+            PROXMOX: ("node maintenance",),
+            KUBERNETES: ("cordon",),
+            PACEMAKER: ("standby", "node standby"),
+            EVERYWHERE: ("empty a node", "onderhoud"),
+        },
+        "pause": {KUBERNETES: ("cordon",)},
+        "resume-fail-back": {
+            VSPHERE: ("exit maintenance mode",),
+            KUBERNETES: ("uncordon",),
+            PACEMAKER: ("unstandby", "node unstandby"),
+            EVERYWHERE: ("undo drain",),
+        },
+        "resume": {VSPHERE: ("exit maintenance mode",), KUBERNETES: ("uncordon",), PACEMAKER: ("unstandby",)},
+        "restart-node": {VSPHERE: ("reboot host",), EVERYWHERE: ("reboot",)},
+        "shut-down-node": {EVERYWHERE: ("power off node",)},
+        "delete-copy": {EVERYWHERE: ("remove copy",)},
+        "fence": {EVERYWHERE: ("stonith",)},
+        "clean-up": {PACEMAKER: ("cleanup", "resource cleanup")},
+        "evict": {VSPHERE: ("remove host",), PROXMOX: ("delnode",), EVERYWHERE: ("remove node",)},
+        "add-node": {VSPHERE: ("add host",), PROXMOX: ("join cluster",)},
+        "move-role": {PROXMOX: ("relocate",), EVERYWHERE: ("switch over", "switchover")},
+        "set-priority": {VSPHERE: ("restart priority", "VM restart priority")},
+        "set-preferred-owners": {
+            PROXMOX: ("HA groups", "HA group", "node affinity"),
+            VSPHERE: ("VM/Host rules", "host affinity"),
+            PACEMAKER: ("location constraint",),
+        },
+        "set-anti-affinity": {VSPHERE: ("separate virtual machines",), PACEMAKER: ("colocation constraint",)},
+        "set-witness": {
+            PROXMOX: ("qdevice",),
+            EVERYWHERE: ("quorum", "witness", "getuige", "votes", "stemmen", "split brain", "tiebreaker"),
+        },
+        "set-migration-networks": {VSPHERE: ("vMotion network",), PROXMOX: ("migration network",)},
+        "set-balancer": {
+            VSPHERE: ("DRS", "Distributed Resource Scheduler"),
+            PROXMOX: ("CRS",),
+            EVERYWHERE: ("balance nodes", "rebalance"),
+        },
+        "patching": {
+            FAILOVER_CLUSTER_MANAGER: ("CAU", "Cluster-Aware Updating"),
+            VSPHERE: ("Lifecycle Manager", "vLCM", "Update Manager"),
+            EVERYWHERE: ("update nodes", "updates", "WSUS", "rolling update", "bijwerken"),
+        },
+        "placement": {
+            VSPHERE: ("affinity rules", "VM/Host rules", "VM overrides"),
+            PROXMOX: ("HA rules", "HA groups"),
+            PACEMAKER: ("constraints", "colocation", "ordering"),
+            EVERYWHERE: ("anti-affinity", "boot order", "start order"),
+        },
+        "download-logs": {
+            FAILOVER_CLUSTER_MANAGER: ("Get-ClusterLog",),
+            VSPHERE: ("export system logs",),
+            PACEMAKER: ("crm_report",),
+            EVERYWHERE: ("support bundle", "collect logs"),
+        },
+        "validation": {EVERYWHERE: ("test cluster", "check cluster", "health check")},
+        "nodes": {VSPHERE: ("hosts", "ESXi hosts"), EVERYWHERE: ("servers",)},
+        "roles": {PROXMOX: ("HA resources",), PACEMAKER: ("resources",), EVERYWHERE: ("VMs", "services")},
+        "storage": {VSPHERE: ("datastores",), EVERYWHERE: ("disks", "volumes", "CSV", "LUN", "schijven")},
+        "networks": {VSPHERE: ("port groups",), EVERYWHERE: ("subnets", "NIC", "VLAN")},
+        "events": {EVERYWHERE: ("log", "event viewer", "logboek")},
+        "operations": {VSPHERE: ("recent tasks",), PROXMOX: ("task log", "tasks"), EVERYWHERE: ("jobs", "taken")},
+        "audit": {
+            EVERYWHERE: ("who changed what", "who changed this", "wie heeft dit gewijzigd", "audit log", "history")
+        },
+        "changes-friday": {EVERYWHERE: ("changes since Friday", "weekend", "wijzigingen sinds vrijdag")},
+        "changes-yesterday": {EVERYWHERE: ("compare two moments", "differences", "diff", "vergelijken", "verschillen")},
+        "break": {EVERYWHERE: ("simulate a failure", "chaos", "fault injection", "training")},
+        "connection": {EVERYWHERE: ("SSH key", "credentials", "time zone", "tijdzone")},
+        "incidents": {EVERYWHERE: ("outages", "problems", "storingen")},
+        "handover": {EVERYWHERE: ("shift report", "overdracht")},
+        "alerts": {
+            VSPHERE: ("alarms",),
+            EVERYWHERE: ("notifications", "e-mail", "Teams", "Slack", "webhook", "meldingen"),
+        },
+        "alert-quiet-hours": {EVERYWHERE: ("do not disturb", "niet storen")},
+        "alert-silences": {EVERYWHERE: ("maintenance window", "mute", "downtime", "onderhoudsvenster")},
+        "walls": {EVERYWHERE: ("dashboard", "TV", "kiosk", "NOC", "screens")},
+        "administration": {EVERYWHERE: ("users", "groups", "gebruikers")},
+        "access": {EVERYWHERE: ("permissions", "rights", "my rights", "RBAC", "rechten", "machtigingen")},
+        "access-sign-in": {EVERYWHERE: ("SSO", "single sign-on", "LDAP", "Active Directory", "OpenID", "Entra", "MFA")},
+        "view-as": {EVERYWHERE: ("impersonate", "effective permissions")},
+        "tokens": {EVERYWHERE: ("API", "API key", "access token", "REST", "API-sleutel")},
+        "programs": {EVERYWHERE: ("service account", "serviceaccount")},
+        "documentation": {EVERYWHERE: ("help", "manual", "handleiding")},
+        "password": {EVERYWHERE: ("wachtwoord",)},
+    }
+)

@@ -14,7 +14,8 @@ V = TypeVar("V")
 
 @dataclass(frozen=True, slots=True)
 class Addition:
-    """Something that an app adds to an earlier one. Making this value changes nothing yet."""
+    """Something that an app adds to an earlier one. Making this value changes nothing yet, and installing it a second
+    time adds nothing."""
 
     install: Callable[[], object]
 
@@ -51,9 +52,12 @@ class Rows(list[V]):
 
     def plus(self, *rows: V, at: int | None = None) -> Addition:
         """Return the addition of these rows: at the end, or before the row with the index `at`."""
-        if at is None:
-            return Addition(partial(list.extend, self, rows))
-        return Addition(lambda: list.__setitem__(self, slice(at, at), rows))
+
+        def install() -> None:
+            place = len(self) if at is None else at
+            list.__setitem__(self, slice(place, place), [row for row in rows if row not in self])
+
+        return Addition(install)
 
 
 class Members(set[V]):

@@ -14,6 +14,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import Priority
 from clusters.domain.values.priorities import PRIORITIES, priority
+from clusters.domain.values.tables import Table
 from clusters.domain.values.traits import Trait
 from clusters.domain.versions.profiles import Profile
 from clusters.domain.versions.windows_versions import windows_version
@@ -46,14 +47,9 @@ def missing_feature(state: State, command: type) -> Message:
 def not_in_version(state: State, command: Command) -> Message:
     """Return why the cluster's version of Windows refuses the command, or NOTHING."""
     profile = windows_version(state.cluster)
-    rule = _RULES.get(type(command))
+    rule = COMMAND_RULES.get(type(command))
     refused = missing_feature(state, type(command))
     return refused or (rule(state, command, profile) if profile and rule else NOTHING)
-
-
-def register(rules: Mapping[type, Rule]) -> None:
-    """Add the rules of commands that this package does not know."""
-    _RULES.update(rules)
 
 
 def known_priorities(state: State, present: int | None = None) -> tuple[int, ...]:
@@ -126,12 +122,14 @@ def _witness_rule(state: State, command: Command, profile: Profile) -> Message:
     return NOTHING if has_dynamic else say("dynamic-quorum-not-in-version", version=profile.label)
 
 
-_RULES: dict[type, Rule] = {
-    commands.SetRole: _role_rule,
-    commands.CreateRole: _new_role_rule,
-    commands.AddAffinityRule: _affinity_rule,
-    commands.SetAffinityRule: _affinity_rule,
-    commands.PauseNode: _pause_rule,
-    commands.SetCluster: _cluster_rule,
-    commands.SetWitness: _witness_rule,
-}
+COMMAND_RULES: Table[type, Rule] = Table(
+    {
+        commands.SetRole: _role_rule,
+        commands.CreateRole: _new_role_rule,
+        commands.AddAffinityRule: _affinity_rule,
+        commands.SetAffinityRule: _affinity_rule,
+        commands.PauseNode: _pause_rule,
+        commands.SetCluster: _cluster_rule,
+        commands.SetWitness: _witness_rule,
+    }
+)

@@ -161,4 +161,6 @@ def _with_memory_in_use(state: State) -> State:
     return state.with_changes((key_of(node), replace(node, memory_used_mb=used[node.id])) for node in nodes)
 
 
-snapshots.on_removal(lambda _cluster_id: _state.cache_clear())
+def forget(cluster_id: int) -> None:
+    """Forget a cluster that was removed, and with it the earlier states of all others."""
+    _state.cache_clear()

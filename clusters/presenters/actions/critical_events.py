@@ -1,4 +1,4 @@
-"""Adds "Show Critical Events" to the menus of objects: the page Events with their critical events and errors."""
+"""The entry "Show Critical Events" in the menus of objects: the page Events with their critical events and errors."""
 
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as lazy
@@ -7,7 +7,7 @@ from clusters.domain.actions.definition import Group
 from clusters.domain.actions.submenus import REPORTS
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
-from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage
+from clusters.presenters.actions.pages import ObjectPage
 from clusters.presenters.lists.conditions import Conditions
 from clusters.presenters.lists.specification import ListSpec
 
@@ -20,16 +20,14 @@ def events_address(slug: str, key: Key, chip: str = "") -> str:
     return reverse("events", args=[slug]) + ListSpec("event", chip=chip, sort="at", conditions=conditions).url()
 
 
-OBJECT_PAGES.append(
-    ObjectPage(
-        name="critical-events",
-        label=lazy("Show Critical Events"),
-        icon="calendar-event",
-        applies=lambda state, key: key.kind in KINDS,
-        refusal=lambda state, key, rights: NOTHING,
-        address=lambda slug, key: events_address(slug, key, "critical,error"),
-        group=Group.CHANGE,
-        place=30,
-        submenu=REPORTS,
-    )
+CRITICAL_EVENTS = ObjectPage(
+    name="critical-events",
+    label=lazy("Show Critical Events"),
+    icon="calendar-event",
+    applies=lambda state, key: key.kind in KINDS,
+    refusal=lambda state, key, rights: NOTHING,
+    address=lambda slug, key: events_address(slug, key, "critical,error"),
+    group=Group.CHANGE,
+    place=30,
+    submenu=REPORTS,
 )

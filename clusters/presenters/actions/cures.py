@@ -12,6 +12,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.observing.lifecycle import WARNING
 from clusters.domain.state import State
+from clusters.domain.values.tables import Table
 from clusters.presenters.actions.links import action_title, address
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import action_label
@@ -54,13 +55,15 @@ TO_START: Cures = {
 }
 """For a role that does not run, the best first."""
 
-TO_LEAVE: dict[str, CureText] = {
-    "clean-up": CLEAN_UP,
-    "manage": CureText(lazy("Lets the cluster start, stop and move the role again.")),
-    "move-role-best": CureText(
-        lazy("Stops the role, and starts it on another node."), cost=lazy("Not available until it has started.")
-    ),
-}
+TO_LEAVE: Table[str, CureText] = Table(
+    {
+        "clean-up": CLEAN_UP,
+        "manage": CureText(lazy("Lets the cluster start, stop and move the role again.")),
+        "move-role-best": CureText(
+            lazy("Stops the role, and starts it on another node."), cost=lazy("Not available until it has started.")
+        ),
+    }
+)
 """For a role that could not leave its node, the best first. `vms` adds those of virtual machines."""
 
 

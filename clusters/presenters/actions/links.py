@@ -10,20 +10,23 @@ from clusters.domain.actions.definition import Action, Answer
 from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.state import State
+from clusters.domain.values.tables import Table
 from clusters.presenters.words.actions import ACTIONS, action_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 
 BEST = "-best"
 """Ends the name of an action for which the cluster selects the node. Without it, the user selects the node."""
-PAGES: dict[str, Callable[[str, Key], str]] = {
-    "add-disk": lambda slug, key: reverse("add-disk", args=[slug]),
-    "add-node": lambda slug, key: reverse("add-node", args=[slug]),
-    "create-role": lambda slug, key: reverse("new-role", args=[slug]),
-    "set-network": lambda slug, key: f"{reverse('network-settings', args=[slug])}?{urlencode({'network': key.id})}",
-    "set-migration-networks": lambda slug, key: reverse("network-settings", args=[slug]),
-    "set-witness": lambda slug, key: reverse("quorum", args=[slug]),
-}
+PAGES: Table[str, Callable[[str, Key], str]] = Table(
+    {
+        "add-disk": lambda slug, key: reverse("add-disk", args=[slug]),
+        "add-node": lambda slug, key: reverse("add-node", args=[slug]),
+        "create-role": lambda slug, key: reverse("new-role", args=[slug]),
+        "set-network": lambda slug, key: f"{reverse('network-settings', args=[slug])}?{urlencode({'network': key.id})}",
+        "set-migration-networks": lambda slug, key: reverse("network-settings", args=[slug]),
+        "set-witness": lambda slug, key: reverse("quorum", args=[slug]),
+    }
+)
 """Actions on one object that have a page instead of a dialog: functions that return its address."""
 WITH_PROPERTIES = frozenset({"role", "vm", "node", "resource", "cluster"})
 """Kinds of objects whose settings are one form."""

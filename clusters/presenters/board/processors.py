@@ -9,7 +9,6 @@ from django.utils.translation import gettext as _
 from clusters.domain.items import Node
 from clusters.domain.placement.failover_load import FailoverLoad, failover_loads
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.ledger import snapshots
 from clusters.ledger.readings.stored import latest_at, mean_processor_use
 from clusters.models import Cluster
 from clusters.presenters.board.gauges import Gauge
@@ -78,6 +77,3 @@ def _gauge(
 def forget(cluster_id: int) -> None:
     """Forget a cluster that was removed."""
     _latest.pop(cluster_id, None)
-
-
-snapshots.on_removal(forget)

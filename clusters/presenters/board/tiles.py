@@ -11,7 +11,6 @@ from typing import NamedTuple
 from clusters.domain.items import Item, Role
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
-from clusters.ledger import snapshots
 from clusters.presenters.lists.moves import NEVER, changes_since
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_severity
 from clusters.presenters.words import states
@@ -62,9 +61,6 @@ def tiles_by_node(cluster_id: int | None, state: State) -> TilesByNode:
 def forget(cluster_id: int) -> None:
     """Forget a cluster that was removed."""
     _cache.pop(cluster_id, None)
-
-
-snapshots.on_removal(forget)
 
 
 def letter(role: Role) -> str:

@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from clusters.domain import items
 from clusters.domain.keys import Key
 from clusters.domain.state import State
+from clusters.domain.values.tables import Addition, Rows, Table
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.availability import availability, availability_of
@@ -82,7 +83,7 @@ class Details:
     protection: ProtectionLine | None = None
 
 
-TABS: dict[str, list[TabSpec]] = {}
+TABS = Table({kind: Rows[TabSpec]() for kind in ("role", "node", "disk", "network", "operation", "event")})
 """Tabs by kind, in order. Resources have none: they are shown with their role."""
 
 _KINDS: dict[str, type[items.Item]] = {
@@ -90,11 +91,14 @@ _KINDS: dict[str, type[items.Item]] = {
 }  # fmt: skip
 
 
-def add_tabs(kind: str, *tabs: TabSpec, before: str = "") -> None:
-    """Add tabs to a kind, before the tab of that name or at the end."""
-    existing = TABS.setdefault(kind, [])
-    position = next((number for number, tab in enumerate(existing) if tab.name == before), len(existing))
-    existing[position:position] = tabs
+def tabs_plus(kind: str, *tabs: TabSpec, before: str = "") -> Addition:
+    """Return the addition of tabs to a kind, before the tab of that name or at the end."""
+
+    def install() -> None:
+        place = next((number for number, tab in enumerate(TABS[kind]) if tab.name == before), None)
+        TABS[kind].plus(*tabs, at=place).install()
+
+    return Addition(install)
 
 
 def find_subject(cluster: Cluster, kind: str, identity: str, options: dict[str, str] | None = None) -> Subject | None:

@@ -13,7 +13,7 @@ from clusters.domain.keys import Key
 from clusters.domain.placement import choice as placement
 from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState, NodeState
 from clusters.presenters.actions.links import properties_address
-from clusters.presenters.details.details import Subject, TabSpec, add_tabs
+from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
 from clusters.presenters.details.draining import Draining, draining, why_it_stayed
 from clusters.presenters.details.node_connections import network_table, volume_table
 from clusters.presenters.details.node_facts import (
@@ -254,32 +254,34 @@ def _is_shared(subject: Subject) -> bool:
     return bool(subject.item.use == DiskUse.SHARED_VOLUME)
 
 
-add_tabs(
-    "node",
-    TabSpec("summary", lazy("Summary"), "clusters/details/_node.html", node_summary),
-    TabSpec("roles", lazy("Roles"), TABLE, node_roles),
-    CONNECTIONS,
-    TabSpec("disks", lazy("Disks"), TABLE, node_disks),
-    TabSpec("events", lazy("Events"), TABLE, event_table),
-)
-add_tabs(
-    "disk",
-    TabSpec("summary", lazy("Summary"), FACTS, disk_facts),
-    TabSpec("access", lazy("Access per node"), TABLE, access, _is_shared),
-    TabSpec("events", lazy("Events"), TABLE, event_table),
-)
-add_tabs(
-    "network",
-    facts_tab(
-        "summary",
-        lazy("Summary"),
-        (FieldFact(lazy("Cluster Use"), "use"), FieldFact(lazy("Subnet"), "subnet")),
-        (
-            FieldFact(lazy("Live migration order"), "migration_rank", _migration_rank),
-            FieldFact(lazy("Metric"), "metric", lambda metric: str(metric or "–")),
-            FieldFact(lazy("Speed"), "speed_mbit", lambda speed: values.speed(speed) if speed else "–"),
-        ),
-        notes=_network_notes,
+TABS = (
+    tabs_plus(
+        "node",
+        TabSpec("summary", lazy("Summary"), "clusters/details/_node.html", node_summary),
+        TabSpec("roles", lazy("Roles"), TABLE, node_roles),
+        CONNECTIONS,
+        TabSpec("disks", lazy("Disks"), TABLE, node_disks),
+        TabSpec("events", lazy("Events"), TABLE, event_table),
     ),
-    CONNECTIONS,
+    tabs_plus(
+        "disk",
+        TabSpec("summary", lazy("Summary"), FACTS, disk_facts),
+        TabSpec("access", lazy("Access per node"), TABLE, access, _is_shared),
+        TabSpec("events", lazy("Events"), TABLE, event_table),
+    ),
+    tabs_plus(
+        "network",
+        facts_tab(
+            "summary",
+            lazy("Summary"),
+            (FieldFact(lazy("Cluster Use"), "use"), FieldFact(lazy("Subnet"), "subnet")),
+            (
+                FieldFact(lazy("Live migration order"), "migration_rank", _migration_rank),
+                FieldFact(lazy("Metric"), "metric", lambda metric: str(metric or "–")),
+                FieldFact(lazy("Speed"), "speed_mbit", lambda speed: values.speed(speed) if speed else "–"),
+            ),
+            notes=_network_notes,
+        ),
+        CONNECTIONS,
+    ),
 )

@@ -10,9 +10,10 @@ from clusters.domain.items import Node, Role, key_of
 from clusters.domain.placement.choice import Capacity, first_preferred_owner
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
+from clusters.domain.values.tables import Rows
 from clusters.presenters.actions.links import address
 
-MOVES = ["move-role"]
+MOVES = Rows(["move-role"])
 """Actions that move a role to a selected node, the gentlest first. `vms` adds that of virtual machines."""
 
 

@@ -18,7 +18,7 @@ from clusters.domain.unread import has_unread_owners
 from clusters.models import LogEntry
 from clusters.presenters.actions.critical_events import events_address
 from clusters.presenters.actions.links import properties_address
-from clusters.presenters.details.details import Subject, TabSpec, add_tabs
+from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
 from clusters.presenters.details.history import history
 from clusters.presenters.details.tables import TABLE
 from clusters.presenters.details.why import last_move
@@ -267,13 +267,15 @@ def event_table(subject: Subject) -> Table:
     return Table(_("Events"), heads, rows, _("No events for this object."), _("All events of this object"), page)
 
 
-add_tabs(
-    "role",
-    TabSpec("summary", lazy("Summary"), "clusters/details/_role.html", role_summary),
-    TabSpec("resources", lazy("Resources"), TABLE, resources),
-    TabSpec("shares", lazy("File shares"), TABLE, file_shares, is_file_server),
-    TabSpec("where", lazy("Possible nodes"), TABLE, possible_nodes),
-    TabSpec("why", lazy("Placement"), TABLE, reasons, has_reasons),
-    TabSpec("history", lazy("History"), "clusters/details/_history.html", history),
-    TabSpec("events", lazy("Events"), TABLE, event_table),
+TABS = (
+    tabs_plus(
+        "role",
+        TabSpec("summary", lazy("Summary"), "clusters/details/_role.html", role_summary),
+        TabSpec("resources", lazy("Resources"), TABLE, resources),
+        TabSpec("shares", lazy("File shares"), TABLE, file_shares, is_file_server),
+        TabSpec("where", lazy("Possible nodes"), TABLE, possible_nodes),
+        TabSpec("why", lazy("Placement"), TABLE, reasons, has_reasons),
+        TabSpec("history", lazy("History"), "clusters/details/_history.html", history),
+        TabSpec("events", lazy("Events"), TABLE, event_table),
+    ),
 )

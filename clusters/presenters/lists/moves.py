@@ -13,7 +13,6 @@ from clusters.domain.items import Item
 from clusters.domain.keys import Key
 from clusters.domain.observing.changes import Change, between
 from clusters.domain.state import State
-from clusters.ledger import snapshots
 
 MAX_OBSERVATIONS = 64
 MANY = 8  # if more than one object in eight has changed, starting from the full state is faster
@@ -69,6 +68,3 @@ def forget(cluster: int) -> None:
     with _LOCK:
         for name in [name for name in _HISTORIES if name[0] == cluster]:
             del _HISTORIES[name]
-
-
-snapshots.on_removal(forget)

@@ -7,6 +7,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import ClusterInfo
+from clusters.domain.values.tables import Table
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists import listing, specification
@@ -91,7 +92,7 @@ class ListPage:
         return any(head.css == UNTIL for head in self.heads)
 
 
-CREATION: dict[str, tuple[Promise, str]] = {}
+CREATION: Table[str, tuple[Promise, str]] = Table()
 """By kind of list: the label and the name of the address. `vms` adds the page for virtual machines."""
 
 

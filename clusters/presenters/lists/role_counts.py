@@ -15,7 +15,6 @@ from clusters.domain.observing.changes import Change
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleType
 from clusters.domain.values.replication import UNHEALTHY
-from clusters.ledger import snapshots
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
 from clusters.presenters.lists.kinds import KINDS
@@ -79,9 +78,6 @@ def count_roles(cluster_id: int, state: State) -> RoleCounts:
 def forget(cluster_id: int) -> None:
     """Forget a cluster that was removed."""
     _cache.pop(cluster_id, None)
-
-
-snapshots.on_removal(forget)
 
 
 def count(state: State) -> RoleCounts:

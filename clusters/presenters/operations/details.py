@@ -11,8 +11,9 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import codec
 from clusters.domain.values.legible import legible
+from clusters.domain.values.tables import Table
 from clusters.models import LogEntry, Operation, Transition
-from clusters.presenters.details.details import Subject, TabSpec, add_tabs
+from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
 from clusters.presenters.details.tables import FACTS, table_tab
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, Note
@@ -27,7 +28,7 @@ from clusters.presenters.words.sentences import original_message, sentence
 Remedy = tuple[str, str]
 """Address and label of an action."""
 
-REMEDIES: dict[str, Callable[[str, codec.Json], Remedy]] = {}
+REMEDIES: Table[str, Callable[[str, codec.Json], Remedy]] = Table()
 """By command name: what else helps after a failure, from the cluster's slug and the stored command."""
 
 
@@ -116,18 +117,20 @@ def event_facts(subject: Subject) -> Facts:
     )
 
 
-add_tabs(
-    "operation",
-    TabSpec("summary", lazy("Summary"), FACTS, operation_facts),
-    table_tab(
-        "effects",
-        lazy("Changes"),
-        _changes,
-        Column("at", lazy("When"), lambda change, names: Cell(at=change.at)),
-        Column("object", lazy("Object"), lambda change, names: names.get(change.key, change.key), css="name"),
-        Column("property", lazy("Property"), lambda change, names: field_word(change.what)),
-        Column("values", lazy("From → to"), _before_and_after),
-        empty=lazy("No changes recorded yet."),
+TABS = (
+    tabs_plus(
+        "operation",
+        TabSpec("summary", lazy("Summary"), FACTS, operation_facts),
+        table_tab(
+            "effects",
+            lazy("Changes"),
+            _changes,
+            Column("at", lazy("When"), lambda change, names: Cell(at=change.at)),
+            Column("object", lazy("Object"), lambda change, names: names.get(change.key, change.key), css="name"),
+            Column("property", lazy("Property"), lambda change, names: field_word(change.what)),
+            Column("values", lazy("From → to"), _before_and_after),
+            empty=lazy("No changes recorded yet."),
+        ),
     ),
+    tabs_plus("event", TabSpec("summary", lazy("General"), "clusters/details/_event.html", event_details)),
 )
-add_tabs("event", TabSpec("summary", lazy("General"), "clusters/details/_event.html", event_details))

@@ -31,7 +31,7 @@ from clusters.presenters.words.references import field_with_names
 from clusters.presenters.words.resources import type_text
 from clusters.presenters.words.sentences import sentence
 
-PANELS: list[Callable[[str], str]] = []
+PANELS: Rows[Callable[[str], str]] = Rows()
 """Functions that return the address of a panel, for the slug of a cluster. The page loads these panels by itself, and
 again every few seconds. `vms` adds its own."""
 FURTHER_FACTS: Rows[Callable[[Cluster], Fact]] = Rows()

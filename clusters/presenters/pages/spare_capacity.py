@@ -12,7 +12,6 @@ from clusters.domain.items import Node, Resource, Role
 from clusters.domain.observing.changes import Change
 from clusters.domain.placement.node_losses import Loss, losses
 from clusters.domain.state import State
-from clusters.ledger import snapshots
 from clusters.presenters.lists.moves import NEVER, changes_since
 
 
@@ -61,9 +60,6 @@ def memory_after_loss(nodes: Iterable[Node]) -> tuple[Node, int] | None:
 def forget(cluster_id: int) -> None:
     """Forget a cluster that was removed."""
     _cache.pop(cluster_id, None)
-
-
-snapshots.on_removal(forget)
 
 
 def _nodes(state: State) -> Hashable:

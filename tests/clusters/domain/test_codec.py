@@ -12,6 +12,7 @@ from clusters.domain.commands import InjectFault, MoveRole
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, from_parameter, say
+from clusters.extending import Extension
 from tests.support.random_values import ALL_COMMANDS, ITEMS, any_of
 
 
@@ -56,7 +57,7 @@ def test_a_role_of_a_released_version_is_read() -> None:
 
 
 def test_an_older_format_is_converted(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(codec.UPCASTS, "clusters.move-role", lambda old: {"role": old["group"]})
+    monkeypatch.setattr(codec, "UPCASTS", {"clusters.move-role": lambda old: {"role": old["group"]}})
     assert codec.decode({"$": "clusters.move-role", "group": "web"}) == MoveRole("web")
 
 
@@ -72,8 +73,10 @@ def test_two_classes_cannot_share_a_tag() -> None:
         kind: ClassVar[str] = "role"
         __module__ = "clusters.elsewhere"
 
+    with pytest.raises(ValueError, match=r"two entries are called clusters\.role"):
+        Extension(stored=codec.classes_plus(Duplicate)).install()
     with pytest.raises(ValueError, match="two classes"):
-        codec.register(Duplicate)
+        codec.classes_plus(Role, Duplicate)
 
 
 def test_command_names_are_unique_in_all_apps() -> None:

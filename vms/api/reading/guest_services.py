@@ -2,7 +2,6 @@
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -41,4 +40,6 @@ def describe_service(service: GuestService, others: References) -> Description:
 
 
 STATES = ("online", "pending", "failed", "offline")
-add_kind(Kind(GuestService, "guest-services", "guest service", GuestServiceData, describe_service, ("state",), STATES))
+GUEST_SERVICES = Kind(
+    GuestService, "guest-services", "guest service", GuestServiceData, describe_service, ("state",), STATES
+)

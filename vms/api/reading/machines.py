@@ -4,7 +4,6 @@ from datetime import datetime
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.objects.roles import ROLE_STATES, RoleSummary, summarize_role
@@ -78,15 +77,13 @@ def _unknown_role(machine: VirtualMachine) -> Role:
 
 FILTERS = ("state", "node", "tag")
 STATES = {*ROLE_STATES, *Power}
-add_kind(
-    Kind(
-        item=VirtualMachine,
-        address="machines",
-        singular="machine",
-        shape=MachineData,
-        describe=describe_machine,
-        filters=FILTERS,
-        states=STATES,
-        page_kind="role",
-    )
+MACHINES = Kind(
+    item=VirtualMachine,
+    address="machines",
+    singular="machine",
+    shape=MachineData,
+    describe=describe_machine,
+    filters=FILTERS,
+    states=STATES,
+    page_kind="role",
 )

@@ -2,7 +2,6 @@
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -58,14 +57,12 @@ def describe_unclustered(found: UnclusteredMachine, others: References) -> Descr
     }
 
 
-add_kind(Kind(StoredFile, "files", "file", FileData, describe_file, ("type",)))
-add_kind(
-    Kind(
-        UnclusteredMachine,
-        "unclustered-machines",
-        "unclustered machine",
-        UnclusteredMachineData,
-        describe_unclustered,
-        ("node",),
-    )
+FILES = Kind(StoredFile, "files", "file", FileData, describe_file, ("type",))
+UNCLUSTERED_MACHINES = Kind(
+    UnclusteredMachine,
+    "unclustered-machines",
+    "unclustered machine",
+    UnclusteredMachineData,
+    describe_unclustered,
+    ("node",),
 )

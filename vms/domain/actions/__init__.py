@@ -5,3 +5,6 @@ from vms.domain.actions import checkpoints, membership, moves, power, settings, 
 ACTIONS = (
     *power.ACTIONS, *moves.ACTIONS, *settings.ACTIONS, *membership.ACTIONS, *checkpoints.ACTIONS, *storage.ACTIONS
 )  # fmt: skip
+
+SUPERSEDED = {"turn-off-vm": frozenset({"shut-down-vm", "save-vm", "stop-role"})}
+"""Turning off a machine ends these operations, so that a guest that does not respond can still be turned off."""

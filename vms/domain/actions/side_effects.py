@@ -1,9 +1,6 @@
-"""The rows of `field_effects` for the commands of virtual machines."""
+"""The rows of `side_effects.FIELDS` for the commands of virtual machines."""
 
-from functools import cache
-
-from clusters.domain.actions import role_interruptions
-from clusters.domain.actions.field_effects import declare
+from clusters.domain.actions.field_effects import Row, row
 from vms.domain import commands
 from vms.domain.actions import machine_losses as losses
 
@@ -22,34 +19,26 @@ OF_WHOLE_MACHINE = (
     commands.ResetMonitored,
 )
 
-
-@cache
-def add_side_effects() -> None:
-    """Add the rows once, however often this is called."""
-    role_interruptions.MOVES_LIVE.append(losses.moves_live)
-    role_interruptions.TAKEN_OFFLINE.append(losses.turned_off)
-    for command in OF_WHOLE_MACHINE:
-        declare(command, "role")
-    declare(commands.ShutDownMachine, "role forced")
-    declare(commands.LiveMigrate, "target", role=losses.dependents_moved)
-    declare(commands.QuickMigrate, "role target")
-    declare(commands.MoveStorage, "role volume disks")
-    declare(commands.EvacuateVolume, "disk target")
-    declare(commands.CreateCheckpoint, "role label memory")
-    declare(commands.RenameCheckpoint, "role checkpoint label")
-    declare(commands.ApplyCheckpoint, "role checkpoint", keep_as=losses.present_state_lost)
-    declare(commands.DeleteCheckpoint, "role", checkpoint=losses.checkpoint_lost, with_later=losses.checkpoint_lost)
-    declare(commands.AddMachine, "config")
-    declare(commands.DiscardMachine, "machine volume")
-    declare(
-        commands.CreateMachine,
+SIDE_EFFECTS: dict[type, Row] = {
+    **dict.fromkeys(OF_WHOLE_MACHINE, row("role")),
+    commands.ShutDownMachine: row("role forced"),
+    commands.LiveMigrate: row("target", role=losses.dependents_moved),
+    commands.QuickMigrate: row("role target"),
+    commands.MoveStorage: row("role volume disks"),
+    commands.EvacuateVolume: row("disk target"),
+    commands.CreateCheckpoint: row("role label memory"),
+    commands.RenameCheckpoint: row("role checkpoint label"),
+    commands.ApplyCheckpoint: row("role checkpoint", keep_as=losses.present_state_lost),
+    commands.DeleteCheckpoint: row("role", checkpoint=losses.checkpoint_lost, with_later=losses.checkpoint_lost),
+    commands.AddMachine: row("config"),
+    commands.DiscardMachine: row("machine volume"),
+    commands.CreateMachine: row(
         "machine memory_mb cpus source image size_mb volume switch node offline_action priority start memory_min_mb "
         "memory_max_mb firmware dvd user ssh_key password_hash system",
-    )
-    declare(commands.ChangeOutside, "role values")  # a simulated fault
-    declare(commands.SetOfflineAction, "role", action=losses.turned_off_later)
-    declare(
-        commands.SetMachine,
+    ),
+    commands.ChangeOutside: row("role values"),  # a simulated fault
+    commands.SetOfflineAction: row("role", action=losses.turned_off_later),
+    commands.SetMachine: row(
         "role new_disks sizes_mb new_adapters integration_services monitored name cpus memory_min_mb memory_max_mb "
         "dirty_mb_s monitor_heartbeat monitor_applications monitored_services protected_network guest_shutdown "
         "firmware boot_order dvd notes tags priority start_action start_delay_s secure_boot processor_compatibility",
@@ -59,4 +48,5 @@ def add_side_effects() -> None:
         offline_action=losses.turned_off_later,
         stop_action=losses.turned_off_with_host,
         **dict.fromkeys(("removed_adapters", "switches", "vlans", "macs"), losses.network_lost),
-    )
+    ),
+}

@@ -1,6 +1,5 @@
 """The commands for virtual machines, in addition to the cluster's own: a module for each subject, like `actions`."""
 
-from clusters.domain.codec import register
 from clusters.domain.commands import commands_in
 from vms.domain.commands.checkpoints import *
 from vms.domain.commands.membership import *
@@ -10,5 +9,3 @@ from vms.domain.commands.settings import *
 from vms.domain.commands.storage import *
 
 COMMANDS = commands_in(globals())
-
-register(*COMMANDS)

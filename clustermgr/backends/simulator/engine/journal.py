@@ -11,6 +11,7 @@ from typing import TypeVar
 from clusters.domain.items import Item, key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import ChangeReason, Level, LogEntry, Transition, field_text
+from vms.domain import settings
 
 T = TypeVar("T")
 
@@ -24,10 +25,10 @@ RECORDED_FIELDS: dict[str, tuple[str, ...]] = {
     "witness": ("state", "vote"),
     "role": ("owner", "status"),
     "resource": ("state", "depends_on", "depends_on_any"),
-    "vm": ("power", "owner"),
+    "vm": ("power", "owner", *settings.RECORDED),
     "guest-service": ("state", "owner"),
 }
-"""The fields of each kind of item whose changes are recorded. `vms` adds the settings of virtual machines."""
+"""The fields of each kind of item whose changes are recorded."""
 
 
 @dataclass

@@ -1,7 +1,6 @@
 """The tables of a simulated cluster with virtual machines."""
 
 from clustermgr.backends.simulator.cluster.faults import no_immediate_effect
-from clustermgr.backends.simulator.engine import journal
 from clustermgr.backends.simulator.engine.engine import Tables
 from clustermgr.backends.simulator.engine.handlers import handlers
 from clustermgr.backends.simulator.machines import (
@@ -18,7 +17,6 @@ from clustermgr.backends.simulator.machines import (
     membership,
     migration,
     offers,
-    old_checkpoints,  # noqa: F401 (converts them when imported)
     power_commands,
     readings,
     storage,
@@ -30,9 +28,7 @@ from clustermgr.backends.simulator.machines.machine import CONFIGURATION, Config
 from clustermgr.backends.simulator.tables import CLUSTER
 from clusters.domain.faults import FaultType
 from clusters.domain.states import RoleType
-from vms.domain import settings
 
-journal.RECORDED_FIELDS["vm"] = ("power", "owner", *settings.RECORDED)
 WITH_COMMANDS = (
     checkpoints, creation, evacuation, machine_commands, machine_settings, membership, power_commands,
     storage_migration,

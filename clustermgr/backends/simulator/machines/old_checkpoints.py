@@ -1,6 +1,6 @@
 """Completes the virtual machines of simulated clusters that an earlier version stored.
 
-Machines had no disks of their own then, only the volume of their files. Importing this module registers the conversion.
+Machines had no disks of their own then, only the volume of their files.
 """
 
 from clustermgr.backends.simulator.machines.files import one_adapter, one_disk
@@ -17,6 +17,3 @@ def with_disk(machine: dict[str, codec.Json]) -> dict[str, codec.Json]:
         return machine
     added = {"disks": one_disk(machine["disk"], SIZE_MB, USED_MB), "adapters": one_adapter(SWITCHES[0])}
     return machine | {name: codec.encode(value) for name, value in added.items()}
-
-
-codec.UPCASTS["vms.vm"] = with_disk

@@ -1,4 +1,4 @@
-"""The tab "Before and after" of an object at an earlier moment. Importing this module adds it."""
+"""The tab "Before and after" of an object at an earlier moment."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ from clusters.domain.times.moments import whole_second, with_moment
 from clusters.ledger.past.last_changes import Span, origins
 from clusters.ledger.past.later_changes import Step, steps_around
 from clusters.presenters.current_state import moment_of
-from clusters.presenters.details.details import TABS, Subject, TabSpec
+from clusters.presenters.details.details import Subject, TabSpec
 from clusters.presenters.incidents.steps import subject_href
 from clusters.presenters.words import states
 from clusters.presenters.words.comparison import Wording
@@ -116,5 +116,3 @@ def _happening(subject: Subject, steps: list[Step], moment: datetime) -> Happeni
 TAB = TabSpec(
     "around", lazy("Before and after"), "history/around.html", around, lambda subject: bool(moment_of(subject.cluster))
 )
-for kind in STATES:
-    TABS.setdefault(kind, []).insert(0, TAB)

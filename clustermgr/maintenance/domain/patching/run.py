@@ -9,7 +9,6 @@ from datetime import datetime
 from enum import StrEnum
 
 from clustermgr.maintenance.domain.patching.updates import Installation, Update, merged
-from clusters.domain.codec import register
 from clusters.domain.messages import NOTHING, Message, say
 
 
@@ -181,9 +180,6 @@ class Run:
     def with_decision(self, decided: Decided) -> "Run":
         """Return the run with one more decision."""
         return replace(self, decisions=(*self.decisions, decided))
-
-
-register(Run)
 
 
 def hold(run: Run, why: Message) -> Run:

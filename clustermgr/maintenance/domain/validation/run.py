@@ -10,7 +10,6 @@ from clustermgr.maintenance.domain.validation import failover
 from clustermgr.maintenance.domain.validation.definition import Category, Finding, Result
 from clustermgr.maintenance.domain.validation.failover import Failover, Progress
 from clustermgr.maintenance.domain.validation.registry import TESTS, applicable, run_test
-from clusters.domain.codec import register
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 
@@ -55,9 +54,6 @@ class Validation:
 
     def count(self, result: Result) -> int:
         return sum(outcome.result is result for outcome in self.tested)
-
-
-register(Validation)
 
 
 def begin(state: State, chosen: frozenset[str], disk: str = "") -> Validation:

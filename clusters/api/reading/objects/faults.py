@@ -4,7 +4,6 @@ from datetime import datetime
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -29,4 +28,4 @@ def describe_fault(fault: ActiveFault, others: References) -> Description:
     }
 
 
-add_kind(Kind(ActiveFault, "faults", "fault", FaultData, describe_fault, ("type",)))
+FAULTS = Kind(ActiveFault, "faults", "fault", FaultData, describe_fault, ("type",))

@@ -2,7 +2,6 @@
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -64,16 +63,14 @@ def describe_interface(interface: Interface, others: References) -> Description:
 
 
 STATES = frozenset(NetworkState)
-add_kind(
-    Kind(
-        item=Network,
-        address="networks",
-        singular="network",
-        shape=NetworkData,
-        describe=describe_network,
-        filters=("state",),
-        states=STATES,
-        page_kind="network",
-    )
+NETWORKS = Kind(
+    item=Network,
+    address="networks",
+    singular="network",
+    shape=NetworkData,
+    describe=describe_network,
+    filters=("state",),
+    states=STATES,
+    page_kind="network",
 )
-add_kind(Kind(Interface, "interfaces", "interface", InterfaceData, describe_interface, ("state", "node"), STATES))
+INTERFACES = Kind(Interface, "interfaces", "interface", InterfaceData, describe_interface, ("state", "node"), STATES)

@@ -4,7 +4,6 @@ from datetime import datetime
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -58,15 +57,13 @@ def describe_node(node: Node, others: References) -> Description:
     }
 
 
-add_kind(
-    Kind(
-        item=Node,
-        address="nodes",
-        singular="node",
-        shape=NodeData,
-        describe=describe_node,
-        filters=("state",),
-        states={*NodeState, *states.NODE},
-        page_kind="node",
-    )
+NODES = Kind(
+    item=Node,
+    address="nodes",
+    singular="node",
+    shape=NodeData,
+    describe=describe_node,
+    filters=("state",),
+    states={*NodeState, *states.NODE},
+    page_kind="node",
 )

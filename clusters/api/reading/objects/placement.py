@@ -2,7 +2,6 @@
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -56,5 +55,5 @@ def describe_set(start_set: GroupSet, others: References) -> Description:
     }
 
 
-add_kind(Kind(AffinityRule, "affinity-rules", "affinity rule", AffinityRuleData, describe_rule, ("role",)))
-add_kind(Kind(GroupSet, "start-sets", "start set", StartSetData, describe_set, ("role",)))
+AFFINITY_RULES = Kind(AffinityRule, "affinity-rules", "affinity rule", AffinityRuleData, describe_rule, ("role",))
+START_SETS = Kind(GroupSet, "start-sets", "start set", StartSetData, describe_set, ("role",))

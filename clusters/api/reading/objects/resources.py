@@ -2,7 +2,6 @@
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -75,4 +74,4 @@ def describe_resource(resource: Resource, others: References) -> Description:
 
 
 FILTERS = ("state", "node", "role", "type")
-add_kind(Kind(Resource, "resources", "resource", ResourceData, describe_resource, FILTERS, set(ResourceState)))
+RESOURCES = Kind(Resource, "resources", "resource", ResourceData, describe_resource, FILTERS, set(ResourceState))

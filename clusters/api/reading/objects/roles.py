@@ -2,7 +2,6 @@
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -107,15 +106,13 @@ def describe_role(role: Role, others: References) -> Description:
     }
 
 
-add_kind(
-    Kind(
-        item=Role,
-        address="roles",
-        singular="role",
-        shape=RoleData,
-        describe=describe_role,
-        filters=("state", "node", "tag", "type"),
-        states=ROLE_STATES,
-        page_kind="role",
-    )
+ROLES = Kind(
+    item=Role,
+    address="roles",
+    singular="role",
+    shape=RoleData,
+    describe=describe_role,
+    filters=("state", "node", "tag", "type"),
+    states=ROLE_STATES,
+    page_kind="role",
 )

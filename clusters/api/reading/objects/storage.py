@@ -2,7 +2,6 @@
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -116,20 +115,20 @@ def describe_unclustered(disk: UnclusteredDisk, others: References) -> Descripti
 
 
 FILTERS = ("state", "node")
-add_kind(
-    Kind(
-        item=Disk,
-        address="disks",
-        singular="disk",
-        shape=DiskData,
-        describe=describe_disk,
-        filters=(*FILTERS, "role"),
-        states=set(DiskState),
-        page_kind="disk",
-    )
+DISKS = Kind(
+    item=Disk,
+    address="disks",
+    singular="disk",
+    shape=DiskData,
+    describe=describe_disk,
+    filters=(*FILTERS, "role"),
+    states=set(DiskState),
+    page_kind="disk",
 )
-add_kind(
-    Kind(VolumeAccess, "volume-access", "volume access", VolumeAccessData, describe_access, FILTERS, set(AccessState))
+VOLUME_ACCESS = Kind(
+    VolumeAccess, "volume-access", "volume access", VolumeAccessData, describe_access, FILTERS, set(AccessState)
 )
-add_kind(Kind(StoragePool, "pools", "pool", PoolData, describe_pool, FILTERS, set(ResourceState)))
-add_kind(Kind(UnclusteredDisk, "unclustered-disks", "unclustered disk", UnclusteredDiskData, describe_unclustered))
+POOLS = Kind(StoragePool, "pools", "pool", PoolData, describe_pool, FILTERS, set(ResourceState))
+UNCLUSTERED_DISKS = Kind(
+    UnclusteredDisk, "unclustered-disks", "unclustered disk", UnclusteredDiskData, describe_unclustered
+)

@@ -2,7 +2,6 @@
 
 from pydantic import Field
 
-from clusters.api.reading.addresses import add_kind
 from clusters.api.reading.fields import Description, Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
@@ -32,4 +31,4 @@ def describe_witness(witness: Witness, others: References) -> Description:
     }
 
 
-add_kind(Kind(Witness, "witnesses", "witness", WitnessData, describe_witness))
+WITNESSES = Kind(Witness, "witnesses", "witness", WitnessData, describe_witness)

@@ -6,6 +6,7 @@ from enum import StrEnum
 from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, Limit, LimitKind, Permit
 from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.values.tables import Members
 
 
 class ActionSet(StrEnum):
@@ -19,10 +20,10 @@ class ActionSet(StrEnum):
 
 USE = frozenset({SCREEN, "start-role", "shut-down"})
 
-OF_MACHINES = {
+OF_MACHINES = Members({
     SCREEN, "start-role", "set-priority", "set-preferred-owners", "set-failover", "set-anti-affinity", "unmanage",
     "manage", "clean-up", "set-failures", "set-apart-always",
-}  # fmt: skip
+})  # fmt: skip
 """Actions that change only one machine, or whose further objects `requests` checks. `vms` adds its own.
 
 These are lists, so that a new action needs an operator of the whole cluster until it is added here.
@@ -36,7 +37,7 @@ OF_NODES = frozenset({
     "node-maintenance-on", "node-maintenance-off",
 })  # fmt: skip
 
-IRREVERSIBLE: set[str] = set()
+IRREVERSIBLE: Members[str] = Members()
 """Actions that an operator of machines could not reverse, although they do not declare that. `vms` adds them."""
 
 BEST = "-best"

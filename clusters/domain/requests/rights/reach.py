@@ -15,6 +15,7 @@ from clusters.domain.quorum import votes_without
 from clusters.domain.requests.claims import claims, drained_node
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, Priority, RoleState
+from clusters.domain.values.tables import Rows
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,10 +29,10 @@ class Need:
 
 Finder = Callable[[Command, State], Iterable[Need]]
 
-MOVES: list[type] = [commands.MoveRole]
+MOVES: Rows[type] = Rows([commands.MoveRole])
 """Commands that move a role to another node. `vms` adds its own."""
 
-TAG_CHANGES: list[Callable[[Command, State], Iterable[str]]] = []
+TAG_CHANGES: Rows[Callable[[Command, State], Iterable[str]]] = Rows()
 """Functions that return the tags that a command adds or removes. `vms` adds one."""
 
 
@@ -96,7 +97,7 @@ def _lost_quorum(command: Command, state: State) -> Iterator[Need]:
         yield Need(CLUSTER, say("quorum-needs-cluster"))
 
 
-FINDERS: list[Finder] = [_claimed, _started_first, _kept_together, _kept_apart, _raised_priority, _lost_quorum]
+FINDERS: Rows[Finder] = Rows([_claimed, _started_first, _kept_together, _kept_apart, _raised_priority, _lost_quorum])
 """`vms` adds its own."""
 
 

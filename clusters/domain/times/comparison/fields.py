@@ -6,6 +6,7 @@ from typing import Any
 
 from clusters.domain.items import ClusterInfo, Disk, Item, Node
 from clusters.domain.states import NodeState
+from clusters.domain.values.tables import Table
 
 
 class Topic(StrEnum):
@@ -34,7 +35,7 @@ def topics(**fields: str) -> dict[str, Topic]:
     return {field: Topic(topic) for topic, names in fields.items() for field in names.split()}
 
 
-COMPARED: dict[str, dict[str, Topic]] = {
+COMPARED: Table[str, dict[str, Topic]] = Table({
     "cluster": topics(
         settings="name profile quorum_model dynamic_quorum address empty_sites properties",
         states="has_quorum forced", owners="current_host",
@@ -58,19 +59,19 @@ COMPARED: dict[str, dict[str, Topic]] = {
     ),
     "set": topics(settings="name members providers trigger startup_delay_s startup_count"),
     "rule": topics(settings="name rule_type strength members"),
-}  # fmt: skip
+})  # fmt: skip
 """By kind and field. `vms` adds its own."""
 
 ADDED = "added"
 REMOVED = "removed"
-EFFECTS: dict[str, dict[str, tuple[str, ...]]] = {
+EFFECTS: Table[str, dict[str, tuple[str, ...]]] = Table({
     "create-role": {ADDED: ()}, "remove-role": {REMOVED: ()}, "add-resource": {ADDED: ()},
     "remove-resource": {REMOVED: ()},
-}  # fmt: skip
+})  # fmt: skip
 """By command: the fields that it changes without naming them, each with the fields of the command of which one must
 have a value for that. `vms` adds its own."""
 
-PARENTS = {"resource": ("role", "role"), "interface": ("node", "node")}
+PARENTS = Table({"resource": ("role", "role"), "interface": ("node", "node")})
 """By kind: the kind of the object that it is a part of, and the field with its id. `vms` adds its own."""
 
 
@@ -88,7 +89,9 @@ def _of_disk(disk: Disk) -> dict[str, Any]:
     return {"capacity_mb": UNREAD, "file_system": UNREAD} if disk.capacity_mb is None else {}
 
 
-CORRECTIONS: dict[str, Callable[[Any], dict[str, Any]]] = {"cluster": _of_cluster, "node": _of_node, "disk": _of_disk}
+CORRECTIONS: Table[str, Callable[[Any], dict[str, Any]]] = Table(
+    {"cluster": _of_cluster, "node": _of_node, "disk": _of_disk}
+)
 """By kind: returns the values that are not compared as the item has them. `vms` adds its own."""
 
 

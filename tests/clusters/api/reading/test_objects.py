@@ -5,7 +5,7 @@ from urllib.parse import quote
 
 import pytest
 
-from clusters.api.reading.kinds import KINDS
+from clusters.api.reading.kinds import shown_kinds
 from clusters.domain.actions import registry
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.items import ActiveFault, Disk, GroupSet, Node, Role
@@ -42,8 +42,8 @@ def part(found, *names):
 def test_every_kind_has_a_list_and_single_objects_that_fit_the_schema(reader, cluster):
     sample_cluster.store(cluster, instead=(*EQUIPPED, *RARE))
     schema()
-    assert {kind for action in registry.ACTIONS.values() for kind in action.kinds} <= {*KINDS, "cluster"}
-    for kind in KINDS.values():
+    assert {kind for action in registry.ACTIONS.values() for kind in action.kinds} <= {*shown_kinds(), "cluster"}
+    for kind in shown_kinds().values():
         listed = reader.get(f"clusters/ams/{kind.address}").json()
         last = listed["items"][-1]
         one = reader.get(f"clusters/ams/{kind.address}/{quote(last['id'], safe='')}").json()

@@ -7,7 +7,7 @@ import pytest
 
 from clusters.domain.actions.definition import Group, Risk, Tier
 from clusters.domain.actions.faults import FAULT_DEFINITIONS
-from clusters.domain.actions.registry import ACTIONS, break_panel, check_action, command, consequences, menu, register
+from clusters.domain.actions.registry import ACTIONS, break_panel, by_name, check_action, command, consequences, menu
 from clusters.domain.commands import COMMANDS, ClearFault, PatchNode, PauseNode, SetResource, SetRole, SetWitness
 from clusters.domain.faults import FaultType
 from clusters.domain.items import ActiveFault, Disk, Limits, Resource
@@ -37,8 +37,11 @@ def test_every_fault_is_in_the_break_panel() -> None:
 
 
 def test_two_actions_cannot_have_the_same_name() -> None:
+    twin = replace(ACTIONS["pause-drain"], place=99)
     with pytest.raises(ValueError, match="pause-drain"):
-        register(replace(ACTIONS["pause-drain"], place=99))
+        ACTIONS.plus_new(by_name(twin)).install()
+    with pytest.raises(ValueError, match="pause-drain"):
+        by_name(ACTIONS["pause-drain"], twin)
 
 
 @pytest.mark.parametrize("kind", ["node", "role", "resource", "disk", "cluster"])

@@ -5,7 +5,7 @@ from dataclasses import fields, replace
 import pytest
 
 from clusters.domain import commands
-from clusters.domain.actions import field_effects
+from clusters.domain.actions import side_effects
 from clusters.domain.actions.command_risks import content_effects, declared_risk, highest_risk, risk_of
 from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.permits import Limit, LimitKind
@@ -79,7 +79,7 @@ def settings_in_values(command):
 
 @pytest.mark.parametrize("command", ALL, ids=lambda command: command.name)
 def test_each_field_of_a_command_has_a_declared_effect(command):
-    declared, names = field_effects.FIELDS[command].keys(), {field.name for field in fields(command)}
+    declared, names = side_effects.FIELDS[command].keys(), {field.name for field in fields(command)}
     if "values" in names and command not in (commands.SetCluster, machines.ChangeOutside):  # any name has their risk
         names = names - {"values"} | settings_in_values(command)
     assert declared == names
