@@ -55,3 +55,8 @@ def test_the_page_names_what_is_wrong(bob: Client, cluster: Cluster) -> None:
     assert "No quorum" in shown["Failed roles and clusters without quorum"]
     assert "AMS-HV06" in shown["Unavailable and paused nodes"]
     assert "AMS-HV01" not in shown["Unavailable and paused nodes"]
+
+
+def test_the_sections_of_the_features_stand_between_operations_and_roles(bob: Client) -> None:
+    names = [section.name for section in bob.get("/handover/").context["sections"]]
+    assert names == ["incidents", "failed", "nodes", "operations", "patching", "silences", "roles"]
