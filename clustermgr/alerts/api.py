@@ -1,7 +1,7 @@
 """Silences for planned maintenance. As on the page Alerts, they are only for superusers."""
 
 from datetime import UTC, datetime, timedelta
-from typing import Any
+from typing import Annotated
 
 from django.http import HttpResponse
 from django.utils import timezone
@@ -31,7 +31,7 @@ MAX_MINUTES = 366 * 24 * 60
 class Silence(Output):
     id: str
     cluster: str
-    node: str | None = Field(description="Null for the whole cluster.")
+    node: Annotated[str | None, Field(description="Null for the whole cluster.")]
     node_name: str | None
     begins_at: datetime
     ends_at: datetime
@@ -106,7 +106,7 @@ def _in_utc(at: datetime, field: str) -> datetime:
     return at.astimezone(UTC) if at.tzinfo else at.replace(tzinfo=UTC)
 
 
-def _describe(row: Row) -> dict[str, Any]:
+def _describe(row: Row) -> Silence:
     return {
         "id": str(row.pk),
         "cluster": row.cluster.slug,

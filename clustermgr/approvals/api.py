@@ -1,7 +1,7 @@
 """Lists the requests that need a second person, waits for them, and decides about them."""
 
 from datetime import datetime
-from typing import Any
+from typing import Annotated, cast
 
 from django.db.models import Q
 from django.http import HttpResponse, HttpResponseBase
@@ -15,7 +15,7 @@ from clustermgr.approvals.services.details import Details, present_details
 from clustermgr.approvals.words.titles import outcome_mark, title_of
 from clusters.api.acting.operation_values import OperationValue, operations_json
 from clusters.api.acting.operations import OperationQuery
-from clusters.api.acting.risk_values import RiskName
+from clusters.api.acting.risk_values import RiskName, name_of_risk
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.reading.lists import Page, Paging, list_response, page_of, refuse_unknown_parameters
@@ -49,28 +49,32 @@ class ApprovalValue(Output):
     """A request that needs a second person. The problem `approval-required` has it as `approval`."""
 
     id: str
-    status: Outcome = Field(description="`skipped`: an administrator carried it out alone, in an emergency.")
-    ended: bool = Field(description="It no longer waits.")
-    detail: str = Field(description="The status as a sentence.")
+    status: Annotated[Outcome, Field(description="`skipped`: an administrator carried it out alone, in an emergency.")]
+    ended: Annotated[bool, Field(description="It no longer waits.")]
+    detail: Annotated[str, Field(description="The status as a sentence.")]
     topic: Topic
     title: str
-    objects: list[str] = Field(description="Their names.")
-    destroys: bool = Field(description="To approve it, a token needs the scope `destroy`.")
-    risk: RiskName = Field(description="By its content, and the state at the time of the request.")
-    settings: list[str] = Field(description="For people, while it waits: the values before and after.")
-    effects: list[str] = Field(description="For people, while it waits: what it would do now.")
-    obstacle: str | None = Field(description="Why it could not be carried out now.")
+    objects: Annotated[list[str], Field(description="Their names.")]
+    destroys: Annotated[bool, Field(description="To approve it, a token needs the scope `destroy`.")]
+    risk: Annotated[RiskName, Field(description="By its content, and the state at the time of the request.")]
+    settings: Annotated[list[str], Field(description="For people, while it waits: the values before and after.")]
+    effects: Annotated[list[str], Field(description="For people, while it waits: what it would do now.")]
+    obstacle: Annotated[str | None, Field(description="Why it could not be carried out now.")]
     left_out: list[LeftOutObject]
     reason: str
-    owner: str = Field(description="The account that made the request.")
+    owner: Annotated[str, Field(description="The account that made the request.")]
     token: str | None
     requested_at: datetime
     expires_at: datetime
     decided_by: str | None
     decided_at: datetime | None
-    answer: str = Field(description="The reason for the rejection or the emergency.")
-    operations: list[OperationValue] = Field(description="Those that the approval has started. Wait for them.")
-    run: int | None = Field(description="The id of the patching run or validation that the approval has started.")
+    answer: Annotated[str, Field(description="The reason for the rejection or the emergency.")]
+    operations: Annotated[
+        list[OperationValue], Field(description="Those that the approval has started. Wait for them.")
+    ]
+    run: Annotated[
+        int | None, Field(description="The id of the patching run or validation that the approval has started.")
+    ]
 
 
 class ApprovalList(Page):
@@ -85,15 +89,14 @@ class Rejection(Input):
     reason: str = Field(min_length=1, max_length=500)
 
 
-def describe_approval(approval: Approval) -> dict[str, Any]:
-    """Return the fields of `ApprovalValue`."""
+def describe_approval(approval: Approval) -> ApprovalValue:
     now = timezone.now()
     cluster = approval.cluster
     outcome = present_outcome(approval, now)
     state = snapshots.current(cluster.pk).state if cluster else None
     details = Details()
     obstacle = NOTHING
-    operations = list[dict[str, Any]]()
+    operations = list[OperationValue]()
     if cluster and state is not None and outcome is Outcome.WAITING:
         details = present_details(approval, cluster, state)
         obstacle = deciding.obstacle(approval, now)
@@ -106,12 +109,12 @@ def describe_approval(approval: Approval) -> dict[str, Any]:
         "status": outcome,
         "ended": outcome is not Outcome.WAITING,
         "detail": f"{outcome_mark(approval, outcome).word}. {approval.answer}".strip(),
-        "topic": approval.topic,
+        "topic": cast(Topic, approval.topic),
         "title": title_of(approval),
         "objects": approval.names,
         "destroys": _needs_destroy_scope(approval),
-        "risk": Risk(approval.risk).name.lower(),
-        "settings": details.settings,
+        "risk": name_of_risk(Risk(approval.risk)),
+        "settings": list(details.settings),
         "effects": [effect.text for effect in details.effects],
         "obstacle": sentence(obstacle, names) or None,
         "left_out": [{"name": name, "detail": sentence(why, names)} for name, why in contents.left_out(approval)],

@@ -1,7 +1,7 @@
 """The entries of the audit log."""
 
 from datetime import datetime, timedelta
-from typing import Literal
+from typing import Annotated, Literal, cast
 
 from django.http import HttpResponse
 from django.utils import timezone
@@ -33,16 +33,16 @@ RECORDED_EVERY = timedelta(hours=1)
 class AuditEntryData(Output):
     """A sealed entry of the audit log."""
 
-    number: int = Field(description="Its place in the chain. Numbers have no gaps.")
+    number: Annotated[int, Field(description="Its place in the chain. Numbers have no gaps.")]
     seal: str
     id: str
     at: datetime
-    event: str = Field(description="Such as `signed-in` or `rights-changed`. Later versions add events.")
-    person: str = Field(description="Empty for the console itself, and for unknown people.")
-    way: str = Field(description="`page`, `token`, `schedule`, `command` or `directory`.")
-    token: str = Field(description="The name of the token, if one was used.")
+    event: Annotated[str, Field(description="Such as `signed-in` or `rights-changed`. Later versions add events.")]
+    person: Annotated[str, Field(description="Empty for the console itself, and for unknown people.")]
+    way: Annotated[str, Field(description="`page`, `token`, `schedule`, `command` or `directory`.")]
+    token: Annotated[str, Field(description="The name of the token, if one was used.")]
     address: str
-    cluster: str = Field(description="The id of the cluster, which may have been removed since.")
+    cluster: Annotated[str, Field(description="The id of the cluster, which may have been removed since.")]
     subject: str
     details: dict[str, str | int | bool | list[str] | None]
 
@@ -75,7 +75,7 @@ def list_audit_entries(request: ApiRequest, query: Query[AuditQuery]) -> HttpRes
     _record_reading(request, query)
     read = entries.read(rows.order_by("number" if is_rising else "-number")[: query.limit + 1])
     found, after = page_of(read, query.limit, lambda entry: entry.number)
-    return list_response(map(fields_of, found), after)
+    return list_response((cast(AuditEntryData, fields_of(entry)) for entry in found), after)
 
 
 def _record_reading(request: ApiRequest, query: AuditQuery) -> None:

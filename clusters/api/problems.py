@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from http import HTTPStatus
+from typing import Annotated
 
 from django.http import HttpResponse
 from pydantic import Field
@@ -18,8 +19,8 @@ class ProblemOut(MessageOut):
     type: str
     title: str
     status: int
-    remedy: str = Field(description="What to do, if `detail` does not say it already.")
-    field: str | None = Field(description="The field or parameter with the wrong value.")
+    remedy: Annotated[str, Field(description="What to do, if `detail` does not say it already.")]
+    field: Annotated[str | None, Field(description="The field or parameter with the wrong value.")]
 
 
 class Problem(Exception):
@@ -45,16 +46,15 @@ class Problem(Exception):
 
     def response(self) -> HttpResponse:
         """Return the answer."""
-        fields = {
+        fields: ProblemOut = {
             "type": f"/api/problems/{self.message.code}",
             "title": HTTPStatus(self.status).phrase,
             "status": self.status,
             **message_json(self.message, self._names),
             "remedy": "",
             "field": self._field,
-            **self._more,
         }
-        response = HttpResponse(json_text(fields), CONTENT_TYPE, self.status)
+        response = HttpResponse(json_text({**fields, **self._more}), CONTENT_TYPE, self.status)
         if self.status == HTTPStatus.UNAUTHORIZED:
             response["WWW-Authenticate"] = "Bearer"
         if self._retry_seconds is not None:

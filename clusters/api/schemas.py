@@ -3,20 +3,22 @@
 import json
 from collections.abc import Mapping
 from datetime import UTC, datetime
-from typing import Any
+from typing import Annotated, Any
 
 from django.http import HttpResponse
 from django.utils.functional import Promise
 from pydantic import BaseModel, ConfigDict, Field, model_validator
+from typing_extensions import TypedDict  # pydantic refuses that of `typing` before Python 3.12
 
 from clusters.domain.messages import Message
 from clusters.presenters.words.sentences import sentence
 
 
-class Output(BaseModel):
-    """Describes a part of an answer. Clients must ignore fields that they do not know."""
+class Output(TypedDict):
+    """A part of an answer. Its class is both the schema and the type of the dictionary that is sent.
 
-    model_config = ConfigDict(defer_build=True, json_schema_serialization_defaults_required=True)
+    Clients must ignore fields that they do not know.
+    """
 
 
 class Input(BaseModel):
@@ -37,11 +39,11 @@ class MessageOut(Output):
 
     code: str
     params: dict[str, str]
-    detail: str = Field(description="The sentence, in the language of `Accept-Language`.")
+    detail: Annotated[str, Field(description="The sentence, in the language of `Accept-Language`.")]
 
 
-def message_json(message: Message, names: Mapping[str, str] | None = None) -> dict[str, Any]:
-    """Return the fields of `MessageOut`. `names` maps ids of objects to their names."""
+def message_json(message: Message, names: Mapping[str, str] | None = None) -> MessageOut:
+    """Return the message with its sentence. `names` maps ids of objects to their names."""
     return {"code": message.code, "params": dict(message.params), "detail": sentence(message, names)}
 
 
@@ -50,7 +52,7 @@ def json_text(value: object) -> str:
     return json.dumps(value, separators=(",", ":"), default=_plain, allow_nan=False)
 
 
-def json_response(value: object, status: int = 200, headers: Mapping[str, str] | None = None) -> HttpResponse:
+def json_response(value: Output, status: int = 200, headers: Mapping[str, str] | None = None) -> HttpResponse:
     """Return an answer. Only tests check it against its schema, because that takes longer than all else."""
     return HttpResponse(json_text(value), "application/json", status, headers=headers)
 

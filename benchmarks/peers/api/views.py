@@ -5,12 +5,12 @@ The check of the token, the queries and the objects in memory are those of the A
 
 from datetime import datetime
 from types import NoneType, UnionType
-from typing import Any, Union, get_args, get_origin
+from typing import Any, Union, get_args, get_origin, get_type_hints
 
-from pydantic import BaseModel
 from rest_framework import serializers  # type: ignore[import-untyped]
 from rest_framework.decorators import api_view  # type: ignore[import-untyped]
 from rest_framework.response import Response  # type: ignore[import-untyped]
+from typing_extensions import is_typeddict
 
 from clusters.access import selectors
 from clusters.api.caller import identify
@@ -31,9 +31,9 @@ FIELDS = {
 }
 
 
-def serializer_for(shape: type[BaseModel]) -> Any:
+def serializer_for(shape: type) -> Any:
     """Return a serializer with the fields of a class of the API."""
-    fields = {name: _field(field.annotation) for name, field in shape.model_fields.items()}
+    fields = {name: _field(kind) for name, kind in get_type_hints(shape).items()}
     return type(f"{shape.__name__}Serializer", (serializers.Serializer,), fields)
 
 
@@ -42,7 +42,7 @@ def _field(kind: Any) -> Any:
         kind = next(part for part in get_args(kind) if part is not NoneType)
     if get_origin(kind) is list:
         return serializers.ListField(child=_field(get_args(kind)[0]), required=False)
-    if get_origin(kind) is None and issubclass(kind, BaseModel):
+    if is_typeddict(kind):
         return serializer_for(kind)(required=False)
     return FIELDS.get(get_origin(kind) or kind, serializers.CharField)(required=False)
 
@@ -61,7 +61,9 @@ def _machines(request: Any) -> Any:
 def _inventory(request: Any) -> Any:
     moments = moments_of(load_states_once(selectors.clusters(identify(request, Scope.READ).audience).order_by("slug")))
     inventory, stale = inventory_of(moments, with_nodes=False), {one.cluster.slug: one.stale for one in moments}
-    found = [host.variables | {"console_cluster": slug, "console_stale": stale[slug]} for slug, host in inventory.hosts]
+    found = [
+        {**host.variables, "console_cluster": slug, "console_stale": stale[slug]} for slug, host in inventory.hosts
+    ]
     variables = found if "plain" in request.GET else HOST(found, many=True).data
     groups = {group: {"hosts": names} for group, names in inventory.groups.items()}
     return Response({"_meta": {"hostvars": dict(zip(inventory.names, variables, strict=True))}, **groups})

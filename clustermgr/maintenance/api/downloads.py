@@ -1,7 +1,7 @@
 """Files for operators: the logs of the nodes, and the validation reports that Windows has written."""
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 from django.http import HttpResponse, HttpResponseBase
 from django.utils import timezone
@@ -15,10 +15,7 @@ from clustermgr.maintenance.services.logs import downloads
 from clustermgr.maintenance.services.logs.responses import zip_file
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
-from clusters.api.reading.lists import (
-    Page,
-    list_response,
-)
+from clusters.api.reading.lists import Page, list_response
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response
 from clusters.api.tasks.shared_fields import message_or_null
@@ -36,8 +33,8 @@ class LogPeriod(BaseModel):
 class NodeLogs(Output):
     name: str
     stage: Literal["waiting", "preparing", "ready", "sending", "whole", "incomplete", "missing"]
-    sent_bytes: int = Field(description="Before compression.")
-    reason: MessageOut | None = Field(description="Why the logs are incomplete or missing.")
+    sent_bytes: Annotated[int, Field(description="Before compression.")]
+    reason: Annotated[MessageOut | None, Field(description="Why the logs are incomplete or missing.")]
 
 
 class LogDownloadState(Output):
@@ -95,7 +92,7 @@ def list_windows_reports(request: ApiRequest, cluster: str) -> HttpResponse:
     The action create-windows-report adds one.
     """
     reports = windows_reports.newest(request.caller.cluster(cluster).pk)
-    return list_response([{"id": str(report.pk), "created_at": report.at} for report in reports], None)
+    return list_response([WindowsReport(id=str(report.pk), created_at=report.at) for report in reports], None)
 
 
 @route(
@@ -119,7 +116,7 @@ def _latest(cluster: Cluster) -> LogDownload:
     return download
 
 
-def _describe(download: LogDownload) -> dict[str, Any]:
+def _describe(download: LogDownload) -> LogDownloadState:
     return {
         "status": "failed" if download.failure else "succeeded" if download.is_sent else "running",
         "minutes": download.minutes,
@@ -129,7 +126,7 @@ def _describe(download: LogDownload) -> dict[str, Any]:
         "nodes": [
             {
                 "name": logs.node,
-                "stage": logs.stage,
+                "stage": logs.stage.value,
                 "sent_bytes": logs.sent,
                 "reason": message_or_null(logs.reason, {}),
             }

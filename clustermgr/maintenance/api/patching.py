@@ -91,7 +91,7 @@ def decide_patching_run(
         now = clocks.present_time(found.pk, snapshot, timezone.now())
         runs.decide(row, decision, work.node if work else "", request.caller.user, now)
         row.refresh_from_db()
-    return json_response({**describe_run(found.slug, row, names_of(snapshot.state)), "changed": changed})
+    return json_response(DecidedPatchingRun(**describe_run(found.slug, row, names_of(snapshot.state)), changed=changed))
 
 
 def _stages(row: Row) -> tuple[str, ...]:

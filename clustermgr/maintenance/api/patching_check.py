@@ -1,5 +1,7 @@
 """Tells a program whether it may take a node out of service."""
 
+from typing import Annotated
+
 from django.http import HttpResponse
 from django.utils import timezone
 from pydantic import Field
@@ -19,9 +21,11 @@ from clusters.presenters.words.names import names_of
 class PatchingCheck(Output):
     id: str
     name: str
-    is_ready: bool = Field(description="A patching run would drain and restart the node now.")
-    refusals: list[MessageOut] = Field(description="Why not.")
-    ask_again: bool = Field(description="The console is still reading Cluster-Aware Updating. Ask again in a second.")
+    is_ready: Annotated[bool, Field(description="A patching run would drain and restart the node now.")]
+    refusals: Annotated[list[MessageOut], Field(description="Why not.")]
+    ask_again: Annotated[
+        bool, Field(description="The console is still reading Cluster-Aware Updating. Ask again in a second.")
+    ]
 
 
 @route("GET", "clusters/{cluster}/patching-check/{node}", Scope.READ, response=PatchingCheck, tag="Patching")
@@ -41,5 +45,7 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
     else:
         reasons = node_checks.refusals(found, moment.snapshot, checked.id, timezone.now())
     refusals = [message_json(reason, names) for reason in reasons]
-    verdict = {"is_ready": not reasons, "refusals": refusals, "ask_again": any(one in ASK_AGAIN for one in reasons)}
-    return json_response({"id": checked.id, "name": checked.name, **verdict})
+    ask_again = any(one in ASK_AGAIN for one in reasons)
+    return json_response(
+        PatchingCheck(id=checked.id, name=checked.name, is_ready=not reasons, refusals=refusals, ask_again=ask_again)
+    )

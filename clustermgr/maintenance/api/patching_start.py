@@ -1,7 +1,7 @@
 """Plans and starts a patching run."""
 
 from datetime import datetime
-from typing import Annotated, Any
+from typing import Annotated
 
 from django.http import HttpResponse
 from django.utils import timezone
@@ -17,7 +17,7 @@ from clustermgr.maintenance.presenters.patching.plan import (
 )
 from clustermgr.maintenance.services import patching as runs
 from clustermgr.maintenance.services import requesters
-from clusters.api.acting.risk_values import RiskName
+from clusters.api.acting.risk_values import RiskName, name_of_risk
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.reading.finding import Finder
@@ -68,8 +68,10 @@ class NewPatchingRun(Input):
 class PlannedNode(Output):
     id: str
     name: str
-    roles: int = Field(description="The number of its roles.")
-    refusal: MessageOut | None = Field(description="Why the node could not be drained now. The run would wait.")
+    roles: Annotated[int, Field(description="The number of its roles.")]
+    refusal: Annotated[
+        MessageOut | None, Field(description="Why the node could not be drained now. The run would wait.")
+    ]
 
 
 class PatchingPlan(Output):
@@ -77,8 +79,10 @@ class PatchingPlan(Output):
     method: Method
     nodes: list[PlannedNode]
     risk: RiskName
-    needs_approval: bool = Field(description="The run would wait for the approval of a second person.")
-    warning: MessageOut | None = Field(description="What can pause the run although nothing is wrong with the cluster.")
+    needs_approval: Annotated[bool, Field(description="The run would wait for the approval of a second person.")]
+    warning: Annotated[
+        MessageOut | None, Field(description="What can pause the run although nothing is wrong with the cluster.")
+    ]
 
 
 @route(
@@ -100,9 +104,15 @@ def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, chec
         return json_response(describe_run(found.slug, row, names_of(snapshot.state)), 202)
     if reason := runs.start_refusal(found, run, now):
         raise Problem(409, reason, names=names_of(snapshot.state))
-    plan = {"begins_at": run.begins_at, "method": body.method, "nodes": _planned(snapshot.state, run)}
-    risk = {"risk": Risk.INTERRUPTS.name.lower(), "needs_approval": approvals.is_needed(found, Risk.INTERRUPTS)}
-    return json_response(plan | risk | {"warning": message_or_null(requesters.warning(request.caller.user), {})})
+    plan = PatchingPlan(
+        begins_at=run.begins_at,
+        method=body.method,
+        nodes=_planned(snapshot.state, run),
+        risk=name_of_risk(Risk.INTERRUPTS),
+        needs_approval=approvals.is_needed(found, Risk.INTERRUPTS),
+        warning=message_or_null(requesters.warning(request.caller.user), {}),
+    )
+    return json_response(plan)
 
 
 def _run(cluster: Cluster, snapshot: Snapshot, body: NewPatchingRun, now: datetime) -> Run:
@@ -138,7 +148,7 @@ def _nodes(state: State, named: list[str] | None) -> list[str]:
     return list(dict.fromkeys(finder.find("node", name, field="nodes").id for name in named))
 
 
-def _planned(state: State, run: Run) -> list[dict[str, Any]]:
+def _planned(state: State, run: Run) -> list[PlannedNode]:
     names = names_of(state)
     bookings = Bookings.of(state)
     return [

@@ -1,7 +1,7 @@
 """A patching run as JSON."""
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Annotated, Literal, cast
 
 from pydantic import Field
 
@@ -23,21 +23,21 @@ Status = Literal["scheduled", "running", "waiting", "paused", "stopping", "succe
 class PatchingUpdate(Output):
     title: str
     outcome: Literal["open", "installed", "with-errors", "not-downloaded", "failed", "aborted"]
-    error: str | None = Field(description="The code of Windows Update, such as 0x800F0922.")
+    error: Annotated[str | None, Field(description="The code of Windows Update, such as 0x800F0922.")]
 
 
 class PatchingNode(Output):
     id: str
     name: str
     stage: Literal["waiting", "draining", "drained", "patching", "restarting", "returning", "done", "failed", "skipped"]
-    is_patched: bool = Field(description="The node is back in service after it was patched.")
+    is_patched: Annotated[bool, Field(description="The node is back in service after it was patched.")]
     needs_decision: bool
-    decisions: list[Decision] = Field(description="What can be decided about this node now.")
-    message: MessageOut | None = Field(description="What the node waits for, or why it has failed.")
+    decisions: Annotated[list[Decision], Field(description="What can be decided about this node now.")]
+    message: Annotated[MessageOut | None, Field(description="What the node waits for, or why it has failed.")]
     began_at: datetime | None
     restarted_at: datetime | None
     finished_at: datetime | None
-    updates: list[PatchingUpdate] = Field(description="As far as the node reports them.")
+    updates: Annotated[list[PatchingUpdate], Field(description="As far as the node reports them.")]
 
 
 class PatchingDecision(Output):
@@ -50,11 +50,11 @@ class PatchingDecision(Output):
 class PatchingRun(Output):
     id: str
     cluster: str
-    status: Status = Field(description="waiting: for a decision. succeeded: all nodes are patched.")
+    status: Annotated[Status, Field(description="waiting: for a decision. succeeded: all nodes are patched.")]
     has_ended: bool
-    progress: int = Field(description="In percent.")
+    progress: Annotated[int, Field(description="In percent.")]
     detail: str
-    message: MessageOut | None = Field(description="Why the console has paused the run.")
+    message: Annotated[MessageOut | None, Field(description="Why the console has paused the run.")]
     method: Method
     unattended: bool
     fail_back: bool
@@ -65,13 +65,12 @@ class PatchingRun(Output):
     requested_at: datetime
     ended_at: datetime | None
     reason: str
-    decisions: list[Decision] = Field(description="What can be decided about the whole run now.")
+    decisions: Annotated[list[Decision], Field(description="What can be decided about the whole run now.")]
     decided: list[PatchingDecision]
     nodes: list[PatchingNode]
 
 
-def describe_run(slug: str, row: Row, names: Names) -> dict[str, Any]:
-    """Return the values of `PatchingRun`."""
+def describe_run(slug: str, row: Row, names: Names) -> PatchingRun:
     run = run_of(row)
     has_ended = row.ended_at is not None
     return {
@@ -92,7 +91,7 @@ def describe_run(slug: str, row: Row, names: Names) -> dict[str, Any]:
         "requested_at": row.requested_at,
         "ended_at": row.ended_at,
         "reason": row.reason,
-        "decisions": [] if has_ended else list(choices.for_run(run)),
+        "decisions": [] if has_ended else cast(list[Decision], list(choices.for_run(run))),
         "decided": [
             {"decision": one.decision, "node": one.node or None, "decided_by": one.by, "decided_at": one.at}
             for one in run.decisions
@@ -118,7 +117,7 @@ def _needs_decision(work: NodeWork) -> bool:
     return work.needs_person or (work.waits_for_person and not work.is_patched)
 
 
-def _node(run: Run, work: NodeWork, has_ended: bool, names: Names) -> dict[str, Any]:
+def _node(run: Run, work: NodeWork, has_ended: bool, names: Names) -> PatchingNode:
     began_at, restarted_at, _returned_at, finished_at = times(work)
     return {
         "id": work.node,
@@ -126,7 +125,7 @@ def _node(run: Run, work: NodeWork, has_ended: bool, names: Names) -> dict[str, 
         "stage": work.stage.value,
         "is_patched": work.was_patched,
         "needs_decision": not has_ended and _needs_decision(work),
-        "decisions": [] if has_ended else list(choices.for_node(run, work)),
+        "decisions": [] if has_ended else cast(list[Decision], list(choices.for_node(run, work))),
         "message": message_or_null(work.message, names),
         "began_at": began_at,
         "restarted_at": restarted_at,

@@ -1,7 +1,7 @@
 """A validation run as JSON."""
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
@@ -29,8 +29,8 @@ class ValidationFinding(Output):
     detail: str
     effect: str | None
     remedy: str | None
-    cause: MessageOut | None = Field(description="What the cluster has said about it.")
-    objects: list[FoundObject] = Field(description="At most 100.")
+    cause: Annotated[MessageOut | None, Field(description="What the cluster has said about it.")]
+    objects: Annotated[list[FoundObject], Field(description="At most 100.")]
 
 
 class ValidationTest(Output):
@@ -56,18 +56,17 @@ class Validation(Output):
     cluster: str
     status: Literal["running", "ended", "cancelled"]
     has_ended: bool
-    result: ResultName | None = Field(description="The worst result of a test. Null until the run has ended.")
-    progress: int = Field(description="In percent.")
-    counts: ValidationCounts = Field(description="The number of tests with each result.")
+    result: Annotated[ResultName | None, Field(description="The worst result of a test. Null until the run has ended.")]
+    progress: Annotated[int, Field(description="In percent.")]
+    counts: Annotated[ValidationCounts, Field(description="The number of tests with each result.")]
     requested_by: str
     requested_at: datetime
     ended_at: datetime | None
-    left_out: list[str] = Field(description="The tests that were not chosen.")
-    tests: list[ValidationResult] = Field(description="The tests that have a result.")
+    left_out: Annotated[list[str], Field(description="The tests that were not chosen.")]
+    tests: Annotated[list[ValidationResult], Field(description="The tests that have a result.")]
 
 
-def describe_validation(slug: str, row: ValidationRun) -> dict[str, Any]:
-    """Return the values of `Validation`."""
+def describe_validation(slug: str, row: ValidationRun) -> Validation:
     run = run_of(row)
     has_ended = row.ended_at is not None
     worst = next((result for result in Result if run.count(result)), Result.NOT_RUN)
@@ -78,7 +77,12 @@ def describe_validation(slug: str, row: ValidationRun) -> dict[str, Any]:
         "has_ended": has_ended,
         "result": worst.value if has_ended else None,
         "progress": 100 if has_ended else 100 * len(run.tested) // (run.total or 1),
-        "counts": {result.name.lower(): run.count(result) for result in Result},
+        "counts": {
+            "failed": run.count(Result.FAILED),
+            "warning": run.count(Result.WARNING),
+            "not_run": run.count(Result.NOT_RUN),
+            "passed": run.count(Result.PASSED),
+        },
         "requested_by": row.requested_by_name,
         "requested_at": row.requested_at,
         "ended_at": row.ended_at,
@@ -87,7 +91,7 @@ def describe_validation(slug: str, row: ValidationRun) -> dict[str, Any]:
     }
 
 
-def _test(tested: Tested) -> dict[str, Any]:
+def _test(tested: Tested) -> ValidationResult:
     return {
         "name": tested.test,
         "title": name_of_test(tested.test),
@@ -97,7 +101,7 @@ def _test(tested: Tested) -> dict[str, Any]:
     }
 
 
-def _finding(finding: Finding) -> dict[str, Any]:
+def _finding(finding: Finding) -> ValidationFinding:
     effect, remedy = advice_for(finding)
     return {
         "result": finding.result.value,

@@ -18,11 +18,7 @@ from clustermgr.maintenance.words.test_names import name_of_test
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.reading.finding import find
-from clusters.api.reading.lists import (
-    Page,
-    Paging,
-    list_response,
-)
+from clusters.api.reading.lists import Page, Paging, list_response
 from clusters.api.routes import route
 from clusters.api.schemas import Input, json_response
 from clusters.api.tasks.shared_fields import WaitingForRun
@@ -61,7 +57,9 @@ class CancelledValidation(Validation):
 def list_validation_tests(request: ApiRequest, cluster: str) -> HttpResponse:
     """List the tests that can be chosen for this cluster."""
     tests = applicable(state_of(request.caller.cluster(cluster)))
-    return list_response([{"name": t.name, "title": name_of_test(t.name), "category": t.category} for t in tests], None)
+    return list_response(
+        [ValidationTest(name=t.name, title=name_of_test(t.name), category=t.category) for t in tests], None
+    )
 
 
 @route("GET", "clusters/{cluster}/validations", Scope.READ, response=ValidationList, tag=TAG)
@@ -110,7 +108,7 @@ def cancel_validation(request: ApiRequest, cluster: str, validation: str) -> Htt
     before = row.run
     runs.cancel(row, request.caller.user)
     row.refresh_from_db()
-    return json_response({**describe_validation(found.slug, row), "changed": row.run != before})
+    return json_response(CancelledValidation(**describe_validation(found.slug, row), changed=row.run != before))
 
 
 def _tests(state: State, body: NewValidation) -> frozenset[str]:

@@ -1,7 +1,7 @@
 """Starts the ready-made rehearsals of a cluster, reads their runs, and cancels them."""
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Annotated, Literal
 
 from django.http import HttpResponse, HttpResponseBase
 from django.utils import timezone
@@ -30,32 +30,34 @@ TAG = "Rehearsals"
 RUNS = "clusters/{cluster}/rehearsals"
 POLL_SECONDS = 1  # the end of a run is no change of its cluster
 
+StateName = Literal["waiting", "running", "done", "failed", "cancelled"]
+
 
 class RehearsalResult(Output):
     kind: Literal["node", "witness", "site", "volume", "patching"]
-    target: str | None = Field(description="The id of the node or volume, or the name of the site.")
+    target: Annotated[str | None, Field(description="The id of the node or volume, or the name of the site.")]
     result: Literal["survives", "loses", "stops", "blocked", "unknown"]
     restarted_roles: int
     lost_roles: int
     interruption_seconds: int
-    worse: bool = Field(description="More is lost than in the earlier run, and the loss is not accepted.")
+    worse: Annotated[bool, Field(description="More is lost than in the earlier run, and the loss is not accepted.")]
     accepted: bool
-    reason: MessageOut | None = Field(description="Why the result is unknown, or why patching is blocked.")
+    reason: Annotated[MessageOut | None, Field(description="Why the result is unknown, or why patching is blocked.")]
 
 
 class RehearsalFinding(Output):
     title: str
     why: str
-    change: str | None = Field(description="Only a change that has helped on a second copy.")
+    change: Annotated[str | None, Field(description="Only a change that has helped on a second copy.")]
     tried: str | None
 
 
 class RehearsalRun(Output):
     id: str
     cluster: str
-    state: Literal["waiting", "running", "done", "failed", "cancelled"]
+    state: StateName
     nightly: bool
-    progress: int = Field(description="In percent.")
+    progress: Annotated[int, Field(description="In percent.")]
     requested_by: str | None
     requested_at: datetime
     ended_at: datetime | None
@@ -114,10 +116,10 @@ def cancel_rehearsals(request: ApiRequest, cluster: str, run: str) -> HttpRespon
     row = row_of(request.caller.cluster(cluster).drill_runs.all(), run)
     changed = rehearsal_runs.cancel(row, request.caller.user, timezone.now())
     row.refresh_from_db()
-    return json_response({**_describe(row), "changed": changed})
+    return json_response(CancelledRehearsalRun(**_describe(row), changed=changed))
 
 
-def _describe(row: DrillRun) -> dict[str, Any]:
+def _describe(row: DrillRun) -> RehearsalRun:
     compared = rehearsal_page.compare(row, names_of(state_of(row.cluster)))
     findings = present_findings(compared, "") if compared else ()
     return {
@@ -139,18 +141,18 @@ def _describe(row: DrillRun) -> dict[str, Any]:
     }
 
 
-def _state(row: DrillRun) -> str:
+def _state(row: DrillRun) -> StateName:
     if row.ended_at is None:
         return "running" if row.attempts else "waiting"
     error = rehearsal_runs.error_of(row)
     return "cancelled" if error == rehearsal_runs.CANCELLED else "failed" if error else "done"
 
 
-def _result(compared: Compared, outcome: Outcome) -> dict[str, Any]:
+def _result(compared: Compared, outcome: Outcome) -> RehearsalResult:
     return {
-        "kind": outcome.case.drill,
+        "kind": outcome.case.drill.value,
         "target": outcome.case.target or None,
-        "result": outcome.verdict,
+        "result": outcome.verdict.value,
         "restarted_roles": outcome.restarted,
         "lost_roles": outcome.lost,
         "interruption_seconds": outcome.interruption_s,

@@ -5,6 +5,7 @@ from functools import cache
 from typing import Any
 
 from django.utils import translation
+from pydantic import TypeAdapter
 
 from clustermgr.server.api.addresses import PREFIX, api
 from clusters.api.problems import CONTENT_TYPE, ProblemOut
@@ -24,7 +25,7 @@ def schema_text() -> str:
     with translation.override("en"):
         schema: dict[str, Any] = json.loads(json.dumps(api.get_openapi_schema(path_prefix=PREFIX), default=str))
     components = schema["components"]
-    components["schemas"]["Problem"] = ProblemOut.model_json_schema(mode="serialization") | {"title": "Problem"}
+    components["schemas"]["Problem"] = TypeAdapter(ProblemOut).json_schema(mode="serialization") | {"title": "Problem"}
     content = {CONTENT_TYPE: {"schema": {"$ref": "#/components/schemas/Problem"}}}
     components["responses"] = {
         f"Error{code}": {"description": text, "content": content} for code, text in ERRORS.items()

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import Annotated
 
 from django.http import HttpResponseBase
 from pydantic import Field
@@ -16,7 +17,7 @@ from clusters.api.acting.results import RefusedObject, UnchangedObject, refused_
 from clusters.api.acting.risk_values import RISK, RiskName, risk_name
 from clusters.api.caller import ApiRequest
 from clusters.api.reading.moments import Moment
-from clusters.api.schemas import MessageOut, message_json
+from clusters.api.schemas import MessageOut, Output, message_json
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.actions.definition import Action
@@ -24,17 +25,21 @@ from clusters.operations import approvals, services
 from clusters.presenters.words.names import names_of
 
 
-class ActionCheck(ForecastFields):
-    """What would happen. Nothing was requested."""
-
-    changed: bool = Field(description="The request would create at least one operation.")
-    may_request: bool = Field(description="This token has the scope and the permission for the request itself.")
-    needs_approval: bool = Field(description="The request would wait for the approval of a second person.")
-    risk: RiskName = Field(description=RISK)
-    confirm: str | None = Field(description="The text that the request needs as `confirm`.")
+class CheckFields(Output):
+    changed: Annotated[bool, Field(description="The request would create at least one operation.")]
+    may_request: Annotated[
+        bool, Field(description="This token has the scope and the permission for the request itself.")
+    ]
+    needs_approval: Annotated[bool, Field(description="The request would wait for the approval of a second person.")]
+    risk: Annotated[RiskName, Field(description=RISK)]
+    confirm: Annotated[str | None, Field(description="The text that the request needs as `confirm`.")]
     effects: list[MessageOut]
     unchanged: list[UnchangedObject]
     refused: list[RefusedObject]
+
+
+class ActionCheck(ForecastFields, CheckFields):
+    """What would happen. Nothing was requested."""
 
 
 def check_action(request: ApiRequest, moment: Moment, action: Action, body: ActionBody) -> HttpResponseBase:
@@ -52,7 +57,7 @@ def check_action(request: ApiRequest, moment: Moment, action: Action, body: Acti
     keys = [step.key for step in needed if step.key]
     commands = [step.command for step in needed if step.command]
     effects = (*content_effects(commands, state), *registry.consequences(action, state, keys))
-    fields = {
+    fields: CheckFields = {
         "changed": bool(needed),
         "may_request": may_request and not plans.are_all_denied(steps, denied),
         "needs_approval": approvals.is_needed_for(moment.cluster, commands),
@@ -62,7 +67,9 @@ def check_action(request: ApiRequest, moment: Moment, action: Action, body: Acti
         "unchanged": unchanged_json(steps, state),
         "refused": refused_json(steps, state),
     }
-    return forecasts.answer_with_forecast(request, moment, commands if action.has_forecast else [], fields)
+    return forecasts.answer_with_forecast(
+        request, moment, commands if action.has_forecast else [], lambda forecast: ActionCheck(**fields, **forecast)
+    )
 
 
 def _as_if_requested(moment: Moment, steps: Sequence[Step]) -> list[Step]:

@@ -1,5 +1,7 @@
 """Cancels, undoes and repeats operations."""
 
+from typing import Annotated
+
 from django.http import HttpResponse
 from django.utils import timezone
 from pydantic import Field
@@ -29,8 +31,8 @@ PATH = "clusters/{cluster}/operations/{operation}"
 class FollowUpCheck(Output):
     """What the undo or the repetition would do. Nothing was requested."""
 
-    risk: RiskName = Field(description=RISK)
-    needs_approval: bool = Field(description="The request would wait for the approval of a second person.")
+    risk: Annotated[RiskName, Field(description=RISK)]
+    needs_approval: Annotated[bool, Field(description="The request would wait for the approval of a second person.")]
     effects: list[MessageOut]
 
 
@@ -103,7 +105,9 @@ def _check(request: ApiRequest, operation: Operation, stored: codec.Json, refusa
         raise Problem(409, refusal, names=names)
     effects = [message_json(effect, names) for effect in effects_of([command], state)]
     needs_approval = approvals.is_needed_for(cluster, [command])
-    return json_response({"risk": risk_name([command], state), "needs_approval": needs_approval, "effects": effects})
+    return json_response(
+        FollowUpCheck(risk=risk_name([command], state), needs_approval=needs_approval, effects=effects)
+    )
 
 
 def _require_scope(request: ApiRequest, operation: Operation, stored: codec.Json) -> None:

@@ -1,7 +1,7 @@
 """Adds the forecast of the cluster's planner to the check of an action."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Callable, Sequence
+from typing import Annotated, NamedTuple
 
 from django.http import HttpResponse, HttpResponseBase
 from django.utils import timezone
@@ -34,32 +34,32 @@ class RoleForecast(Output):
     id: str
     name: str
     effect: RoleEffect
-    method: Method | None = Field(description="How it moves.")
+    method: Annotated[Method | None, Field(description="How it moves.")]
     source: str | None
     source_name: str | None
     target: str | None
     target_name: str | None
-    status: str = Field(description="Its status afterwards.")
+    status: Annotated[str, Field(description="Its status afterwards.")]
     duration_s: int | None
-    reason: MessageOut | None = Field(description="Why it cannot leave its node.")
+    reason: Annotated[MessageOut | None, Field(description="Why it cannot leave its node.")]
 
 
 class ForecastFields(Output):
-    forecast: list[MessageOut] = Field(description="The findings. Without a forecast, the first says why.")
-    forecast_error: MessageOut | None = Field(description="Why the cluster's planner has made no forecast.")
-    is_estimate: bool = Field(description="The console has estimated the drain with its own rules instead.")
-    summary: str | None = Field(description="The forecast of a drain or of a lost node, in a few sentences.")
-    roles: list[RoleForecast] = Field(description=f"At most {MAX_OUTCOMES}, the most affected first.")
-    role_counts: dict[str, int] | None = Field(description="The number of all roles by effect.")
+    forecast: Annotated[list[MessageOut], Field(description="The findings. Without a forecast, the first says why.")]
+    forecast_error: Annotated[MessageOut | None, Field(description="Why the cluster's planner has made no forecast.")]
+    is_estimate: Annotated[bool, Field(description="The console has estimated the drain with its own rules instead.")]
+    summary: Annotated[str | None, Field(description="The forecast of a drain or of a lost node, in a few sentences.")]
+    roles: Annotated[list[RoleForecast], Field(description=f"At most {MAX_OUTCOMES}, the most affected first.")]
+    role_counts: Annotated[dict[str, int] | None, Field(description="The number of all roles by effect.")]
 
 
 def answer_with_forecast(
-    request: ApiRequest, moment: Moment, commands: Sequence[Command], fields: Mapping[str, object]
+    request: ApiRequest, moment: Moment, commands: Sequence[Command], complete: Callable[[ForecastFields], Output]
 ) -> HttpResponseBase:
-    """Return the fields together with those of `ForecastFields`. Without commands, there is no forecast."""
+    """Return the answer that `complete` makes with the forecast. Without commands, there is no forecast."""
 
     def respond(forecast: Forecast | None, error: Message = NOTHING) -> HttpResponse:
-        return json_response({**fields, **_forecast_json(moment, commands, forecast, error)})
+        return json_response(complete(_forecast_json(moment, commands, forecast, error)))
 
     if not commands:
         return respond(None)
@@ -100,7 +100,7 @@ def _read(number: int) -> _Reply:
 
 def _forecast_json(
     moment: Moment, commands: Sequence[Command], forecast: Forecast | None, error: Message
-) -> dict[str, Any]:
+) -> ForecastFields:
     names = names_of(moment.state)
     subject = forecast_subject(commands)
     is_estimate = bool(error and subject.node and not subject.lost and error.code not in WITHOUT_ESTIMATE)
@@ -118,7 +118,7 @@ def _forecast_json(
     }
 
 
-def _role_json(outcome: Outcome, names: Names) -> dict[str, Any]:
+def _role_json(outcome: Outcome, names: Names) -> RoleForecast:
     return {
         "id": outcome.role,
         "name": outcome.name,

@@ -10,6 +10,7 @@ from pydantic import BaseModel, Field
 from clusters.access import permissions
 from clusters.api.acting.bodies import Name, is_required
 from clusters.api.acting.objects import find_key
+from clusters.api.acting.risk_values import RiskName, name_of_risk
 from clusters.api.caller import ApiRequest, Caller
 from clusters.api.problems import Problem
 from clusters.api.reading.finding import Finder
@@ -35,7 +36,8 @@ from clusters.presenters.words.names import names_of
 
 MAX_SELECTED = 100
 KINDS: Any = Literal[tuple(sorted({kind for action in registry.ACTIONS.values() for kind in action.kinds}))]
-TYPES = {Answer.NUMBER: "integer", Answer.HOUR: "integer", Answer.FLAG: "boolean"}
+JsonType = Literal["string", "integer", "boolean", "array"]
+TYPES: dict[Answer, JsonType] = {Answer.NUMBER: "integer", Answer.HOUR: "integer", Answer.FLAG: "boolean"}
 
 
 class MenuQuery(BaseModel):
@@ -49,24 +51,28 @@ class AnswerOption(Output):
     value: str
     name: str
     possible: bool
-    detail: str = Field(description="What this answer means, or why it is not possible.")
+    detail: Annotated[str, Field(description="What this answer means, or why it is not possible.")]
 
 
 class MenuQuestion(Output):
-    name: str = Field(description="The field in the request.")
+    name: Annotated[str, Field(description="The field in the request.")]
     title: str
-    type: Literal["string", "integer", "boolean", "array"]
+    type: JsonType
     required: bool
-    value: Value = Field(description="The present value; null if there is none, or if the objects have different ones.")
-    options: list[AnswerOption] | None = Field(description="The values to choose from; null if it is entered freely.")
+    value: Annotated[
+        Value, Field(description="The present value; null if there is none, or if the objects have different ones.")
+    ]
+    options: Annotated[
+        list[AnswerOption] | None, Field(description="The values to choose from; null if it is entered freely.")
+    ]
 
 
 class MenuAction(Output):
     name: str
     title: str
-    risk: Literal["harmless", "reversible", "interrupts", "destroys"]
+    risk: RiskName
     scope: Scope
-    possible: bool = Field(description="This token can request it now, for at least one of the objects.")
+    possible: Annotated[bool, Field(description="This token can request it now, for at least one of the objects.")]
     refusal: MessageOut | None
     questions: list[MenuQuestion]
 
@@ -111,7 +117,7 @@ def list_actions(request: ApiRequest, cluster: str, query: Query[MenuQuery]) -> 
         refusal = permission_refusal(request.caller, found, entry.action, state, keys)
         refusal = refusal or (NOTHING if limits.is_exempt(entry.action.command) else unavailable) or entry.refusal
         items.append(_action_json(entry.action, refusal, state, keys, names))
-    return json_response({"items": items})
+    return json_response(ActionMenu(items=items))
 
 
 def _keys(cluster: Cluster, state: State, query: MenuQuery) -> list[Key]:
@@ -129,11 +135,11 @@ def _keys(cluster: Cluster, state: State, query: MenuQuery) -> list[Key]:
 
 def _action_json(
     action: Action, refusal: Message, state: State, keys: Sequence[Key], names: dict[str, str]
-) -> dict[str, Any]:
+) -> MenuAction:
     return {
         "name": action.name,
         "title": action_label(action.name),
-        "risk": action.risk.name.lower(),
+        "risk": name_of_risk(action.risk),
         "scope": scope_of(action),
         "possible": not refusal,
         "refusal": message_json(refusal, names) if refusal else None,
@@ -143,10 +149,10 @@ def _action_json(
 
 def _question_json(
     question: Question, action: Action, state: State, keys: Sequence[Key], names: dict[str, str]
-) -> dict[str, Any]:
+) -> MenuQuestion:
     field = dialog_field(question, action, state, keys, names)
     present = current(question, action, state, keys)
-    options = [
+    options: list[AnswerOption] = [
         {"value": option.value, "name": option.label, "possible": not option.refused, "detail": option.hint}
         for option in field.options
         if option.value

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any
+from typing import Annotated, cast
 
 from pydantic import Field
 
-from clusters.api.schemas import Output, message_json
+from clusters.api.schemas import Output
 from clusters.domain import codec
 from clusters.domain.actions.origins import action_of
 from clusters.domain.commands import Command, target_in
@@ -16,7 +16,7 @@ from clusters.domain.state import State
 from clusters.models import Operation
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import Names, names_of, subject_name
-from clusters.presenters.words.sentences import original_message
+from clusters.presenters.words.sentences import original_message, sentence
 
 
 class OperationValue(Output):
@@ -24,26 +24,30 @@ class OperationValue(Output):
 
     id: str
     cluster: str
-    action: str = Field(description="The name of the action; the same as `command` if no single action does this.")
-    command: str = Field(description="What the console sends to the cluster. Several actions can share a command.")
+    action: Annotated[
+        str, Field(description="The name of the action; the same as `command` if no single action does this.")
+    ]
+    command: Annotated[
+        str, Field(description="What the console sends to the cluster. Several actions can share a command.")
+    ]
     title: str
-    kind: str = Field(description="The kind of the object. For a virtual machine, it is `role`.")
-    object: str = Field(description="The id of the object.")
-    name: str = Field(description="The name of the object at the time of the request.")
-    target: str | None = Field(description="The id of the node or volume that was chosen for a move.")
+    kind: Annotated[str, Field(description="The kind of the object. For a virtual machine, it is `role`.")]
+    object: Annotated[str, Field(description="The id of the object.")]
+    name: Annotated[str, Field(description="The name of the object at the time of the request.")]
+    target: Annotated[str | None, Field(description="The id of the node or volume that was chosen for a move.")]
     target_name: str | None
-    status: Status = Field(description="`lost` and `unknown`: the cluster may have carried it out, or not.")
+    status: Annotated[Status, Field(description="`lost` and `unknown`: the cluster may have carried it out, or not.")]
     ended: bool
-    progress: int | None = Field(description="In percent.")
-    code: str | None = Field(description="Of the message: why it failed, or what it waits for.")
+    progress: Annotated[int | None, Field(description="In percent.")]
+    code: Annotated[str | None, Field(description="Of the message: why it failed, or what it waits for.")]
     params: dict[str, str]
     detail: str
-    remedy: str = Field(description="What to do, if `detail` does not say it already.")
-    original_message: str | None = Field(description="What the cluster said in its own words.")
+    remedy: Annotated[str, Field(description="What to do, if `detail` does not say it already.")]
+    original_message: Annotated[str | None, Field(description="What the cluster said in its own words.")]
     reason: str
-    owner: str = Field(description="The account that requested it.")
-    token: str | None = Field(description="The name of the token, if it was requested through the API.")
-    batch: str | None = Field(description="The same for the operations of one request.")
+    owner: Annotated[str, Field(description="The account that requested it.")]
+    token: Annotated[str | None, Field(description="The name of the token, if it was requested through the API.")]
+    batch: Annotated[str | None, Field(description="The same for the operations of one request.")]
     can_cancel: bool
     cancel_requested: bool
     requested_at: datetime
@@ -66,18 +70,18 @@ def action_name(operation: Operation, state: State) -> str:
     return action.name if action else operation.action
 
 
-def operation_json(operation: Operation, state: State) -> dict[str, Any]:
-    """Return the fields of `OperationValue`."""
+def operation_json(operation: Operation, state: State) -> OperationValue:
+    """Describe one operation."""
     return _fields(operation, state, names_of(state))
 
 
-def operations_json(operations: Iterable[Operation], state: State) -> list[dict[str, Any]]:
+def operations_json(operations: Iterable[Operation], state: State) -> list[OperationValue]:
     """Do the same for many operations of one cluster."""
     names = names_of(state)
     return [_fields(operation, state, names) for operation in operations]
 
 
-def _fields(operation: Operation, state: State, names: Names) -> dict[str, Any]:
+def _fields(operation: Operation, state: State, names: Names) -> OperationValue:
     is_open = operation.status in OPEN
     message = _message(operation)
     target = target_in(command) if (command := command_in(operation.command)) else ""
@@ -92,11 +96,12 @@ def _fields(operation: Operation, state: State, names: Names) -> dict[str, Any]:
         "name": subject_name(operation, names),
         "target": target or None,
         "target_name": names.get(target),
-        "status": operation.status,
+        "status": cast(Status, operation.status),
         "ended": not is_open,
         "progress": operation.progress,
-        **message_json(message, names),
         "code": message.code or None,
+        "params": dict(message.params),
+        "detail": sentence(message, names),
         "remedy": "",
         "original_message": original_message(message) or None,
         "reason": operation.reason,

@@ -35,8 +35,8 @@ class OperationsToWaitFor(Input):
 
 
 class AwaitedOperations(Output):
-    items: list[OperationValue] = Field(description="In the order of the request.")
-    ended: bool = Field(description="All of them have ended.")
+    items: Annotated[list[OperationValue], Field(description="In the order of the request.")]
+    ended: Annotated[bool, Field(description="All of them have ended.")]
 
 
 def find_operations(cluster: Cluster, keys: Sequence[str]) -> list[Operation]:
@@ -84,7 +84,7 @@ def wait_for_operations(request: ApiRequest, cluster: str, body: OperationsToWai
         items = operations_json(found.operations.filter(key__in=keys), snapshots.current(found.pk).state)
         places = {key: place for place, key in enumerate(keys)}
         items.sort(key=lambda item: places[item["id"]])
-        return json_response({"items": items, "ended": all(item["ended"] for item in items)})
+        return json_response(AwaitedOperations(items=items, ended=all(item["ended"] for item in items)))
 
     most_open = 0 if body.until == "all" else len(keys) - 1
     return answer_when(

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import Annotated
 
 from django.http import HttpResponse
 from pydantic import Field
@@ -27,7 +28,7 @@ from clusters.presenters.words.names import names_of
 class ActionResult(Output):
     """What was requested. If all objects are refused, the answer is a problem with the status 409 and `refused`."""
 
-    changed: bool = Field(description="There is at least one operation. It may still fail: wait for it.")
+    changed: Annotated[bool, Field(description="There is at least one operation. It may still fail: wait for it.")]
     operations: list[OperationValue]
     unchanged: list[UnchangedObject]
     refused: list[RefusedObject]
@@ -55,8 +56,9 @@ def request_action(request: ApiRequest, moment: Moment, action: Action, body: Ac
     refused = refused_json(steps, state)
     if not operations and not unchanged:
         raise Problem(409, steps[0].refusal, names=names_of(state), refused=refused)
-    result = {"operations": operations_json(operations, state), "unchanged": unchanged, "refused": refused}
-    return json_response({"changed": bool(operations), **result}, 202 if operations else 200)
+    described = operations_json(operations, state)
+    result = ActionResult(changed=bool(operations), operations=described, unchanged=unchanged, refused=refused)
+    return json_response(result, 202 if operations else 200)
 
 
 def confirmation(moment: Moment, action: Action, steps: Sequence[Step]) -> str:

@@ -1,7 +1,7 @@
 """The field `risk` in the answers to `?check=yes`, and in requests for approval."""
 
 from collections.abc import Iterable
-from typing import Literal
+from typing import Literal, cast
 
 from clusters.domain.actions.command_risks import risk_of
 from clusters.domain.actions.definition import Risk
@@ -15,6 +15,10 @@ RISK = (
 )
 
 
-def risk_name(commands: Iterable[Command], state: State) -> str:
+def risk_name(commands: Iterable[Command], state: State) -> RiskName:
     """Return the highest risk of the commands; without any, "harmless"."""
-    return max((risk_of(command, state) for command in commands), default=Risk.HARMLESS).name.lower()
+    return name_of_risk(max((risk_of(command, state) for command in commands), default=Risk.HARMLESS))
+
+
+def name_of_risk(risk: Risk) -> RiskName:
+    return cast(RiskName, risk.name.lower())

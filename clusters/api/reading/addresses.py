@@ -2,11 +2,11 @@
 
 from bisect import bisect_right
 from collections.abc import Callable
-from typing import Annotated, Any
+from types import GenericAlias, new_class
+from typing import Annotated, cast
 
 from django.http import HttpResponse
 from ninja import Query
-from pydantic import create_model
 
 from clusters.api.caller import ApiRequest
 from clusters.api.reading import unchanged
@@ -38,8 +38,9 @@ def _list_route(kind: Kind) -> Route:
     view.__annotations__["query"] = Annotated[query_class(kind), Query(...)]  # type: ignore[type-arg]
     view.__name__ = f"list_{kind.address.replace('-', '_')}"
     view.__doc__ = f"List the {kind.plural}.\n\nThe list is ordered by id. A filter can be given several times."
-    items: Any = list[kind.shape], ...  # type: ignore[name-defined]
-    return _route(kind.address, create_model(f"{_stem(kind)}List", __base__=ClusterPage, items=items), view)
+    return _route(
+        kind.address, _answer_class(f"{_stem(kind)}List", ClusterPage, items=GenericAlias(list, kind.shape)), view
+    )
 
 
 def _object_route(kind: Kind) -> Route:
@@ -47,16 +48,20 @@ def _object_route(kind: Kind) -> Route:
         moment = moment_of(request.caller.cluster(cluster))
         item = find(moment.state, kind.item.kind, key)
         fields = texts_of(moment.cluster.pk, moment.state).described(item.kind, item.id).fields
-        return unless_unchanged(request, tag_of(moment), lambda: json_response(fields | age_of(moment)))
+        return unless_unchanged(request, tag_of(moment), lambda: json_response(cast(Age, {**fields, **age_of(moment)})))
 
     view.__name__ = f"get_{kind.singular.replace(' ', '_')}"
     view.__doc__ = f"Show one {kind.singular}.\n\nInstead of the id, a name is accepted if it is unique."
-    return _route(f"{kind.address}/{{key:key}}", create_model(f"One{_stem(kind)}", __base__=(Age, kind.shape)), view)
+    return _route(f"{kind.address}/{{key:key}}", _answer_class(f"One{_stem(kind)}", kind.shape, Age), view)
 
 
 def _route(path: str, response: type, view: Callable[..., HttpResponse]) -> Route:
     address = f"clusters/{{cluster}}/{path}"
     return route("GET", address, Scope.READ, response=response, tag=TAG, extra=unchanged.IN_SCHEMA)(view)
+
+
+def _answer_class(name: str, *bases: type, **fields: object) -> type:
+    return new_class(name, bases, exec_body=lambda body: body.update(__annotations__=fields, __module__=__name__))
 
 
 def _stem(kind: Kind) -> str:
@@ -74,6 +79,6 @@ def _list(request: ApiRequest, moment: Moment, kind: Kind, query: Searching) -> 
         objects = (texts.described(name, identity) for identity in ids[bisect_right(ids, query.after) :])
         matching = (one for one in objects if all(test(one.fields) for test in tests)) if tests else objects
         found, after = page_of(matching, query.limit, lambda one: one.item.id)
-        return joined_response([one.text for one in found], {"next": after, **age_of(moment)})
+        return joined_response([one.text for one in found], ClusterPage(next=after, **age_of(moment)))
 
     return unless_unchanged(request, tag_of(moment), respond)

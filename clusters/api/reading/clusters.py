@@ -1,7 +1,7 @@
 """The clusters, with their state, their quorum, and the age of their data."""
 
 from datetime import UTC, datetime
-from typing import Literal
+from typing import Annotated, Literal
 
 from django.http import HttpResponse
 from ninja import Query
@@ -11,7 +11,6 @@ from clusters.access import selectors
 from clusters.access.permissions import NOBODY, Audience
 from clusters.api.caller import ApiRequest
 from clusters.api.reading import unchanged
-from clusters.api.reading.fields import Description
 from clusters.api.reading.filters import Searching, Values, require_known, words_in
 from clusters.api.reading.lists import Age, Page, age_of, list_response, page_of, refuse_unknown_parameters
 from clusters.api.reading.moments import Moment, moment_of, moments_of
@@ -29,7 +28,8 @@ from clusters.presenters.pages.copy_origin import origin_of
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.searching import has, words_of
 
-STATES = ("ok", "ok", "warning", "unknown", "critical")
+ClusterState = Literal["ok", "warning", "critical", "unknown"]
+STATES: tuple[ClusterState, ...] = ("ok", "ok", "warning", "unknown", "critical")
 """By severity."""
 UNKNOWN = STATES.index("unknown")
 
@@ -41,12 +41,16 @@ class QuorumData(Output):
     votes: int
     votes_needed: int
     votes_present: int
-    survives: int = Field(description="How many nodes may fail at the same time without loss of quorum.")
+    survives: Annotated[int, Field(description="How many nodes may fail at the same time without loss of quorum.")]
 
 
 class CopyData(Output):
-    original: str | None = Field(description="The id of the original, if it exists and the token may read it.")
-    original_name: str | None = Field(description="Null if it is unknown, or hidden because the names were replaced.")
+    original: Annotated[
+        str | None, Field(description="The id of the original, if it exists and the token may read it.")
+    ]
+    original_name: Annotated[
+        str | None, Field(description="Null if it is unknown, or hidden because the names were replaced.")
+    ]
     taken_at: datetime
     names_replaced: bool
 
@@ -54,21 +58,25 @@ class CopyData(Output):
 class ClusterData(Age):
     """A cluster. Actions on it name the object `self`."""
 
-    id: str = Field(description="The part of its address.")
+    id: Annotated[str, Field(description="The part of its address.")]
     name: str
     description: str
-    backend: str = Field(description="simulator, pacemaker or windows.")
-    copy_of: CopyData | None = Field(description="Null unless the cluster is a copy, whose failures are rehearsed.")
+    backend: Annotated[str, Field(description="simulator, pacemaker or windows.")]
+    copy_of: Annotated[
+        CopyData | None, Field(description="Null unless the cluster is a copy, whose failures are rehearsed.")
+    ]
     version: str | None
-    state: Literal["ok", "warning", "critical", "unknown"] = Field(description="That of its worst object.")
-    has_quorum: bool | None = Field(description="Null while this is unknown, as when the cluster does not respond.")
-    quorum: QuorumData | None = Field(description="Null while `has_quorum` is.")
-    current_host: str | None = Field(description="The id of the node with the core cluster group.")
+    state: Annotated[ClusterState, Field(description="That of its worst object.")]
+    has_quorum: Annotated[
+        bool | None, Field(description="Null while this is unknown, as when the cluster does not respond.")
+    ]
+    quorum: Annotated[QuorumData | None, Field(description="Null while `has_quorum` is.")]
+    current_host: Annotated[str | None, Field(description="The id of the node with the core cluster group.")]
     current_host_name: str | None
     node_count: int | None
-    role_count: int | None = Field(description="Without the groups that the cluster uses itself.")
-    failing_since: datetime | None = Field(description="Since when the cluster does not respond.")
-    failure: MessageOut | None = Field(description="Why the cluster does not respond.")
+    role_count: Annotated[int | None, Field(description="Without the groups that the cluster uses itself.")]
+    failing_since: Annotated[datetime | None, Field(description="Since when the cluster does not respond.")]
+    failure: Annotated[MessageOut | None, Field(description="Why the cluster does not respond.")]
     remarks: list[MessageOut]
 
 
@@ -105,12 +113,12 @@ def get_cluster(request: ApiRequest, cluster: str) -> HttpResponse:
     return unless_unchanged(request, _tag(None, found), lambda: json_response(found))
 
 
-def describe_cluster(cluster: Cluster, audience: Audience = NOBODY) -> Description:
-    """Return the fields of `ClusterData`. The audience decides what they say about the original of a copy."""
+def describe_cluster(cluster: Cluster, audience: Audience = NOBODY) -> ClusterData:
+    """Describe the cluster. The audience decides what is said about the original of a copy."""
     return _describe(moment_of(cluster), audience)
 
 
-def _describe(moment: Moment, audience: Audience) -> Description:
+def _describe(moment: Moment, audience: Audience) -> ClusterData:
     cluster = moment.cluster
     source = moment.source
     info = moment.state.cluster
@@ -138,7 +146,7 @@ def _describe(moment: Moment, audience: Audience) -> Description:
     }
 
 
-def _copy_of(cluster: Cluster, audience: Audience) -> Description | None:
+def _copy_of(cluster: Cluster, audience: Audience) -> CopyData | None:
     origin = origin_of(cluster, audience)
     if origin is None:
         return None
@@ -150,7 +158,7 @@ def _copy_of(cluster: Cluster, audience: Audience) -> Description | None:
     }
 
 
-def _quorum(moment: Moment, summary: Summary) -> Description | None:
+def _quorum(moment: Moment, summary: Summary) -> QuorumData | None:
     """Return the votes, if they are current. They also are while only nodes without quorum respond."""
     info = moment.state.cluster
     is_lost = summary.contact.without_quorum and info.has_quorum is False
@@ -167,10 +175,10 @@ def _quorum(moment: Moment, summary: Summary) -> Description | None:
     }
 
 
-def _searched(cluster: Description) -> str:
-    return "\n".join(cluster[name] for name in ("id", "name", "description", "state")).casefold()
+def _searched(cluster: ClusterData) -> str:
+    return "\n".join((cluster["id"], cluster["name"], cluster["description"], cluster["state"])).casefold()
 
 
-def _tag(after: str | None, *clusters: Description) -> str:
+def _tag(after: str | None, *clusters: ClusterData) -> str:
     """Return a tag of the content, because a cluster's name changes without a new position."""
     return digest(json_text([after, *(cluster | {"observed_at": None} for cluster in clusters)]))

@@ -1,7 +1,7 @@
 """The events of a cluster, with the conditions of the page Events."""
 
 from datetime import datetime
-from typing import Literal
+from typing import Annotated, Literal, cast
 
 from django.db.models import Q, QuerySet
 from django.http import HttpResponse
@@ -11,7 +11,6 @@ from pydantic import Field
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.reading import unchanged
-from clusters.api.reading.fields import Description
 from clusters.api.reading.filters import Searching, Values, require_known, words_in
 from clusters.api.reading.finding import Finder
 from clusters.api.reading.kinds import shown_kinds
@@ -35,22 +34,23 @@ from clusters.presenters.lists.conditions import Conditions, problem
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.words.events import entry_name, event_text
 
-LEVELS = {level.value: level.name.lower() for level in Level}
+LevelName = Literal["information", "warning", "error", "critical"]
+LEVELS = {level.value: cast(LevelName, level.name.lower()) for level in Level}
 
 
 class EventData(Output):
     """An entry of the cluster's log."""
 
     id: str
-    name: str | None = Field(description="A short title, if the console knows the event ID.")
-    at: datetime = Field(description="By the cluster's clock.")
-    level: Literal["information", "warning", "error", "critical"]
-    event_id: int = Field(description="As in the event log of Windows, such as 1135.")
-    node: str | None = Field(description="The id of the node that has written the event.")
+    name: Annotated[str | None, Field(description="A short title, if the console knows the event ID.")]
+    at: Annotated[datetime, Field(description="By the cluster's clock.")]
+    level: LevelName
+    event_id: Annotated[int, Field(description="As in the event log of Windows, such as 1135.")]
+    node: Annotated[str | None, Field(description="The id of the node that has written the event.")]
     node_name: str | None
-    kind: str | None = Field(description="The kind of the object that the event is about.")
+    kind: Annotated[str | None, Field(description="The kind of the object that the event is about.")]
     object: str | None
-    object_name: str | None = Field(description="Null if the object no longer exists.")
+    object_name: Annotated[str | None, Field(description="Null if the object no longer exists.")]
     detail: str
     log: str
     source: str
@@ -94,8 +94,7 @@ def get_event(request: ApiRequest, cluster: str, key: str) -> HttpResponse:
     return json_response(describe_event(row, texts_of(moment.cluster.pk, moment.state)))
 
 
-def describe_event(row: LogEntry, texts: Texts) -> Description:
-    """Return the fields of `EventData`."""
+def describe_event(row: LogEntry, texts: Texts) -> EventData:
     return {
         "id": str(row.pk),
         "name": entry_name(row) or None,

@@ -1,15 +1,16 @@
 """What the descriptions of all objects have in common."""
 
-from typing import Any
+from collections.abc import Mapping
+from typing import Annotated, Any
 
 from pydantic import Field
 
 from clusters.api.schemas import Output
 
-Description = dict[str, Any]
-"""The values of an object, with the fields of its class in the schema."""
+Description = Mapping[str, Any]
+"""An object of any kind, for code that finds its fields by name, such as the filters."""
 
 
 class Identity(Output):
-    id: str = Field(description="Can contain any character, so encode it in addresses.")
+    id: Annotated[str, Field(description="Can contain any character, so encode it in addresses.")]
     name: str

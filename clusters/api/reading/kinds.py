@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from clusters.api.reading.fields import Description
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.references import References
 from clusters.api.routes import declared
 from clusters.api.schemas import Output
@@ -24,7 +24,7 @@ class Kind:
     address: str  # below the cluster
     singular: str  # as in a sentence
     shape: type[Output]
-    describe: Callable[[Any, References], Description]
+    describe: Callable[[Any, References], Identity]
     filters: tuple[str, ...] = ()
     states: Collection[str] = ()
     page_kind: str = ""  # of the list on the pages whose texts of states `q` finds

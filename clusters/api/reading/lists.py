@@ -1,8 +1,8 @@
 """The envelope of a list: one page of objects, where the next one begins, and how old the data is."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
-from typing import TypeVar
+from typing import Annotated, TypeVar
 
 from django.http import HttpRequest, HttpResponse
 from pydantic import BaseModel, Field
@@ -28,21 +28,24 @@ class Paging(BaseModel):
 class Page(Output):
     """A part of a list. Each list adds `items`."""
 
-    next: str | None = Field(description="The value of `after` for the next part. Null at the end of the list.")
+    next: Annotated[
+        str | None, Field(description="The value of `after` for the next part. Null at the end of the list.")
+    ]
 
 
 class Age(Output):
-    position: str = Field(description="`epoch:number` of the cluster's last change. Changes are watched from here.")
-    observed_at: datetime | None = Field(description="When the cluster last responded. Null if it never has.")
-    stale: bool = Field(description="The cluster has not responded lately: this is its last known state.")
+    position: Annotated[
+        str, Field(description="`epoch:number` of the cluster's last change. Changes are watched from here.")
+    ]
+    observed_at: Annotated[datetime | None, Field(description="When the cluster last responded. Null if it never has.")]
+    stale: Annotated[bool, Field(description="The cluster has not responded lately: this is its last known state.")]
 
 
-class ClusterPage(Age, Page):
+class ClusterPage(Page, Age):
     """A part of a list of one cluster."""
 
 
-def age_of(moment: Moment) -> dict[str, object]:
-    """Return the fields of `Age`."""
+def age_of(moment: Moment) -> Age:
     return {"position": moment.position, "observed_at": moment.observed_at, "stale": moment.stale}
 
 
@@ -56,17 +59,17 @@ def page_of(rows: Iterable[T], limit: int, id_of: Callable[[T], object]) -> tupl
     return found, None
 
 
-def list_response(values: Iterable[object], after: str | None) -> HttpResponse:
+def list_response(values: Iterable[Output], after: str | None) -> HttpResponse:
     """Return a `Page`."""
     return joined_response(map(json_text, values), {"next": after})
 
 
-def cluster_list_response(moment: Moment, values: Iterable[object], after: str | None) -> HttpResponse:
+def cluster_list_response(moment: Moment, values: Iterable[Output], after: str | None) -> HttpResponse:
     """Return a `ClusterPage`."""
-    return joined_response(map(json_text, values), {"next": after, **age_of(moment)})
+    return joined_response(map(json_text, values), ClusterPage(next=after, **age_of(moment)))
 
 
-def joined_response(texts: Iterable[str], fields: Mapping[str, object]) -> HttpResponse:
+def joined_response(texts: Iterable[str], fields: Page) -> HttpResponse:
     """Return a list whose objects are JSON already."""
     return HttpResponse(f'{{"items":[{",".join(texts)}],{json_text(fields)[1:]}', "application/json")
 

@@ -4,8 +4,7 @@ from collections.abc import Callable, Iterable
 from functools import cached_property
 from typing import Any, TypeVar, cast
 
-from clusters.api.reading.fields import Description
-from clusters.api.schemas import message_json
+from clusters.api.schemas import MessageOut, message_json
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
@@ -68,11 +67,11 @@ class References:
         """Return the names in the order of the ids."""
         return [self.name(kind, identity) for identity in identities]
 
-    def message(self, message: Message) -> Description | None:
+    def message(self, message: Message) -> MessageOut | None:
         """Return a message with its sentence; None if it is empty."""
         return message_json(message, _NotedNames(self)) if message else None
 
-    def messages(self, messages: Iterable[Message]) -> list[Description]:
+    def messages(self, messages: Iterable[Message]) -> list[MessageOut]:
         return [message_json(message, _NotedNames(self)) for message in messages if message]
 
     def ask(self, ask: Callable[[Lookups, Any], object], argument: object) -> object:

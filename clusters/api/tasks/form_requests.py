@@ -1,11 +1,11 @@
 """Requests the command of a form, or only checks it. The answer has the shape of that of an action."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import asdict, dataclass
-from typing import Any
+from dataclasses import dataclass
+from typing import Annotated, Any, NotRequired
 
 from django.http import HttpResponse
-from pydantic import ConfigDict, Field
+from pydantic import Field
 
 from clusters.access import permissions
 from clusters.api.acting import idempotency
@@ -30,18 +30,31 @@ from clusters.presenters.words.names import names_of
 class RequestedChange(Output):
     label: str
     text: str
-    at_next_start: bool = Field(description="A virtual machine gets it when it starts again.")
+    at_next_start: Annotated[bool, Field(description="A virtual machine gets it when it starts again.")]
 
 
-class RequestedChanges(Output):
-    model_config = ConfigDict(json_schema_serialization_defaults_required=False)
-
-    changed: bool = Field(description="Something differs. With `check`: something would be requested.")
+class ChangeFields(Output):
+    changed: Annotated[bool, Field(description="Something differs. With `check`: something would be requested.")]
     operations: list[OperationValue]
-    changes: list[RequestedChange] = Field(description="For people. Empty in the answer to a repeated request.")
-    risk: RiskName | None = Field(None, description=f"Only with `check`. {RISK}")
-    needs_approval: bool | None = Field(None, description="Only with `check`: the request would wait for approval.")
-    effects: list[MessageOut] | None = Field(None, description="Only with `check`: what it interrupts or destroys.")
+    changes: Annotated[
+        list[RequestedChange], Field(description="For people. Empty in the answer to a repeated request.")
+    ]
+
+
+class OnlyWithCheck(Output):
+    risk: NotRequired[Annotated[RiskName | None, Field(None, description=f"Only with `check`. {RISK}")]]
+    needs_approval: NotRequired[
+        Annotated[bool | None, Field(None, description="Only with `check`: the request would wait for approval.")]
+    ]
+    effects: NotRequired[
+        Annotated[
+            list[MessageOut] | None, Field(None, description="Only with `check`: what it interrupts or destroys.")
+        ]
+    ]
+
+
+class RequestedChanges(ChangeFields, OnlyWithCheck):
+    pass
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,13 +96,13 @@ def request_form(
     if isinstance(command, Key):
         if doubt := _doubt(moment, command):
             raise Problem(409, doubt, names=names_of(state))
-        return _answer(state, [], (), changed=False, **(_checked(moment, []) if check else {}))
+        return _answer(state, [], (), changed=False, checked=_checked(moment, []) if check else None)
     if check:
         if request.caller.is_limited(cluster):
             permissions.require_command(request.caller.user, cluster, command, state)
         if refusal := services.unavailable_reason(cluster) or admission.refusal(command, ActionContext(state)):
             raise Problem(409, refusal, names=names_of(state))
-        return _answer(state, [], lines, changed=True, **_checked(moment, [command]))
+        return _answer(state, [], lines, changed=True, checked=_checked(moment, [command]))
     try:
         operation = services.request(cluster, command, request.caller.user, reason.strip(), f"{token}-0")
     except services.Refused as refused:
@@ -107,7 +120,7 @@ def _doubt(moment: Moment, key: Key) -> Message:
     return services.Busy(claim.operation, key).message if claim else NOTHING
 
 
-def _checked(moment: Moment, commands: Sequence[Command]) -> dict[str, object]:
+def _checked(moment: Moment, commands: Sequence[Command]) -> OnlyWithCheck:
     names = names_of(moment.state)
     return {
         "risk": risk_name(commands, moment.state),
@@ -116,6 +129,18 @@ def _checked(moment: Moment, commands: Sequence[Command]) -> dict[str, object]:
     }
 
 
-def _answer(state: State, operations: list[Operation], lines: Sequence[Line], **fields: object) -> HttpResponse:
-    fields |= {"operations": operations_json(operations, state), "changes": [*map(asdict, lines)]}
+def _answer(
+    state: State,
+    operations: list[Operation],
+    lines: Sequence[Line],
+    *,
+    changed: bool,
+    checked: OnlyWithCheck | None = None,
+) -> HttpResponse:
+    fields: RequestedChanges = {
+        "changed": changed,
+        **(checked or OnlyWithCheck()),
+        "operations": operations_json(operations, state),
+        "changes": [{"label": one.label, "text": one.text, "at_next_start": one.at_next_start} for one in lines],
+    }
     return json_response(fields, 202 if operations else 200)

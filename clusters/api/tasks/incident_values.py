@@ -1,7 +1,7 @@
 """An incident as JSON."""
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Annotated, Literal, cast
 
 from pydantic import Field
 
@@ -13,44 +13,47 @@ from clusters.models import Incident as Row
 from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.words.names import Names
 
+LevelName = Literal["warning", "critical"]
+
 
 class IncidentRole(Output):
     id: str
     name: str
     outcome: Literal["restarted", "starting", "waiting", "failed", "unknown", "stopped"]
-    node: str | None = Field(description="Where the role runs, starts or has failed.")
+    node: Annotated[str | None, Field(description="Where the role runs, starts or has failed.")]
     node_name: str | None
-    reason: MessageOut | None = Field(description="Why the role does not run.")
+    reason: Annotated[MessageOut | None, Field(description="Why the role does not run.")]
 
 
 class Incident(Output):
     id: str
     cluster: str
-    rule: str = Field(description="The kind of problem, such as node-down.")
-    level: Literal["warning", "critical"] = Field(description="After the end: the highest level that it had.")
+    rule: Annotated[str, Field(description="The kind of problem, such as node-down.")]
+    level: Annotated[LevelName, Field(description="After the end: the highest level that it had.")]
     state: Literal["open", "ended"]
     title: str
-    kind: str = Field(description="The kind of the object.")
+    kind: Annotated[str, Field(description="The kind of the object.")]
     object: str
-    name: str = Field(description="The name of the object when the incident began.")
+    name: Annotated[str, Field(description="The name of the object when the incident began.")]
     summary: MessageOut | None
     began_at: datetime
     ended_at: datetime | None
-    times: int = Field(description="How often the problem has occurred. The other fields describe the last time.")
+    times: Annotated[
+        int, Field(description="How often the problem has occurred. The other fields describe the last time.")
+    ]
     acknowledged_by: str | None
     acknowledged_at: datetime | None
     note: str
-    roles: list[IncidentRole] = Field(description="The roles that were interrupted.")
+    roles: Annotated[list[IncidentRole], Field(description="The roles that were interrupted.")]
 
 
-def describe_incident(slug: str, row: Row, names: Names) -> dict[str, Any]:
-    """Return the values of `Incident`."""
+def describe_incident(slug: str, row: Row, names: Names) -> Incident:
     incident = incident_of(row)
     return {
         "id": str(row.pk),
         "cluster": slug,
         "rule": row.rule,
-        "level": (incident.level if incident.is_open else incident.highest_level).name.lower(),
+        "level": cast(LevelName, (incident.level if incident.is_open else incident.highest_level).name.lower()),
         "state": "open" if incident.is_open else "ended",
         "title": incident_title(incident),
         "kind": row.kind,
@@ -67,7 +70,7 @@ def describe_incident(slug: str, row: Row, names: Names) -> dict[str, Any]:
     }
 
 
-def _role(role: AffectedRole, names: Names) -> dict[str, Any]:
+def _role(role: AffectedRole, names: Names) -> IncidentRole:
     return {
         "id": role.id,
         "name": role.name,

@@ -1,6 +1,6 @@
 """The incidents of a cluster, and their acknowledgement."""
 
-from typing import Literal
+from typing import Annotated, Literal
 
 from django.http import HttpResponse
 from django.utils import timezone
@@ -44,7 +44,7 @@ class AcknowledgedIncident(Incident):
 
 class AcknowledgedIncidents(Output):
     changed: bool
-    acknowledged: list[str] = Field(description="The ids of the incidents.")
+    acknowledged: Annotated[list[str], Field(description="The ids of the incidents.")]
 
 
 @route("GET", "clusters/{cluster}/incidents", Scope.READ, response=IncidentList, tag=TAG)
@@ -73,7 +73,7 @@ def list_incidents(request: ApiRequest, cluster: str, query: Query[IncidentFilte
 def acknowledge_all_incidents(request: ApiRequest, cluster: str) -> HttpResponse:
     """Acknowledge all open incidents."""
     seen = acknowledging.acknowledge_all(request.caller.cluster(cluster), request.caller.user, timezone.now())
-    return json_response({"changed": bool(seen), "acknowledged": [str(number) for number in seen]})
+    return json_response(AcknowledgedIncidents(changed=bool(seen), acknowledged=[str(number) for number in seen]))
 
 
 @route("GET", "clusters/{cluster}/incidents/{incident}", Scope.READ, response=Incident, tag=TAG)
@@ -106,4 +106,6 @@ def acknowledge_incident(request: ApiRequest, cluster: str, incident: str, body:
     if changed:
         acknowledging.acknowledge(row, user, note, timezone.now())
         row.refresh_from_db()
-    return json_response({**describe_incident(found.slug, row, names_of(state_of(found))), "changed": changed})
+    return json_response(
+        AcknowledgedIncident(**describe_incident(found.slug, row, names_of(state_of(found))), changed=changed)
+    )

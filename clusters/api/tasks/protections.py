@@ -1,7 +1,7 @@
 """Delete protection of roles, disks and clusters."""
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Annotated, Literal, cast
 
 from django.http import HttpResponse
 from ninja import Query
@@ -23,12 +23,14 @@ from clusters.presenters.current_state import state_of
 
 TAG = "Settings"
 
+ProtectedKind = Literal["role", "disk", "cluster"]
+
 
 class Protection(Output):
-    kind: Literal["role", "disk", "cluster"] = Field(description="A virtual machine is protected as its role.")
-    id: str = Field(description="Of the object.")
+    kind: Annotated[ProtectedKind, Field(description="A virtual machine is protected as its role.")]
+    id: Annotated[str, Field(description="Of the object.")]
     name: str
-    exists: bool = Field(description="False if the cluster no longer has the object.")
+    exists: Annotated[bool, Field(description="False if the cluster no longer has the object.")]
     set_by: str
     set_at: datetime
     reason: str
@@ -91,14 +93,14 @@ def _key(state: State, body: ProtectionChange) -> Key:
     return Key("role" if body.kind == "vm" else body.kind, find(state, body.kind, body.object, field="object").id)
 
 
-def _describe(cluster: Cluster, state: State, protection: protections.Protection) -> dict[str, Any]:
+def _describe(cluster: Cluster, state: State, protection: protections.Protection) -> Protection:
     key = protection.subject
     return {
-        "kind": key.kind,
+        "kind": cast(ProtectedKind, key.kind),
         "id": cluster.slug if key == CLUSTER else key.id,
         "name": cluster.name if key == CLUSTER else protections.present_name(state, protection),
         "exists": key == CLUSTER or key in state,
         "set_by": protection.set_by,
-        "set_at": protection.set_at,
+        "set_at": cast(datetime, protection.set_at),  # switching on always stores it
         "reason": protection.reason,
     }

@@ -32,11 +32,11 @@ PLACES: dict[str, WitnessType] = {"disk": "disk", "share": "share", "account": "
 
 
 class QuorumSettings(Output):
-    witness: str = Field(description="Its type: none, disk, share or cloud. Pacemaker has others.")
+    witness: Annotated[str, Field(description="Its type: none, disk, share or cloud. Pacemaker has others.")]
     disk: str | None
     share: str | None
-    account: str | None = Field(description="The storage account of a cloud witness.")
-    voters: list[str] = Field(description="The ids of the nodes that may vote.")
+    account: Annotated[str | None, Field(description="The storage account of a cloud witness.")]
+    voters: Annotated[list[str], Field(description="The ids of the nodes that may vote.")]
     dynamic: bool
     disk_only: bool
     can_change: bool
@@ -63,9 +63,17 @@ def get_quorum_settings(request: ApiRequest, cluster: str) -> HttpResponse:
     if not state.nodes():
         raise Problem(409, say("found-never-observed"))
     now = present_settings(state)
-    places = {field: getattr(now, field) or None for field in PLACES}
-    votes = {"voters": now.voters, "dynamic": now.dynamic, "disk_only": now.disk_only}
-    return json_response({"witness": now.type, **places, **votes, "can_change": can_configure(state)})
+    settings = QuorumSettings(
+        witness=now.type,
+        disk=now.disk or None,
+        share=now.share or None,
+        account=now.account or None,
+        voters=list(now.voters or ()),
+        dynamic=bool(now.dynamic),
+        disk_only=now.disk_only,
+        can_change=can_configure(state),
+    )
+    return json_response(settings)
 
 
 @route("PATCH", PATH, Scope.ACT, tag=TAG, **FORM_ROUTE)

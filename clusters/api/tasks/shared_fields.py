@@ -1,10 +1,8 @@
 """Parameters and fields that several addresses have."""
 
-from typing import Any
-
 from pydantic import BaseModel, Field
 
-from clusters.api.schemas import message_json
+from clusters.api.schemas import MessageOut, message_json
 from clusters.api.waiting import MAX_WAIT_SECONDS
 from clusters.domain.messages import Message
 from clusters.presenters.words.names import Names
@@ -14,6 +12,6 @@ class WaitingForRun(BaseModel):
     wait: int = Field(0, ge=0, le=MAX_WAIT_SECONDS, description="The most seconds to wait for the answer.")
 
 
-def message_or_null(message: Message, names: Names) -> dict[str, Any] | None:
-    """Return the fields of `MessageOut`, or None for NOTHING."""
+def message_or_null(message: Message, names: Names) -> MessageOut | None:
+    """Return the message with its sentence, or None for NOTHING."""
     return message_json(message, names) if message else None

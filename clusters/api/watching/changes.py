@@ -1,7 +1,7 @@
 """The address of the changes of a cluster."""
 
 import re
-from typing import Annotated, Any
+from typing import Annotated
 
 from django.http import HttpResponse, HttpResponseBase
 from django.utils import translation
@@ -11,10 +11,9 @@ from pydantic import BaseModel, Field
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.routes import route
-from clusters.api.schemas import Output
 from clusters.api.waiting import MAX_WAIT_SECONDS, answer_when
 from clusters.api.watching import objects, streams
-from clusters.api.watching.updates import Selection, Update, read_updates, without_changes
+from clusters.api.watching.updates import ChangesOut, Selection, Update, read_updates, without_changes
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
 from clusters.ledger import positions
@@ -32,17 +31,6 @@ class ChangesQuery(BaseModel):
     kind: list[str] = Field([], description="Only these kinds, such as `vm`, `operation` or `incident`.")
     objects: bool = Field(False, description="Add the changed objects.")
     wait: Annotated[int, Field(ge=0, le=MAX_WAIT_SECONDS, description="Seconds to wait for a change.")] = 0
-
-
-class ChangesOut(Output):
-    """The changed objects. This is also the data of the events `position`, `changes` and `reset`."""
-
-    position: str = Field(description="Send this as `since` next time.")
-    reset: bool = Field(description="The changes cannot be told. Load the lists again, then continue from `position`.")
-    changes: dict[str, dict[str, bool]] = Field(description="By kind and id: whether the object was removed.")
-    objects: dict[str, dict[str, dict[str, Any]]] | None = Field(
-        description="By kind and id: the objects that still exist, as their lists show them. Null without `objects`."
-    )
 
 
 AS_STREAM = {"responses": {200: {"content": {streams.CONTENT_TYPE: {"schema": {"type": "string"}}}}}}

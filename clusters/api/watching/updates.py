@@ -1,13 +1,15 @@
 """Says what has changed in a cluster since a position, as JSON."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Annotated, Any
 
 from django.db.models import Model
 from django.utils import translation
+from pydantic import Field
 
-from clusters.api.schemas import json_text
+from clusters.api.schemas import Output, json_text
 from clusters.api.watching import objects
 from clusters.ledger import snapshots
 from clusters.ledger.changes_since import Changed, changes_since
@@ -18,6 +20,25 @@ MAX_CHANGES = 5000  # with more, it is quicker to load the lists again
 MAX_MISSED_ROWS = 20_000  # events or operations, also if they are not selected
 FEW_COMMITS = 20
 ATTEMPTS = 3
+
+
+class ChangesOut(Output):
+    """The changed objects. This is also the data of the events `position`, `changes` and `reset`."""
+
+    position: Annotated[str, Field(description="Send this as `since` next time.")]
+    reset: Annotated[
+        bool, Field(description="The changes cannot be told. Load the lists again, then continue from `position`.")
+    ]
+    changes: Annotated[
+        Mapping[str, Mapping[str, bool]], Field(description="By kind and id: whether the object was removed.")
+    ]
+    objects: Annotated[
+        Mapping[str, Mapping[str, Mapping[str, Any]]] | None,
+        Field(
+            description="By kind and id: the objects that still exist, as their lists show them. "
+            "Null without `objects`."
+        ),
+    ]
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,5 +134,5 @@ def _select(head: Ledger, changed: Changed | None, selection: Selection) -> Upda
 
 
 def _update(upto: Mark, event: str, changes: Changed, described: objects.Described | None) -> Update:
-    fields = {"position": position_text(upto), "reset": event == "reset", "changes": changes, "objects": described}
+    fields = ChangesOut(position=position_text(upto), reset=event == "reset", changes=changes, objects=described)
     return Update(upto, event, json_text(fields))

@@ -1,7 +1,7 @@
 """The checkpoints of a virtual machine."""
 
 from datetime import datetime
-from typing import cast
+from typing import Annotated, cast
 
 from django.http import HttpResponse
 from ninja import Query
@@ -10,7 +10,7 @@ from pydantic import Field
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import Problem
 from clusters.api.reading import unchanged
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.finding import find
 from clusters.api.reading.lists import ClusterPage, Paging, cluster_list_response, page_of, refuse_unknown_parameters
 from clusters.api.reading.moments import moment_of
@@ -27,9 +27,9 @@ PATH = "clusters/{cluster}/machines/{key:machine}/checkpoints"
 class CheckpointData(Identity):
     """A state to which the machine can return. Its id is unique in its machine."""
 
-    parent: str | None = Field(description="The id of the checkpoint that this one continues.")
+    parent: Annotated[str | None, Field(description="The id of the checkpoint that this one continues.")]
     parent_name: str | None
-    current: bool = Field(description="The present state of the machine continues this checkpoint.")
+    current: Annotated[bool, Field(description="The present state of the machine continues this checkpoint.")]
     created_at: datetime | None
     has_memory: bool | None
     size_mb: int | None
@@ -56,7 +56,7 @@ def list_checkpoints(request: ApiRequest, cluster: str, machine: str, query: Que
     return unless_unchanged(request, tag_of(moment), lambda: cluster_list_response(moment, values, after))
 
 
-def _describe(checkpoint: Checkpoint, machine: VirtualMachine) -> Description:
+def _describe(checkpoint: Checkpoint, machine: VirtualMachine) -> CheckpointData:
     return {
         "id": checkpoint.id,
         "name": checkpoint.name,

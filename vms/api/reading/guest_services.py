@@ -1,8 +1,10 @@
 """The fields of services that are clustered inside virtual machines."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
@@ -12,18 +14,18 @@ from vms.domain.items import GuestService, VirtualMachine
 class GuestServiceData(Identity):
     """A service of a guest cluster, whose nodes are virtual machines."""
 
-    state: str = Field(description="online, pending, failed or offline.")
+    state: Annotated[str, Field(description="online, pending, failed or offline.")]
     guest_cluster: str
-    machines: list[str] = Field(description="The ids of the machines that can run the service.")
+    machines: Annotated[list[str], Field(description="The ids of the machines that can run the service.")]
     machine_names: list[str | None]
-    machine: str | None = Field(description="The id of the machine that runs the service.")
+    machine: Annotated[str | None, Field(description="The id of the machine that runs the service.")]
     machine_name: str | None
     restarts: int
     failovers: int
     information: MessageOut | None
 
 
-def describe_service(service: GuestService, others: References) -> Description:
+def describe_service(service: GuestService, others: References) -> GuestServiceData:
     return {
         "id": service.id,
         "name": service.name,

@@ -1,8 +1,10 @@
 """The fields of the disks and network adapters of a virtual machine."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.references import References
 from clusters.api.schemas import Output
 from clusters.domain.items import Disk
@@ -12,14 +14,14 @@ from vms.domain.hardware import NetworkAdapter, VirtualDisk
 class VirtualDiskData(Identity):
     """A virtual hard disk. Its id is unique in its machine."""
 
-    volume: str | None = Field(description="The id of the disk or shared volume with the file.")
+    volume: Annotated[str | None, Field(description="The id of the disk or shared volume with the file.")]
     volume_name: str | None
     path: str | None
     size_mb: int | None
     used_mb: int | None
 
 
-def describe_disk(disk: VirtualDisk, others: References) -> Description:
+def describe_disk(disk: VirtualDisk, others: References) -> VirtualDiskData:
     return {
         "id": disk.id,
         "name": disk.name,
@@ -35,13 +37,15 @@ class AdapterData(Output):
     """A network adapter. Its id is unique in its machine."""
 
     id: str
-    switch: str | None = Field(description="The virtual switch, bridge or libvirt network. Null: not connected.")
+    switch: Annotated[
+        str | None, Field(description="The virtual switch, bridge or libvirt network. Null: not connected.")
+    ]
     mac: str | None
     vlan: int | None
     ip_addresses: list[str]
 
 
-def describe_adapter(adapter: NetworkAdapter) -> Description:
+def describe_adapter(adapter: NetworkAdapter) -> AdapterData:
     return {
         "id": adapter.id,
         "switch": adapter.switch or None,

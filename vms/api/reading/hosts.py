@@ -4,13 +4,15 @@ import re
 from collections import Counter
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from typing import Literal
+from typing import Annotated, Literal, cast
 
 from pydantic import Field
 
-from clusters.api.reading.fields import Description
+from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.objects.nodes import NodeData
 from clusters.api.reading.texts import Described
 from clusters.api.schemas import Output, json_text
+from vms.api.reading.machines import MachineData
 
 TEMPLATE = re.compile(r"\{[{%#]|#jinja2")
 NOT_IN_GROUP = re.compile(r"\W")
@@ -21,29 +23,44 @@ RESERVED = re.compile(r"all|ungrouped|localhost(\..*)?|[0-9.]*", re.IGNORECASE)
 Text = str | dict[Literal["__ansible_unsafe"], str]
 
 
-class HostVariables(Output):
-    """A text that Ansible would evaluate as a template is sent as `{"__ansible_unsafe": text}`."""
-
+class ObjectVariables(Output):
     console_kind: Literal["vm", "node"]
     console_id: Text
     console_name: Text
     console_state: str
     console_memory_mb: int | None
     console_cpus: int | None
+
+
+class ClusterVariables(Output):
     console_cluster: str
-    console_stale: bool = Field(description="The cluster has not responded lately: this is the last known state.")
+    console_stale: Annotated[
+        bool, Field(description="The cluster has not responded lately: this is the last known state.")
+    ]
 
 
-class MachineVariables(HostVariables):
-    console_node: Text | None = Field(description="The name of the owner node.")
+class GuestVariables(Output):
+    console_node: Annotated[Text | None, Field(description="The name of the owner node.")]
     console_power: str
     console_tags: list[Text]
     console_guest_os: Text | None
     console_ip_addresses: list[str]
 
 
-class ReachableMachineVariables(MachineVariables):
-    ansible_host: str = Field(description="The first of the IP addresses.")
+class Address(Output):
+    ansible_host: Annotated[str, Field(description="The first of the IP addresses.")]
+
+
+class HostVariables(ObjectVariables, ClusterVariables):
+    """A text that Ansible would evaluate as a template is sent as `{"__ansible_unsafe": text}`."""
+
+
+class MachineVariables(HostVariables, GuestVariables):
+    pass
+
+
+class ReachableMachineVariables(MachineVariables, Address):
+    pass
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,17 +76,21 @@ class Host:
 
 
 def as_host(described: Described) -> Host:
-    fields = described.fields
-    kind = described.item.kind
-    variables = {"console_kind": kind} | {
-        f"console_{name}": _plain(fields[name]) for name in ("id", "name", "state", "memory_mb", "cpus")
+    fields = cast("MachineData | NodeData", described.fields)
+    is_machine = described.item.kind == "vm"
+    variables: ObjectVariables = {
+        "console_kind": "vm" if is_machine else "node",
+        "console_id": _plain(fields["id"]),
+        "console_name": _plain(fields["name"]),
+        "console_state": fields["state"],
+        "console_memory_mb": fields["memory_mb"],
+        "console_cpus": fields["cpus"],
     }
-    groups: tuple[str, ...] = ("cluster_nodes",)
-    if kind == "vm":
-        variables = variables | _machine_variables(fields)
-        groups = _machine_groups(fields)
-    name = _host_name(fields["name"])
-    return Host(fields["id"], name, bool(RESERVED.fullmatch(name)), groups, variables, json_text(variables)[1:-1])
+    if not is_machine:
+        return _host(fields, ("cluster_nodes",), variables)
+    machine = cast(MachineData, fields)
+    address: Description = Address(ansible_host=machine["ip_addresses"][0]) if machine["ip_addresses"] else {}
+    return _host(fields, _machine_groups(machine), {**variables, **_guest_variables(machine), **address})
 
 
 def group_name(prefix: str, name: str) -> str:
@@ -93,18 +114,22 @@ def unique_names(hosts: Sequence[tuple[str, Host]], groups: Collection[str]) -> 
     return names
 
 
-def _machine_variables(fields: Description) -> Description:
-    addresses = fields["ip_addresses"]
+def _host(fields: Identity, groups: tuple[str, ...], variables: Description) -> Host:
+    name = _host_name(fields["name"])
+    return Host(fields["id"], name, bool(RESERVED.fullmatch(name)), groups, variables, json_text(variables)[1:-1])
+
+
+def _guest_variables(fields: MachineData) -> GuestVariables:
     return {
-        "console_node": _plain(fields["owner_name"]),
+        "console_node": fields["owner_name"] and _plain(fields["owner_name"]),
         "console_power": fields["power"],
         "console_tags": [_plain(tag) for tag in fields["tags"]],
-        "console_guest_os": _plain(fields["guest_os"]),
-        "console_ip_addresses": addresses,
-    } | ({"ansible_host": addresses[0]} if addresses else {})
+        "console_guest_os": fields["guest_os"] and _plain(fields["guest_os"]),
+        "console_ip_addresses": fields["ip_addresses"],
+    }
 
 
-def _machine_groups(fields: Description) -> tuple[str, ...]:
+def _machine_groups(fields: MachineData) -> tuple[str, ...]:
     named = [("power", fields["power"]), ("node", fields["owner_name"]), *(("tag", tag) for tag in fields["tags"])]
     return "machines", *dict.fromkeys(group_name(prefix, name) for prefix, name in named if name)
 
@@ -113,6 +138,6 @@ def _host_name(name: str) -> str:
     return NOT_IN_HOST.sub("_", name)
 
 
-def _plain(value: object) -> object:
+def _plain(text: str) -> Text:
     """Mark a text of a cluster that Ansible would evaluate, because a template can run any command."""
-    return {"__ansible_unsafe": value} if isinstance(value, str) and TEMPLATE.search(value) else value
+    return {"__ansible_unsafe": text} if TEMPLATE.search(text) else text

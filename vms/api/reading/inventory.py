@@ -25,6 +25,7 @@ from clusters.domain.requests.scopes import Scope
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
 from vms.api.reading.hosts import (
+    ClusterVariables,
     Host,
     HostVariables,
     MachineVariables,
@@ -107,10 +108,12 @@ def _own_group(kind: str, slug: str) -> str:
 
 def _response(moments: Sequence[Moment], inventory: Inventory) -> HttpResponse:
     endings = {
-        moment.cluster.slug: json_text({"console_cluster": moment.cluster.slug, "console_stale": moment.stale})[1:]
+        moment.cluster.slug: json_text(
+            ClusterVariables(console_cluster=moment.cluster.slug, console_stale=moment.stale)
+        )[1:]
         for moment in moments
     }
     named = zip(inventory.names, inventory.hosts, strict=True)
     variables = ",".join([f"{quoted(name)}:{{{host.text},{endings[slug]}" for name, (slug, host) in named])
-    groups = json_text({group: {"hosts": names} for group, names in inventory.groups.items()})
+    groups = json_text({group: InventoryGroup(hosts=names) for group, names in inventory.groups.items()})
     return HttpResponse(f'{{"_meta":{{"hostvars":{{{variables}}}}},{groups[1:]}', "application/json")

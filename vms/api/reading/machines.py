@@ -1,10 +1,10 @@
 """The fields of virtual machines."""
 
 from datetime import datetime
+from typing import Annotated
 
 from pydantic import Field
 
-from clusters.api.reading.fields import Description
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.objects.roles import ROLE_STATES, RoleSummary, summarize_role
 from clusters.api.reading.references import References
@@ -23,24 +23,28 @@ class MachineData(RoleSummary):
     uuid: str | None
     memory_mb: int | None
     cpus: int | None
-    ip_addresses: list[str] = Field(description="As the guest reports them, IPv4 first. Empty if none are known.")
-    computer_name: str | None = Field(description="As the guest reports it.")
+    ip_addresses: Annotated[
+        list[str], Field(description="As the guest reports them, IPv4 first. Empty if none are known.")
+    ]
+    computer_name: Annotated[str | None, Field(description="As the guest reports it.")]
     guest_os: str | None
-    firmware: str | None = Field(description="bios (generation 1) or uefi (generation 2).")
+    firmware: Annotated[str | None, Field(description="bios (generation 1) or uefi (generation 2).")]
     started_at: datetime | None
     created_at: datetime | None
     tags: list[str]
     notes: str
-    disk: str | None = Field(description="The id of the disk or shared volume with its files.")
+    disk: Annotated[str | None, Field(description="The id of the disk or shared volume with its files.")]
     disk_name: str | None
-    disks: list[VirtualDiskData] | None = Field(description="The first is the one that the machine starts from.")
+    disks: Annotated[
+        list[VirtualDiskData] | None, Field(description="The first is the one that the machine starts from.")
+    ]
     adapters: list[AdapterData] | None
     checkpoint_count: int | None
-    pending: list[str] = Field(description="The names of the settings that change at the next start.")
+    pending: Annotated[list[str], Field(description="The names of the settings that change at the next start.")]
     warnings: list[MessageOut]
 
 
-def describe_machine(machine: VirtualMachine, others: References) -> Description:
+def describe_machine(machine: VirtualMachine, others: References) -> MachineData:
     role = others.item(Role, machine.role) or _unknown_role(machine)
     is_known = machine.is_hardware_known
     return {

@@ -1,8 +1,10 @@
 """The fields of what can become a clustered machine: files on shared volumes, and machines outside the cluster."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.domain.items import Disk, Node
@@ -13,14 +15,14 @@ class FileData(Identity):
     """A template, disk or installation medium for new machines. Its id is its path."""
 
     type: FileType
-    volume: str | None = Field(description="The id of the shared volume.")
+    volume: Annotated[str | None, Field(description="The id of the shared volume.")]
     volume_name: str | None
     size_mb: int | None
     guest_os: str | None
-    cloud_init: bool = Field(description="The first start of a copy creates a user.")
+    cloud_init: Annotated[bool, Field(description="The first start of a copy creates a user.")]
 
 
-def describe_file(file: StoredFile, others: References) -> Description:
+def describe_file(file: StoredFile, others: References) -> FileData:
     return {
         "id": file.id,
         "name": file.name,
@@ -38,13 +40,15 @@ class UnclusteredMachineData(Identity):
 
     node: str | None
     node_name: str | None
-    config: str | None = Field(description="For the action that adds it. Null while its creation is incomplete.")
+    config: Annotated[
+        str | None, Field(description="For the action that adds it. Null while its creation is incomplete.")
+    ]
     power: Power
     memory_mb: int | None
     cpus: int | None
 
 
-def describe_unclustered(found: UnclusteredMachine, others: References) -> Description:
+def describe_unclustered(found: UnclusteredMachine, others: References) -> UnclusteredMachineData:
     return {
         "id": found.id,
         "name": found.name,

@@ -1,5 +1,7 @@
 """The live migrations that would balance the load of the nodes."""
 
+from typing import Annotated
+
 from django.http import HttpResponse
 from django.utils import timezone
 from pydantic import Field
@@ -21,9 +23,11 @@ class RecommendedMove(Output):
 
 
 class Balancing(Output):
-    moves: list[RecommendedMove] = Field(description="In their order. The action live-migrate carries one out.")
+    moves: Annotated[
+        list[RecommendedMove], Field(description="In their order. The action live-migrate carries one out.")
+    ]
     has_more: bool
-    detail: str | None = Field(description="Why no moves can be recommended.")
+    detail: Annotated[str | None, Field(description="Why no moves can be recommended.")]
 
 
 @route("GET", "clusters/{cluster}/balancing", Scope.READ, response=Balancing, tag="Capacity")
@@ -32,8 +36,8 @@ def get_balancing(request: ApiRequest, cluster: str) -> HttpResponse:
     found = request.caller.cluster(cluster)
     state = state_of(found)
     (moves, detail), names = recommendations(found, state, timezone.now()), names_of(state)
-    shown = [
+    shown: list[RecommendedMove] = [
         {"machine": one.role, "source": one.source, "target": one.target, "reason": message_json(one.reason, names)}
         for one in moves[:MAX_MOVES]
     ]
-    return json_response({"moves": shown, "has_more": len(moves) > MAX_MOVES, "detail": detail or None})
+    return json_response(Balancing(moves=shown, has_more=len(moves) > MAX_MOVES, detail=detail or None))

@@ -1,6 +1,6 @@
 """Says how many nodes a cluster can lose, and answers the questions of the page "Capacity planning"."""
 
-from typing import Annotated, Any
+from typing import Annotated
 
 from django.http import HttpResponse
 from ninja import Query
@@ -39,14 +39,16 @@ class CapacityQuestions(BaseModel):
 class Survives(Output):
     """How many nodes may fail at the same moment, whichever they are. Null: unknown."""
 
-    nodes: int | None = Field(description="The smaller of the two numbers.")
-    by_quorum: int | None = Field(description="The cluster keeps its quorum.")
-    by_memory: int | None = Field(description="All roles can restart, by memory and the rules of placement.")
-    is_exact: bool = Field(description="False if there are too many combinations to try: `by_memory` may be larger.")
+    nodes: Annotated[int | None, Field(description="The smaller of the two numbers.")]
+    by_quorum: Annotated[int | None, Field(description="The cluster keeps its quorum.")]
+    by_memory: Annotated[int | None, Field(description="All roles can restart, by memory and the rules of placement.")]
+    is_exact: Annotated[
+        bool, Field(description="False if there are too many combinations to try: `by_memory` may be larger.")
+    ]
 
 
 class StrandedRole(Output):
-    id: str | None = Field(description="Null for a planned virtual machine.")
+    id: Annotated[str | None, Field(description="Null for a planned virtual machine.")]
     name: str | None
     memory_mb: int | None
 
@@ -58,31 +60,35 @@ class StoppedRole(StrandedRole):
 class NodeLoss(Output):
     node: str
     node_name: str
-    stranded: list[StrandedRole] = Field(description="The roles that no other node could take.")
+    stranded: Annotated[list[StrandedRole], Field(description="The roles that no other node could take.")]
 
 
 class NodeCapacity(Output):
     id: str
     name: str
     memory_mb: int | None
-    used_mb: int | None = Field(description="By roles.")
+    used_mb: Annotated[int | None, Field(description="By roles.")]
 
 
 class CapacityPlan(Output):
-    keeps_running: bool = Field(description="The new machines fit, the quorum stays, and all roles restart.")
-    added: int = Field(description="The number of new machines for which there is room.")
-    refusal: MessageOut | None = Field(description="Why there is no room for the next one.")
+    keeps_running: Annotated[bool, Field(description="The new machines fit, the quorum stays, and all roles restart.")]
+    added: Annotated[int, Field(description="The number of new machines for which there is room.")]
+    refusal: Annotated[MessageOut | None, Field(description="Why there is no room for the next one.")]
     has_quorum: bool
-    stopped: list[StoppedRole] = Field(description="The roles that fit on no other node. Without quorum, all stop.")
-    next_losses: list[NodeLoss] = Field(description="As `losses`, for one more node.")
+    stopped: Annotated[
+        list[StoppedRole], Field(description="The roles that fit on no other node. Without quorum, all stop.")
+    ]
+    next_losses: Annotated[list[NodeLoss], Field(description="As `losses`, for one more node.")]
 
 
 class Capacity(Age):
     survives: Survives
-    unknown: MessageOut | None = Field(description="Why a number or the plan is unknown.")
-    losses: list[NodeLoss] = Field(description="The nodes whose failure alone would leave roles without a node.")
+    unknown: Annotated[MessageOut | None, Field(description="Why a number or the plan is unknown.")]
+    losses: Annotated[
+        list[NodeLoss], Field(description="The nodes whose failure alone would leave roles without a node.")
+    ]
     nodes: list[NodeCapacity]
-    plan: CapacityPlan | None = Field(description="Null without a question, or if the result is unknown.")
+    plan: Annotated[CapacityPlan | None, Field(description="Null without a question, or if the result is unknown.")]
 
 
 @route("GET", "clusters/{cluster}/capacity", Scope.READ, response=Capacity, tag="Capacity")
@@ -101,12 +107,12 @@ def get_capacity(request: ApiRequest, cluster: str, query: Query[CapacityQuestio
     has_plan = not unknown and bool(count or lost or query.count is not None)
     used = memory_in_use(state)
     return json_response(
-        {
+        Capacity(
             **age_of(moment),
-            "survives": _survives(state, survived, moment.stale),
-            "unknown": message_or_null(unknown or (say("capacity-data-old") if moment.stale else NOTHING), names),
-            "losses": [_loss(loss) for loss in survived.losses] if survived else [],
-            "nodes": [
+            survives=_survives(state, survived, moment.stale),
+            unknown=message_or_null(unknown or (say("capacity-data-old") if moment.stale else NOTHING), names),
+            losses=[_loss(loss) for loss in survived.losses] if survived else [],
+            nodes=[
                 {
                     "id": node.id,
                     "name": node.name,
@@ -115,12 +121,12 @@ def get_capacity(request: ApiRequest, cluster: str, query: Query[CapacityQuestio
                 }
                 for node in state.nodes()
             ],
-            "plan": _plan(state, count, query.memory_mb or DEFAULT_MEMORY_MB, lost) if has_plan else None,
-        }
+            plan=_plan(state, count, query.memory_mb or DEFAULT_MEMORY_MB, lost) if has_plan else None,
+        )
     )
 
 
-def _survives(state: State, survived: Survival | None, stale: bool) -> dict[str, Any]:
+def _survives(state: State, survived: Survival | None, stale: bool) -> Survives:
     """Old data gives no numbers, because scripts take a node out of service on their word."""
     cluster = state.cluster
     is_known = not stale and bool(state.nodes()) and cluster.has_quorum is not None
@@ -134,7 +140,7 @@ def _survives(state: State, survived: Survival | None, stale: bool) -> dict[str,
     }
 
 
-def _plan(state: State, count: int, memory_mb: int, lost: set[str]) -> dict[str, Any]:
+def _plan(state: State, count: int, memory_mb: int, lost: set[str]) -> CapacityPlan:
     failing = [node.id for node in state.nodes() if node.id in lost and node.state in IN_SERVICE]
     plan = capacity.plan(state, count, memory_mb, failing)
     names = names_of(state)
@@ -148,10 +154,11 @@ def _plan(state: State, count: int, memory_mb: int, lost: set[str]) -> dict[str,
     }
 
 
-def _loss(loss: Loss) -> dict[str, Any]:
+def _loss(loss: Loss) -> NodeLoss:
     return {"node": loss.node.id, "node_name": loss.node.name, "stranded": [_role(role) for role in loss.stranded]}
 
 
-def _role(role: Role) -> dict[str, Any]:
-    named = {"id": None, "name": None} if capacity.is_new(role) else {"id": role.id, "name": role.name}
-    return {**named, "memory_mb": role.memory_mb}
+def _role(role: Role) -> StrandedRole:
+    if capacity.is_new(role):
+        return {"id": None, "name": None, "memory_mb": role.memory_mb}
+    return {"id": role.id, "name": role.name, "memory_mb": role.memory_mb}

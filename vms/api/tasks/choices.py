@@ -1,14 +1,14 @@
 """The values that programs give for the choices of forms."""
 
 from collections.abc import Iterable
-from typing import Literal
+from typing import Literal, cast
 
 from clusters.api.reading.finding import find
 from clusters.domain.state import State
 from vms.domain.items import OfflineAction
 
 OfflineActionName = Literal["save", "shut-down", "shut-down-forced", "turn-off"]
-OFFLINE_ACTIONS = {action.name.lower().replace("_", "-"): action for action in OfflineAction}
+OFFLINE_ACTIONS = {cast(OfflineActionName, action.name.lower().replace("_", "-")): action for action in OfflineAction}
 
 
 def amount_text(megabytes: int | None) -> str:

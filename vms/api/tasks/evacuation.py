@@ -1,5 +1,7 @@
 """The plan for the evacuation of a volume."""
 
+from typing import Annotated
+
 from django.http import HttpResponse
 from ninja import Query
 from pydantic import BaseModel, Field
@@ -26,7 +28,7 @@ class EvacuationMove(Output):
     size_mb: int | None
     target: str | None
     target_name: str | None
-    refusal: MessageOut | None = Field(description="Why the machine would stay.")
+    refusal: Annotated[MessageOut | None, Field(description="Why the machine would stay.")]
 
 
 class EvacuationPlan(Output):
@@ -41,7 +43,7 @@ def get_evacuation_plan(request: ApiRequest, cluster: str, disk: str, query: Que
     names = names_of(state)
     assert isinstance(source, Disk)
     target = find(state, Disk.kind, query.volume, field="volume").id if query.volume else ""
-    moves = [
+    moves: list[EvacuationMove] = [
         {
             "machine": move.machine.id,
             "machine_name": move.machine.name,
@@ -52,4 +54,4 @@ def get_evacuation_plan(request: ApiRequest, cluster: str, disk: str, query: Que
         }
         for move in evacuation_plan(state, source.id, target)
     ]
-    return json_response({"moves": moves})
+    return json_response(EvacuationPlan(moves=moves))

@@ -1,6 +1,7 @@
 """The settings of a virtual machine as JSON."""
 
-from typing import Any, Literal
+from dataclasses import replace
+from typing import Annotated, Literal, TypeVar, cast
 
 from pydantic import Field
 
@@ -9,16 +10,14 @@ from clusters.domain.items import Role
 from clusters.domain.state import State
 from clusters.domain.unread import has_unread_services
 from vms.api.tasks.choices import OFFLINE_ACTIONS, OfflineActionName
-from vms.domain.hardware import BootDevice, SecureBoot
+from vms.domain.hardware import BootDevice, NetworkAdapter, SecureBoot, VirtualDisk
 from vms.domain.items import Power, StartAction, StopAction, VirtualMachine
 from vms.domain.settings import READERS, unknown_settings
 from vms.domain.windows_settings import is_real_windows
 
-AS_STORED = (
-    "name", "memory_mb", "cpus", "dvd", "protected_network", "monitor_heartbeat", "monitor_applications",
-    "monitored_services", "start_action", "stop_action", "secure_boot", "tags", "notes", "start_delay_s", "has_tpm",
-    "processor_compatibility",
-)  # fmt: skip
+T = TypeVar("T")
+
+FirmwareName = Literal["bios", "uefi"]
 
 
 class DiskSettings(Output):
@@ -30,8 +29,8 @@ class DiskSettings(Output):
 
 class AdapterSettings(Output):
     id: str
-    switch: str = Field(description="Empty: not connected.")
-    vlan: int = Field(description="0: none.")
+    switch: Annotated[str, Field(description="Empty: not connected.")]
+    vlan: Annotated[int, Field(description="0: none.")]
     mac: str | None
 
 
@@ -45,14 +44,14 @@ class MachineSettings(Output):
 
     id: str
     name: str
-    memory_mb: int | None = Field(
-        description="At the start. Hyper-V does not report it while dynamic memory is in use."
-    )
-    memory_min_mb: int | None = Field(description="Null for static memory.")
-    memory_max_mb: int | None = Field(description="Null for static memory.")
+    memory_mb: Annotated[
+        int | None, Field(description="At the start. Hyper-V does not report it while dynamic memory is in use.")
+    ]
+    memory_min_mb: Annotated[int | None, Field(description="Null for static memory.")]
+    memory_max_mb: Annotated[int | None, Field(description="Null for static memory.")]
     cpus: int | None
-    firmware: Literal["bios", "uefi"] | None
-    dvd: str | None = Field(description="The path of the ISO file. Empty: none.")
+    firmware: FirmwareName | None
+    dvd: Annotated[str | None, Field(description="The path of the ISO file. Empty: none.")]
     boot_order: list[BootDevice] | None
     protected_network: str | None
     monitor_heartbeat: bool
@@ -71,40 +70,54 @@ class MachineSettings(Output):
     notes: str
     disks: list[DiskSettings] | None
     adapters: list[AdapterSettings] | None
-    pending: list[str] = Field(description="The names of the settings that wait for the next start.")
+    pending: Annotated[list[str], Field(description="The names of the settings that wait for the next start.")]
 
 
-def describe_settings(state: State, vm: VirtualMachine, role: Role) -> dict[str, Any]:
-    """Return the values of `MachineSettings`."""
-    waiting = {name: READERS[name](text) for name, text in vm.pending if name in READERS}
-    stored = {name: getattr(vm, name) for name in (*AS_STORED, "memory_min_mb", "memory_max_mb", "boot_order")}
-    stored |= {name: value for name, value in waiting.items() if name in stored}
-    is_dynamic = bool(stored["memory_max_mb"])
+def describe_settings(state: State, vm: VirtualMachine, role: Role) -> MachineSettings:
+    later = replace(
+        vm, **{name: READERS[name](text) for name, text in vm.pending if name in READERS.keys() - {"priority"}}
+    )
+    unknown = unknown_settings(vm)
+    is_dynamic = bool(later.memory_max_mb)
     shows_use = is_real_windows(state) and is_dynamic and vm.power not in (Power.OFF, Power.SAVED)
+
+    def if_known(name: str, value: T) -> T | None:
+        return None if name in unknown else value
+
     return {
         "id": vm.id,
-        **stored,
-        **({} if is_dynamic else {"memory_min_mb": None, "memory_max_mb": None}),
-        **({"memory_mb": None} if shows_use else {}),
-        **({"monitored_services": None} if has_unread_services(state) else {}),
-        **dict.fromkeys(unknown_settings(vm)),
-        "firmware": vm.firmware or None,
+        "name": later.name,
+        "memory_mb": None if shows_use else if_known("memory_mb", later.memory_mb),
+        "cpus": if_known("cpus", later.cpus),
+        "dvd": if_known("dvd", later.dvd),
+        "protected_network": if_known("protected_network", later.protected_network),
+        "monitor_heartbeat": later.monitor_heartbeat,
+        "monitor_applications": later.monitor_applications,
+        "monitored_services": None if has_unread_services(state) else list(later.monitored_services),
+        "start_action": if_known("start_action", later.start_action),
+        "stop_action": if_known("stop_action", later.stop_action),
+        "secure_boot": if_known("secure_boot", later.secure_boot),
+        "tags": list(later.tags),
+        "notes": later.notes,
+        "start_delay_s": later.start_delay_s,
+        "has_tpm": later.has_tpm,
+        "processor_compatibility": later.processor_compatibility,
+        "memory_min_mb": if_known("memory_min_mb", later.memory_min_mb) if is_dynamic else None,
+        "memory_max_mb": if_known("memory_max_mb", later.memory_max_mb) if is_dynamic else None,
+        "boot_order": if_known("boot_order", list(later.boot_order or ())),
+        "firmware": cast(FirmwareName, vm.firmware) if vm.firmware else None,
         "priority": role.priority,
         "offline_action": next(name for name, action in OFFLINE_ACTIONS.items() if action == vm.offline_action),
         "integration_services": [{"name": one.name, "enabled": one.is_enabled} for one in vm.integration_services],
-        **(_hardware(vm) if vm.is_hardware_known else {"disks": None, "adapters": None}),
+        "disks": [_disk(disk) for disk in vm.disks] if vm.is_hardware_known else None,
+        "adapters": [_adapter(adapter) for adapter in vm.adapters] if vm.is_hardware_known else None,
         "pending": [name for name, _text in vm.pending],
     }
 
 
-def _hardware(vm: VirtualMachine) -> dict[str, Any]:
-    return {
-        "disks": [
-            {"id": disk.id, "name": disk.name, "volume": disk.volume or None, "size_mb": disk.size_mb or None}
-            for disk in vm.disks
-        ],
-        "adapters": [
-            {"id": adapter.id, "switch": adapter.switch, "vlan": adapter.vlan, "mac": adapter.mac or None}
-            for adapter in vm.adapters
-        ],
-    }
+def _disk(disk: VirtualDisk) -> DiskSettings:
+    return {"id": disk.id, "name": disk.name, "volume": disk.volume or None, "size_mb": disk.size_mb or None}
+
+
+def _adapter(adapter: NetworkAdapter) -> AdapterSettings:
+    return {"id": adapter.id, "switch": adapter.switch, "vlan": adapter.vlan, "mac": adapter.mac or None}

@@ -1,10 +1,11 @@
 """The fields of the faults of a simulated cluster."""
 
 from datetime import datetime
+from typing import Annotated
 
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.domain.items import ActiveFault
@@ -14,11 +15,11 @@ class FaultData(Identity):
     """A simulated fault that has not been repaired yet."""
 
     type: str
-    target: str | None = Field(description="The id of the affected object.")
+    target: Annotated[str | None, Field(description="The id of the affected object.")]
     since: datetime | None
 
 
-def describe_fault(fault: ActiveFault, others: References) -> Description:
+def describe_fault(fault: ActiveFault, others: References) -> FaultData:
     return {
         "id": fault.id,
         "name": fault.name,

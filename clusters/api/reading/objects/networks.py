@@ -1,8 +1,10 @@
 """The fields of networks and of the nodes' interfaces."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
@@ -16,14 +18,16 @@ class NetworkData(Identity):
     state: NetworkState
     use: NetworkUse
     subnet: str | None
-    migration_rank: int | None = Field(description="Live migrations prefer the lowest. Null: not used for them.")
-    metric: int | None = Field(description="Cluster traffic prefers the lowest.")
+    migration_rank: Annotated[
+        int | None, Field(description="Live migrations prefer the lowest. Null: not used for them.")
+    ]
+    metric: Annotated[int | None, Field(description="Cluster traffic prefers the lowest.")]
     automatic_metric: bool
     speed_mbit: int | None
     information: MessageOut | None
 
 
-def describe_network(network: Network, others: References) -> Description:
+def describe_network(network: Network, others: References) -> NetworkData:
     return {
         "id": network.id,
         "name": network.name,
@@ -49,7 +53,7 @@ class InterfaceData(Identity):
     address: str | None
 
 
-def describe_interface(interface: Interface, others: References) -> Description:
+def describe_interface(interface: Interface, others: References) -> InterfaceData:
     return {
         "id": interface.id,
         "name": interface.name,

@@ -1,10 +1,11 @@
 """The fields of nodes."""
 
 from datetime import datetime
+from typing import Annotated
 
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
@@ -17,24 +18,26 @@ class NodeData(Identity):
     """A server of the cluster."""
 
     state: NodeState
-    status: str = Field(description="As pages show it: the state, or paused, draining, drained or drain-failed.")
-    paused: bool = Field(description="A node stays paused while it is down.")
+    status: Annotated[
+        str, Field(description="As pages show it: the state, or paused, draining, drained or drain-failed.")
+    ]
+    paused: Annotated[bool, Field(description="A node stays paused while it is down.")]
     drain: DrainState
-    drain_done: int = Field(description="Roles that have left the node in this drain.")
+    drain_done: Annotated[int, Field(description="Roles that have left the node in this drain.")]
     drain_total: int
-    until: datetime | None = Field(description="The end of isolation or quarantine.")
+    until: Annotated[datetime | None, Field(description="The end of isolation or quarantine.")]
     assigned_vote: int
     current_vote: int
     cpus: int | None
     memory_mb: int | None
-    memory_used_mb: int | None = Field(description="The memory that is assigned to its roles.")
+    memory_used_mb: Annotated[int | None, Field(description="The memory that is assigned to its roles.")]
     hardware: str | None
     site: str | None
     information: MessageOut | None
     remarks: list[MessageOut]
 
 
-def describe_node(node: Node, others: References) -> Description:
+def describe_node(node: Node, others: References) -> NodeData:
     return {
         "id": node.id,
         "name": node.name,

@@ -1,8 +1,10 @@
 """The fields of affinity rules and start sets."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
@@ -14,11 +16,11 @@ class AffinityRuleData(Identity):
 
     rule_type: RuleType
     strength: Strength
-    members: list[str] = Field(description="The ids of the roles.")
+    members: Annotated[list[str], Field(description="The ids of the roles.")]
     member_names: list[str | None]
 
 
-def describe_rule(rule: AffinityRule, others: References) -> Description:
+def describe_rule(rule: AffinityRule, others: References) -> AffinityRuleData:
     return {
         "id": rule.id,
         "name": rule.name,
@@ -32,16 +34,16 @@ def describe_rule(rule: AffinityRule, others: References) -> Description:
 class StartSetData(Identity):
     """Roles that start after the roles of other sets."""
 
-    members: list[str] = Field(description="The ids of the roles.")
+    members: Annotated[list[str], Field(description="The ids of the roles.")]
     member_names: list[str | None]
-    providers: list[str] = Field(description="The ids of the sets that start first.")
+    providers: Annotated[list[str], Field(description="The ids of the sets that start first.")]
     provider_names: list[str | None]
-    trigger: str = Field(description="When the set counts as started: delay or online.")
+    trigger: Annotated[str, Field(description="When the set counts as started: delay or online.")]
     startup_delay_s: int
-    startup_count: int | None = Field(description="How many of its roles must have started. Null: all.")
+    startup_count: Annotated[int | None, Field(description="How many of its roles must have started. Null: all.")]
 
 
-def describe_set(start_set: GroupSet, others: References) -> Description:
+def describe_set(start_set: GroupSet, others: References) -> StartSetData:
     return {
         "id": start_set.id,
         "name": start_set.name,

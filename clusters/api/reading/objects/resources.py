@@ -1,8 +1,10 @@
 """The fields of resources."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
@@ -17,20 +19,22 @@ class ResourceData(Identity):
     state: ResourceState
     role: str | None
     role_name: str | None
-    owner: str | None = Field(description="The id of the owner node.")
+    owner: Annotated[str | None, Field(description="The id of the owner node.")]
     owner_name: str | None
-    setting: str | None = Field(description="The service, command line, script, address or client access name.")
-    depends_on: list[str] = Field(description="The ids of the resources that must all be online.")
+    setting: Annotated[
+        str | None, Field(description="The service, command line, script, address or client access name.")
+    ]
+    depends_on: Annotated[list[str], Field(description="The ids of the resources that must all be online.")]
     depends_on_names: list[str | None]
-    depends_on_any: list[str] = Field(description="The ids of the resources of which one must be online.")
+    depends_on_any: Annotated[list[str], Field(description="The ids of the resources of which one must be online.")]
     depends_on_any_names: list[str | None]
-    possible_owners: list[str] | None = Field(description="The ids of nodes. Null: every node.")
+    possible_owners: Annotated[list[str] | None, Field(description="The ids of nodes. Null: every node.")]
     possible_owner_names: list[str | None] | None
-    restart_action: int = Field(description="0 do not restart, 1 only restart, 2 restart and then fail over.")
+    restart_action: Annotated[int, Field(description="0 do not restart, 1 only restart, 2 restart and then fail over.")]
     restart_threshold: int
     restart_period_s: int
     restart_delay_ms: int
-    retry_period_s: int | None = Field(description="Null: no further restarts.")
+    retry_period_s: Annotated[int | None, Field(description="Null: no further restarts.")]
     pending_timeout_s: int
     looks_alive_ms: int
     is_alive_ms: int
@@ -39,7 +43,7 @@ class ResourceData(Identity):
     information: MessageOut | None
 
 
-def describe_resource(resource: Resource, others: References) -> Description:
+def describe_resource(resource: Resource, others: References) -> ResourceData:
     role = others.item(Role, resource.role)
     owner = resource.owner or (role.owner if role else "")
     possible = resource.possible_owners

@@ -1,8 +1,10 @@
 """The fields of roles."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut, Output
@@ -18,13 +20,15 @@ class RoleSummary(Identity):
 
     type: RoleType
     state: RoleState
-    status: str = Field(description="As pages show it, such as running, off, saved, live-migrating or failed.")
-    progress: int | None = Field(description="Of the work that `status` names, in percent.")
-    owner: str | None = Field(description="The id of the owner node.")
+    status: Annotated[
+        str, Field(description="As pages show it, such as running, off, saved, live-migrating or failed.")
+    ]
+    progress: Annotated[int | None, Field(description="Of the work that `status` names, in percent.")]
+    owner: Annotated[str | None, Field(description="The id of the owner node.")]
     owner_name: str | None
-    target: str | None = Field(description="The id of the new node during a move.")
+    target: Annotated[str | None, Field(description="The id of the new node during a move.")]
     target_name: str | None
-    priority: int = Field(description="3000 high, 2000 medium, 1000 low, 0 no auto start.")
+    priority: Annotated[int, Field(description="3000 high, 2000 medium, 1000 low, 0 no auto start.")]
     information: MessageOut | None
 
 
@@ -40,28 +44,30 @@ class ShareData(Output):
 class RoleData(RoleSummary):
     """A virtual machine or service that the cluster keeps running, or a group that the cluster uses itself."""
 
-    home: str | None = Field(description="The id of the node from which a drain moved the role.")
+    home: Annotated[str | None, Field(description="The id of the node from which a drain moved the role.")]
     home_name: str | None
     preferred_owners: list[str]
     preferred_owner_names: list[str | None]
-    persistent_online: bool = Field(description="False after an administrator has stopped the role.")
-    failover_threshold: int | None = Field(description="Maximum failures in the period. Null: the cluster's default.")
+    persistent_online: Annotated[bool, Field(description="False after an administrator has stopped the role.")]
+    failover_threshold: Annotated[
+        int | None, Field(description="Maximum failures in the period. Null: the cluster's default.")
+    ]
     failover_period_h: int
     failback: bool
     failback_from_h: int | None
     failback_to_h: int | None
-    anti_affinity: list[str] = Field(description="Its anti-affinity class names.")
-    memory_mb: int | None = Field(description="The memory that the role is known to need on its node.")
+    anti_affinity: Annotated[list[str], Field(description="Its anti-affinity class names.")]
+    memory_mb: Annotated[int | None, Field(description="The memory that the role is known to need on its node.")]
     tags: list[str]
-    ip_addresses: list[str] = Field(description="Of its virtual machine.")
+    ip_addresses: Annotated[list[str], Field(description="Of its virtual machine.")]
     shares: list[ShareData]
     replication_mode: str | None
     replication_health: str | None
-    drift: list[MessageOut] = Field(description="Settings that were changed outside the cluster.")
-    placement_reasons: list[MessageOut] = Field(description="Why the role is on its node, or runs nowhere.")
+    drift: Annotated[list[MessageOut], Field(description="Settings that were changed outside the cluster.")]
+    placement_reasons: Annotated[list[MessageOut], Field(description="Why the role is on its node, or runs nowhere.")]
 
 
-def summarize_role(role: Role, others: References) -> Description:
+def summarize_role(role: Role, others: References) -> RoleSummary:
     return {
         "id": role.id,
         "name": role.name,
@@ -78,7 +84,7 @@ def summarize_role(role: Role, others: References) -> Description:
     }
 
 
-def describe_role(role: Role, others: References) -> Description:
+def describe_role(role: Role, others: References) -> RoleData:
     return {
         **summarize_role(role, others),
         "home": role.home or None,

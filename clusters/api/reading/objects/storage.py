@@ -1,8 +1,10 @@
 """The fields of disks, of the access of nodes to shared volumes, and of storage pools."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
@@ -17,9 +19,11 @@ class DiskData(Identity):
 
     state: DiskState
     use: DiskUse
-    role: str | None = Field(description="The id of the role that the disk is assigned to.")
+    role: Annotated[str | None, Field(description="The id of the role that the disk is assigned to.")]
     role_name: str | None
-    owner: str | None = Field(description="The id of the owner node; for a shared volume, of the coordinator.")
+    owner: Annotated[
+        str | None, Field(description="The id of the owner node; for a shared volume, of the coordinator.")
+    ]
     owner_name: str | None
     number: int | None
     capacity_mb: int | None
@@ -29,7 +33,7 @@ class DiskData(Identity):
     information: MessageOut | None
 
 
-def describe_disk(disk: Disk, others: References) -> Description:
+def describe_disk(disk: Disk, others: References) -> DiskData:
     return {
         "id": disk.id,
         "name": disk.name,
@@ -56,10 +60,10 @@ class VolumeAccessData(Identity):
     disk_name: str | None
     node: str
     node_name: str | None
-    reason: str | None = Field(description="Why access is redirected, in the words of the cluster.")
+    reason: Annotated[str | None, Field(description="Why access is redirected, in the words of the cluster.")]
 
 
-def describe_access(access: VolumeAccess, others: References) -> Description:
+def describe_access(access: VolumeAccess, others: References) -> VolumeAccessData:
     return {
         "id": access.id,
         "name": access.name,
@@ -81,7 +85,7 @@ class PoolData(Identity):
     information: MessageOut | None
 
 
-def describe_pool(pool: StoragePool, others: References) -> Description:
+def describe_pool(pool: StoragePool, others: References) -> PoolData:
     return {
         "id": pool.id,
         "name": pool.name,
@@ -98,11 +102,11 @@ class UnclusteredDiskData(Identity):
     number: int | None
     capacity_mb: int | None
     file_system: str | None
-    unreachable_from: list[str] = Field(description="The ids of the nodes without a path to the disk.")
+    unreachable_from: Annotated[list[str], Field(description="The ids of the nodes without a path to the disk.")]
     unreachable_from_names: list[str | None]
 
 
-def describe_unclustered(disk: UnclusteredDisk, others: References) -> Description:
+def describe_unclustered(disk: UnclusteredDisk, others: References) -> UnclusteredDiskData:
     return {
         "id": disk.id,
         "name": disk.name,

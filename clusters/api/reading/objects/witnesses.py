@@ -1,8 +1,10 @@
 """The fields of the witness."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from clusters.api.reading.fields import Description, Identity
+from clusters.api.reading.fields import Identity
 from clusters.api.reading.kinds import Kind
 from clusters.api.reading.references import References
 from clusters.domain.items import Disk, Witness
@@ -15,11 +17,11 @@ class WitnessData(Identity):
     type: WitnessKind
     state: WitnessState
     vote: int
-    disk: str | None = Field(description="The id of the disk of a disk witness.")
+    disk: Annotated[str | None, Field(description="The id of the disk of a disk witness.")]
     disk_name: str | None
 
 
-def describe_witness(witness: Witness, others: References) -> Description:
+def describe_witness(witness: Witness, others: References) -> WitnessData:
     return {
         "id": witness.id,
         "name": witness.name,
