@@ -23,12 +23,12 @@ from clusters.domain.actions import admission
 from clusters.domain.actions.command_risks import immediate_risk, risk_of
 from clusters.domain.actions.definition import ActionContext, Risk
 from clusters.domain.audit.events import AuditEvent
-from clusters.domain.commands import CLUSTER, Command, PatchNode, PauseNode, RenameCluster, ResumeNode, StartUpdating
+from clusters.domain.commands import CLUSTER, Command, PatchNode, RenameCluster, StartUpdating
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests import undo
-from clusters.domain.requests.claims import SETTINGS, SUPERSEDED, claims
+from clusters.domain.requests.claims import SETTINGS, claims
 from clusters.domain.state import State
 from clusters.domain.values.tables import Rows
 from clusters.ledger import clocks, lease, ledger, notify, snapshots
@@ -37,6 +37,7 @@ from clusters.ledger.endings import end_operations
 from clusters.ledger.protections import with_stored
 from clusters.models import Claim, Cluster, Ledger, Operation, Source
 from clusters.operations import approvals, repeating, undoing
+from clusters.operations.superseding import end_superseded, find_superseded
 
 UPDATING_REFUSALS: Rows[Callable[[Cluster], Message]] = Rows()
 """Functions that return why Cluster-Aware Updating must not start on a cluster now, or NOTHING."""
@@ -113,7 +114,7 @@ def expected_refusal(cluster: Cluster, command: Command, state: State) -> Messag
     if isinstance(command, RenameCluster) and (refusal := name_in_use(command.new_name, cluster.pk)):
         return refusal
     claimed = claims(command, state)
-    superseded = _find_superseded(cluster, command)
+    superseded = find_superseded(cluster, command)
     others = Claim.objects.filter(cluster=cluster, key__in={key.id for key in claimed}).select_related("operation")
     conflicts = (claim for claim in others if Key(claim.kind, claim.key) in claimed and claim.operation != superseded)
     return next((Busy(claim.operation, Key(claim.kind, claim.key)).message for claim in conflicts), NOTHING)
@@ -269,8 +270,8 @@ def _store(
     ):
         raise Refused(refusal)
     claimed = claims(command, state)
-    if superseded := _find_superseded(cluster, command):
-        _end_superseded(superseded, command, number)
+    if superseded := find_superseded(cluster, command):
+        end_superseded(superseded, command, number)
     _require_no_conflict(cluster, claimed, command, batch)
     subject = command.subject
     operation = Operation.objects.create(
@@ -306,27 +307,6 @@ def _against_admission(cluster: Cluster, command: Command, state: State) -> Mess
     context = _context(state)
     needs_response = not context.refusals.is_exempt(type(command))
     return unavailable_reason(cluster, needs_response=needs_response) or admission.refusal(command, context)
-
-
-def _find_superseded(cluster: Cluster, command: Command) -> Operation | None:
-    """Return the operation that ends because of this command: the drain of a node that is resumed, or the shutdown of
-    a virtual machine that is turned off.
-
-    A queued operation does not end: the controller would still start it.
-    """
-    begun = Operation.objects.filter(cluster=cluster, status__in=list(OPEN - {Status.QUEUED}))
-    if isinstance(command, ResumeNode):
-        return begun.filter(action=PauseNode.name, command__drain=True, subject=command.node).first()
-    on_subject = begun.filter(subject_kind=command.subject.kind, subject=command.subject.id)
-    return on_subject.filter(action__in=SUPERSEDED.get(command.name, ())).first()
-
-
-def _end_superseded(superseded: Operation, by: Command, number: int) -> None:
-    """End the operation in the database only: in the cluster, the new command ends it."""
-    message = say("cancelled-by-resume") if isinstance(by, ResumeNode) else say("replaced-by", command=by.name)
-    rows = Operation.objects.filter(pk=superseded.pk)
-    end_operations(rows, status=Status.CANCELLED, message=codec.encode(message), ended_at=timezone.now(), seq=number)
-    Claim.objects.filter(operation=superseded).delete()
 
 
 def _end_queued(open_: QuerySet[Operation]) -> None:
