@@ -41,7 +41,7 @@ def measure(options: Namespace) -> Figures:
     snapshot = snapshots.current(cluster.pk)
 
     def draw(at: datetime, length: str) -> None:
-        bar = present_bar(cluster, past.Moment(at, snapshot, snapshot.seq, at), f"/?bar={length}")
+        bar = present_bar(cluster, past.PastMoment(at, snapshot, snapshot.seq, at), f"/?bar={length}")
         render_to_string("history/bar.html", {"bar": bar})
 
     moments = [began + timedelta(days=10 * number + 5) for number in range(7)]

@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Resource, Role, Witness, key_of
-from clusters.domain.observing.changes import Change, apply
+from clusters.domain.observing.changes import ItemChange, apply
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, ResourceState, RoleState, RoleType, WitnessKind
 from vms.domain.items import Power, VirtualMachine
@@ -44,13 +44,13 @@ def _machine(number: int, node: str, disk: str) -> tuple[Item, ...]:
 def changed(state: State, count: int, first: int = 0) -> State:
     """Return the state after so many roles, beginning with number `first`, started or ended a live migration."""
     roles = state.all(Role)[first : first + count]
-    return apply(state, (Change(key_of(role), role, _with_other_state(role)) for role in roles))
+    return apply(state, (ItemChange(key_of(role), role, _with_other_state(role)) for role in roles))
 
 
 def without_migrations(state: State) -> State:
     """Return the state without live migrations."""
     busy = (role for role in state.all(Role) if role.severity)
-    return apply(state, (Change(key_of(role), role, _with_other_state(role)) for role in busy))
+    return apply(state, (ItemChange(key_of(role), role, _with_other_state(role)) for role in busy))
 
 
 def _with_other_state(role: Role) -> Role:

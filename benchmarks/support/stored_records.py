@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from clustermgr.walls.models import Wall
 from clusters.access import tokens
-from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, say
@@ -51,7 +51,7 @@ def add_incidents(cluster: Cluster, numbers: range, now: datetime, is_open: bool
     for number in numbers:
         at, level = _time(number, numbers, now), IncidentLevel.CRITICAL
         ended = None if is_open else at + timedelta(minutes=1)
-        roles = (AffectedRole(f"role{number}", f"ROLE-{number}", Outcome.RESTARTED, "", at, NOTHING),)
+        roles = (AffectedRole(f"role{number}", f"ROLE-{number}", IncidentOutcome.RESTARTED, "", at, NOTHING),)
         subject, name, summary = Key("node", f"node{number}"), f"NODE-{number}", say("incident-node-down")
         incident = Incident(RuleCode.NODE_DOWN, subject, name, level, level, at, summary, roles, ended, ended)
         rows.append(StoredIncident(cluster=cluster, recorded_at=at, seq=0, **columns(incident, ended or at)))

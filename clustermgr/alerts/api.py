@@ -11,7 +11,7 @@ from pydantic import Field
 from clustermgr.alerts.forms import SilenceForm
 from clustermgr.alerts.models import Silence as Row
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import find
 from clusters.api.reading.lists import Page, Paging, list_response, refuse_unknown_parameters
 from clusters.api.routes import route
@@ -91,18 +91,18 @@ def end_silence(request: ApiRequest, silence: str) -> HttpResponse:
 
 
 def _period(body: NewSilence) -> tuple[datetime, datetime]:
-    """Return the beginning and the end, in UTC. Raises Problem."""
+    """Return the beginning and the end, in UTC. Raises ApiProblem."""
     begins_at = _in_utc(body.begins_at or timezone.now(), "begins_at")
     if body.ends_at and not body.minutes:
         return begins_at, _in_utc(body.ends_at, "ends_at")
     if body.ends_at or not body.minutes:
-        raise Problem(422, say("silence-needs-end"), field="ends_at")
+        raise ApiProblem(422, say("silence-needs-end"), field="ends_at")
     return begins_at, begins_at + timedelta(minutes=body.minutes)
 
 
 def _in_utc(at: datetime, field: str) -> datetime:
     if not FIRST_YEAR <= at.year < LAST_YEAR:
-        raise Problem(422, say("not-a-value", value=at.isoformat()), field=field)
+        raise ApiProblem(422, say("not-a-value", value=at.isoformat()), field=field)
     return at.astimezone(UTC) if at.tzinfo else at.replace(tzinfo=UTC)
 
 

@@ -15,8 +15,8 @@ from clustermgr.alerts.models import AlertAddress, QuietHours, Silence
 from clustermgr.alerts.services import addresses, rules, signing
 from clustermgr.alerts.services.address_formats import Invalid, Parsed
 from clustermgr.alerts.services.channels import EVENT_SELECTION, SERVICES
-from clustermgr.alerts.services.rules import Settings
-from clusters.credentials.keyring import Unreadable
+from clustermgr.alerts.services.rules import RulesInEffect
+from clusters.credentials.keyring import UnreadableSecret
 from clusters.domain.items import Node
 from clusters.forms.time_zones import own_zone, zones
 from clusters.ledger import snapshots
@@ -81,13 +81,13 @@ class AddressForm(AddressModelForm):
                 url, secret = url or stored_url, secret or stored_secret
             signing.key_of(secret)
             self.parsed = Parsed(signing.join(url, secret), signing.read_url(url).shown)
-        except Unreadable:
+        except UnreadableSecret:
             self.add_error("secret", _("The stored values cannot be read. Enter both the address and the secret."))
         except Invalid:
             self.add_error("secret", _("A secret begins with whsec_, followed by 24 to 64 random bytes in Base64."))
 
     def store(self) -> AlertAddress:
-        """Save the address. Raises Unreadable if it cannot be encrypted."""
+        """Save the address. Raises UnreadableSecret if it cannot be encrypted."""
         address = super().save(commit=False)
         address.created_at = address.created_at or timezone.now()
         is_for_events = self.has_secret or SERVICES[address.service].is_for_events
@@ -167,7 +167,7 @@ def places() -> Iterator[tuple[str, str]]:
 def read_rules(data: Mapping[str, Any], cluster_id: int | None) -> str:
     """Store the rules that a user entered for a cluster, or for all. Return what is wrong, or ""."""
     changed = []
-    for code, setting in Settings().of(cluster_id).items():
+    for code, setting in RulesInEffect().of(cluster_id).items():
         minutes = _number(data.get(f"{code}-minutes"), MAX_MINUTES)
         threshold = _number(data.get(f"{code}-threshold"), MAX_THRESHOLD) if setting.threshold is not None else None
         if minutes is None or (threshold is None and setting.threshold is not None):

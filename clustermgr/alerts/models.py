@@ -111,7 +111,7 @@ class AlertMessage(models.Model):
 
     address = models.ForeignKey(AlertAddress, on_delete=models.CASCADE, related_name="messages")
     incident = models.ForeignKey(Incident, null=True, on_delete=models.CASCADE, related_name="alerts")
-    stage = models.CharField(max_length=20, blank=True)  # of the incident: a value of `clustermgr.alerts.domain.Stage`
+    stage = models.CharField(max_length=20, blank=True)  # of the incident: a value of `AlertStage`
     place = models.PositiveSmallIntegerField(default=1, null=True)  # the first, second … alert about the incident
     event = models.CharField(max_length=100, blank=True)  # instead, for a signed webhook: what the message reports
     level = models.PositiveSmallIntegerField(choices=AlertAddress.Level.choices)

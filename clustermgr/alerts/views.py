@@ -16,9 +16,9 @@ from clustermgr.alerts.models import AlertAddress, AlertMessage, QuietHours, Sil
 from clustermgr.alerts.presenters import page
 from clustermgr.alerts.services import outbox, quiet, trial
 from clustermgr.alerts.services.channels import SERVICES
-from clustermgr.alerts.services.rules import Settings
+from clustermgr.alerts.services.rules import RulesInEffect
 from clusters.audit.recording import record
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 from clusters.domain.audit.events import AuditEvent
 from clusters.models import Cluster
 from clusters.presenters.words.sentences import sentence
@@ -50,7 +50,7 @@ def address(request: UserRequest, number: int | None = None) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         try:
             saved = form.store()
-        except Unreadable as unreadable:
+        except UnreadableSecret as unreadable:
             form.add_error(None, sentence(unreadable.message))
         else:
             if "test" in request.POST:
@@ -129,7 +129,7 @@ def retry(request: UserRequest, number: int) -> HttpResponse:
 def _show(request: UserRequest, **changed: Any) -> HttpResponse:
     """Show the page, also with a form that has errors."""
     now = timezone.now()
-    settings = Settings()
+    settings = RulesInEffect()
     clusters = list(Cluster.objects.filter(enabled=True))
     slug = request.POST.get("cluster") or request.GET.get("cluster", "")
     cluster = next((cluster for cluster in clusters if cluster.slug == slug), None)

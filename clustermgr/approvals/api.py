@@ -17,7 +17,7 @@ from clusters.api.acting.operation_values import OperationValue, operations_json
 from clusters.api.acting.operations import OperationQuery
 from clusters.api.acting.risk_values import RiskName, name_of_risk
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.lists import Page, Paging, list_response, page_of, refuse_unknown_parameters
 from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
@@ -142,7 +142,7 @@ def list_approvals(request: ApiRequest, cluster: str, query: Query[ApprovalFilte
         rows = rows.filter(is_open if query.open else ~is_open)
     if query.after:
         if (last := found.approvals.filter(key=query.after).first()) is None:
-            raise Problem(422, say("approval-not-found", id=query.after[:100]), field="after")
+            raise ApiProblem(422, say("approval-not-found", id=query.after[:100]), field="after")
         rows = rows.filter(pk__lt=last.pk)
     shown, after = page_of(rows[: query.limit + 1], query.limit, lambda approval: approval.key)
     return list_response(map(describe_approval, shown), after)
@@ -178,7 +178,7 @@ def approve_request(request: ApiRequest, cluster: str, approval: str) -> HttpRes
     try:
         deciding.approve(row, request.caller.user, timezone.now())
     except Refused as refused:
-        raise Problem(409, refused.message, names=names) from None
+        raise ApiProblem(409, refused.message, names=names) from None
     return _answer(row)
 
 
@@ -205,7 +205,7 @@ def _needs_destroy_scope(approval: Approval) -> bool:
 
 def _find(cluster: Cluster, key: str) -> Approval:
     if (row := cluster.approvals.filter(key=key.strip().lower()).first()) is None:
-        raise Problem(404, say("approval-not-found", id=key[:100]))
+        raise ApiProblem(404, say("approval-not-found", id=key[:100]))
     return row
 
 

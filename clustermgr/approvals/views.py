@@ -21,7 +21,7 @@ from clustermgr.approvals.words.titles import LEVELS
 from clusters.access import permissions, selectors, signin
 from clusters.access.permissions import Denied
 from clusters.domain import codec
-from clusters.domain.requests.approvals import Level, Outcome
+from clusters.domain.requests.approvals import ApprovalLevel, Outcome
 from clusters.models import Approval, Cluster
 from clusters.operations import approvals, inquiries
 from clusters.operations.services import Refused
@@ -165,7 +165,7 @@ def level(request: UserRequest, slug: str = "") -> HttpResponse:
         "cluster": cluster,
         "levels": [(value.value, *words) for value, words in LEVELS.items()],
         "selected": request.POST.get("level", present.value),
-        "is_on": present is not Level.OFF,
+        "is_on": present is not ApprovalLevel.OFF,
         "reason": request.POST.get("reason", ""),
         "needs_password": signin.is_password_entry_old(request),
         "error": error,
@@ -175,15 +175,15 @@ def level(request: UserRequest, slug: str = "") -> HttpResponse:
 
 def _change_level(request: UserRequest, cluster: Cluster | None) -> str:
     """Return why the level was not changed, or "". Raises AwaitsApproval."""
-    if request.POST.get("level") not in list(Level):
+    if request.POST.get("level") not in list(ApprovalLevel):
         return _("Choose which actions need approval.")
     if signin.is_password_entry_old(request) and (wrong := password_error(request)):
         return wrong
     try:
         if cluster:
-            levels.change(cluster, Level(request.POST["level"]), request.user, request.POST.get("reason", ""))
+            levels.change(cluster, ApprovalLevel(request.POST["level"]), request.user, request.POST.get("reason", ""))
         else:
-            levels.change_for_all(Level(request.POST["level"]), request.user)
+            levels.change_for_all(ApprovalLevel(request.POST["level"]), request.user)
     except Refused as refused:
         return sentence(refused.message)
     return ""

@@ -11,7 +11,7 @@ from pydantic import Field
 from clustermgr.auditlog.domain.formats import fields_of
 from clustermgr.auditlog.services import searching
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.filters import require_known
 from clusters.api.reading.lists import Page, Paging, list_response, page_of, refuse_unknown_parameters
 from clusters.api.routes import route
@@ -22,7 +22,7 @@ from clusters.domain.audit.events import AuditEvent, Way
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.times import pauses
-from clusters.domain.times.periods import Period
+from clusters.domain.times.periods import TimePeriod
 from clusters.models import AuditEntry
 from clusters.presenters.lists.conditions import Conditions, problem
 
@@ -70,7 +70,7 @@ def list_audit_entries(request: ApiRequest, query: Query[AuditQuery]) -> HttpRes
     rows = searching.matching(_filter(query)).filter(number__isnull=False)
     if query.after:
         if not (query.after.isascii() and query.after.isdecimal() and len(query.after) < 19):
-            raise Problem(422, say("not-a-value", value=query.after[:50]), field="after")
+            raise ApiProblem(422, say("not-a-value", value=query.after[:50]), field="after")
         rows = rows.filter(**{"number__gt" if is_rising else "number__lt": int(query.after)})
     _record_reading(request, query)
     read = entries.read(rows.order_by("number" if is_rising else "-number")[: query.limit + 1])
@@ -89,15 +89,15 @@ def _record_reading(request: ApiRequest, query: AuditQuery) -> None:
         record(AuditEvent.AUDIT_EXPORTED, user, SUBJECT, values=values)
 
 
-def _filter(query: AuditQuery) -> searching.Filter:
-    """Raises Problem for a wrong condition."""
+def _filter(query: AuditQuery) -> searching.AuditFilter:
+    """Raises ApiProblem for a wrong condition."""
     event, way, cluster = (text.strip().lower() for text in (query.event, query.way, query.cluster))
     if event:
         require_known("event", {event}, [known.value for known in AuditEvent])
     if way:
         require_known("way", {way}, [known.value for known in Way])
-    period = Period(since=query.since.strip(), until=query.until.strip())
-    for field, part in (("since", Period(since=period.since)), ("until", period)):
+    period = TimePeriod(since=query.since.strip(), until=query.until.strip())
+    for field, part in (("since", TimePeriod(since=period.since)), ("until", period)):
         if text := problem(Conditions(part)):
-            raise Problem(422, say("api-invalid-value", field=field, text=text), field=field)
-    return searching.Filter(query.q, event, query.person.strip(), way, cluster, *period.bounds(timezone.now()))
+            raise ApiProblem(422, say("api-invalid-value", field=field, text=text), field=field)
+    return searching.AuditFilter(query.q, event, query.person.strip(), way, cluster, *period.bounds(timezone.now()))

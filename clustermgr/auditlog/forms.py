@@ -113,7 +113,7 @@ class ReceiverForm(forms.Form):
 
     @transaction.atomic
     def save(self) -> AuditReceiver:
-        """Store the receiver. Raises keyring.Unreadable."""
+        """Store the receiver. Raises keyring.UnreadableSecret."""
         values = self.cleaned_data
         start = 0 if self.cleaned_data["with_earlier"] else sealing.chain().last_number
         receiver = self.stored or AuditReceiver(position=start, previous_position=start)

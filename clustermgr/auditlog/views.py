@@ -21,10 +21,10 @@ from clustermgr.auditlog.services import delivery, searching
 from clustermgr.auditlog.words import EVENTS, WAYS
 from clustermgr.auditlog.worker import sealing as worker
 from clusters.audit.recording import record
-from clusters.credentials.keyring import Unreadable
-from clusters.domain.audit.entry import Entry
+from clusters.credentials.keyring import UnreadableSecret
+from clusters.domain.audit.entry import AuditRecord
 from clusters.domain.audit.events import AuditEvent
-from clusters.domain.times.periods import Period
+from clusters.domain.times.periods import TimePeriod
 from clusters.models import AuditReceiver, Cluster
 from clusters.presenters.lists.conditions import Conditions, problem
 from clusters.presenters.sheets.sheets import csv_text
@@ -51,7 +51,7 @@ def page(request: UserRequest) -> HttpResponse:
     text = request.GET.get("before", "")
     before = int(text) if text.isascii() and text.isdecimal() and len(text) < 19 else None
     wrong = _problem(asked)
-    found = searching.Found([], None) if wrong else searching.find(_filter(asked), PAGE_SIZE, before)
+    found = searching.FoundEntries([], None) if wrong else searching.find(_filter(asked), PAGE_SIZE, before)
     clusters = dict(Cluster.objects.values_list("slug", "name"))
     if "cluster" in asked:  # a removed cluster still has entries
         clusters.setdefault(asked["cluster"], asked["cluster"])
@@ -118,7 +118,7 @@ def receiver(request: UserRequest, number: int | None = None) -> HttpResponse:
         try:
             delivery.deliver(form.save())
             return redirect("audit-log")
-        except Unreadable as unreadable:
+        except UnreadableSecret as unreadable:
             form.add_error(None, sentence(unreadable.message))
     content = {"form": form, "formats": forms.FORMATS}
     return render_access_page(request, "auditlog/receiver.html", "audit", title, content, 422 if form.errors else 200)
@@ -138,20 +138,20 @@ def _asked(request: UserRequest) -> dict[str, str]:
     return {name: text for name in PARAMETERS if (text := request.GET.get(name, "").strip()[:200])}
 
 
-def _period(asked: dict[str, str]) -> Period:
-    return Period(since=asked.get("since", ""), until=asked.get("until", ""))
+def _period(asked: dict[str, str]) -> TimePeriod:
+    return TimePeriod(since=asked.get("since", ""), until=asked.get("until", ""))
 
 
 def _problem(asked: dict[str, str]) -> str:
     return problem(Conditions(_period(asked)))
 
 
-def _filter(asked: dict[str, str]) -> searching.Filter:
+def _filter(asked: dict[str, str]) -> searching.AuditFilter:
     text, event, person, way, cluster = (asked.get(name, "") for name in PARAMETERS[:5])
-    return searching.Filter(text, event, person, way, cluster, *_period(asked).bounds(timezone.now()))
+    return searching.AuditFilter(text, event, person, way, cluster, *_period(asked).bounds(timezone.now()))
 
 
-def _json_chunks(entries: Iterable[Entry]) -> Iterator[str]:
+def _json_chunks(entries: Iterable[AuditRecord]) -> Iterator[str]:
     rest = iter(entries)
     while chunk := "".join(f"{json_line(entry)}\n" for entry in islice(rest, searching.EXPORT_BATCH)):
         yield chunk

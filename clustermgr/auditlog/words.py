@@ -3,7 +3,7 @@
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.auditlog.domain.findings import Finding, Kind
+from clustermgr.auditlog.domain.findings import SealFault, SealFinding
 from clusters.domain.audit.events import AuditEvent, Way
 
 EVENTS = {
@@ -59,13 +59,17 @@ WAYS = {
     Way.DIRECTORY: lazy("Directory or provider"),
 }
 FINDINGS = {
-    Kind.CHANGED: lazy("The content was changed, or was not written by the console."),
-    Kind.MISPLACED: lazy("The seal does not follow from the previous one. An entry was inserted, moved or changed."),
-    Kind.MISSING: lazy("Removed from the database."),
-    Kind.UNKNOWN_KEY: lazy("Signed with a key that this console does not have. Restore the file audit-keys."),
-    Kind.FORGED_UNSEALED: lazy("Not sealed yet, and not written by the console."),
-    Kind.FORGED_END: lazy("The stored beginning or end of the log was changed. Entries may have been removed there."),
-    Kind.DIFFERS_FROM_COPY: lazy("The copy has another seal."),
+    SealFault.CHANGED: lazy("The content was changed, or was not written by the console."),
+    SealFault.MISPLACED: lazy(
+        "The seal does not follow from the previous one. An entry was inserted, moved or changed."
+    ),
+    SealFault.MISSING: lazy("Removed from the database."),
+    SealFault.UNKNOWN_KEY: lazy("Signed with a key that this console does not have. Restore the file audit-keys."),
+    SealFault.FORGED_UNSEALED: lazy("Not sealed yet, and not written by the console."),
+    SealFault.FORGED_END: lazy(
+        "The stored beginning or end of the log was changed. Entries may have been removed there."
+    ),
+    SealFault.DIFFERS_FROM_COPY: lazy("The copy has another seal."),
 }
 
 _EVENTS = {event.value: text for event, text in EVENTS.items()}
@@ -82,10 +86,10 @@ def way_label(way: str) -> str:
     return str(_WAYS.get(way, way))
 
 
-def finding_text(finding: Finding) -> str:
+def finding_text(finding: SealFinding) -> str:
     """Return the entries and what is wrong with them."""
     numbers = {"first": finding.first, "last": finding.last}
-    if finding.kind is Kind.FORGED_UNSEALED:
+    if finding.kind is SealFault.FORGED_UNSEALED:
         place = _("Row %(id)s") % {
             "id": finding.first if finding.first == finding.last else "{first}–{last}".format(**numbers)
         }

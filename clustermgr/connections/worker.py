@@ -9,7 +9,7 @@ from django.utils import timezone
 from clustermgr.connections.models import SelfTestRun
 from clustermgr.connections.services import self_tests
 from clusters.contract.backend import BackendError
-from clusters.contract.self_tests import LISTEN_SECONDS, Report
+from clusters.contract.self_tests import LISTEN_SECONDS, SelfTestReport
 from clusters.domain import codec
 from clusters.domain.messages import Message, say
 from clusters.ledger import processes
@@ -45,7 +45,7 @@ class SelfTestWorker:
         if test := await while_claimed(self._test(row), renew=partial(self._renew, row), seconds=self._pause_s):
             await in_database_thread(self._end, row, test.result())
 
-    async def _test(self, row: SelfTestRun) -> Report | Message:
+    async def _test(self, row: SelfTestRun) -> SelfTestReport | Message:
         if row.attempts > MAX_ATTEMPTS:
             return say("self-test-interrupted")
         try:
@@ -62,7 +62,7 @@ class SelfTestWorker:
     def _renew(self, row: SelfTestRun) -> bool:
         return CLAIMS.renew(row, timezone.now(), self._percent)
 
-    def _end(self, row: SelfTestRun, result: Report | Message) -> None:
+    def _end(self, row: SelfTestRun, result: SelfTestReport | Message) -> None:
         if isinstance(result, Message):
             fields = {"error": codec.encode(result)}
         else:

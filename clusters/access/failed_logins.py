@@ -10,14 +10,14 @@ from datetime import datetime
 from django.contrib.auth import get_user_model
 from django.db.models import F
 
-from clusters.access.throttle import Attempt, network_of
+from clusters.access.throttle import SignInAttempt, network_of
 from clusters.audit.refusals import record_refused_sign_in
 from clusters.models import RefusedSignIn
 
 MAX_ROWS_PER_HOUR = 200
 
 
-def record(attempt: Attempt, now: datetime) -> None:
+def record(attempt: SignInAttempt, now: datetime) -> None:
     """Count a refused attempt."""
     record_refused_sign_in(attempt.name)
     hour = now.replace(minute=0, second=0, microsecond=0)

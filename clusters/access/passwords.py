@@ -10,7 +10,7 @@ from django.views.decorators.debug import sensitive_variables
 from clusters.access import company_accounts, failed_logins, signin, throttle
 from clusters.access.company_accounts import SourceUnavailable
 from clusters.access.signin import SignInWay
-from clusters.access.throttle import Attempt, MustWait
+from clusters.access.throttle import MustWait, SignInAttempt
 
 SESSION_BACKEND = "django.contrib.auth.backends.ModelBackend"  # checks local passwords, and reads users of sessions
 
@@ -20,7 +20,7 @@ class WrongPassword(Exception):
 
 
 @sensitive_variables()
-def identify(request: HttpRequest, attempt: Attempt, password: str) -> tuple[User, SignInWay]:
+def identify(request: HttpRequest, attempt: SignInAttempt, password: str) -> tuple[User, SignInWay]:
     """Return the user with this name and password.
 
     Raises WrongPassword, MustWait, SourceUnavailable, and ValidationError if a directory refuses a right password.
@@ -41,14 +41,16 @@ def confirm(request: HttpRequest, password: str) -> None:
 
     Attempts are counted for this session only, so that somebody who guesses elsewhere does not block the user.
     """
-    attempt = Attempt(request.user.get_username(), signin.address_of(request), f"session {request.session.session_key}")
+    attempt = SignInAttempt(
+        request.user.get_username(), signin.address_of(request), f"session {request.session.session_key}"
+    )
     if identify(request, attempt, password)[0] != request.user:
         raise WrongPassword
     signin.remember_confirmation(request)
 
 
 @sensitive_variables()
-def _authenticate(request: HttpRequest, attempt: Attempt, password: str) -> tuple[User, SignInWay]:
+def _authenticate(request: HttpRequest, attempt: SignInAttempt, password: str) -> tuple[User, SignInWay]:
     try:
         user = authenticate(request, username=attempt.name, password=password)
     except SourceUnavailable:

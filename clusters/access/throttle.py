@@ -51,7 +51,7 @@ class MustWait(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Attempt:
+class SignInAttempt:
     """An attempt to sign in. `browser` identifies a browser that has signed in with this name before, else it is ""."""
 
     name: str
@@ -69,7 +69,7 @@ class Attempt:
         return {kind: salted_hmac(kind, text, algorithm="sha256").hexdigest() for kind, text in texts.items()}
 
 
-def count_attempt(attempt: Attempt, now: datetime) -> None:
+def count_attempt(attempt: SignInAttempt, now: datetime) -> None:
     """Count the attempt before the password is checked. Raises MustWait, and then does not count it."""
     _delete_old(now)
     with transaction.atomic():
@@ -83,7 +83,7 @@ def count_attempt(attempt: Attempt, now: datetime) -> None:
             row.save(update_fields=["tries", "last_at"])
 
 
-def forget_failures(attempt: Attempt) -> None:
+def forget_failures(attempt: SignInAttempt) -> None:
     """Correct the counters after a right password: this attempt was not wrong, nor were the user's earlier mistakes."""
     for kind, digest in attempt.counters().items():
         counter = WrongTries.objects.filter(kind=kind, digest=digest)
@@ -94,7 +94,7 @@ def forget_failures(attempt: Attempt) -> None:
             counter.filter(tries__gt=0).update(tries=F("tries") - 1)
 
 
-def take_back(attempt: Attempt) -> None:
+def take_back(attempt: SignInAttempt) -> None:
     """Correct the counters after an attempt that could not be checked. Earlier mistakes stay counted."""
     for kind, digest in attempt.counters().items():
         WrongTries.objects.filter(kind=kind, digest=digest, tries__gt=0).update(tries=F("tries") - 1)
@@ -116,7 +116,7 @@ def _delete_old(now: datetime) -> None:
         WrongTries.objects.filter(pk__in=list(old.values_list("pk", flat=True))).delete()
 
 
-def _lock_counters(attempt: Attempt, now: datetime) -> list[WrongTries]:
+def _lock_counters(attempt: SignInAttempt, now: datetime) -> list[WrongTries]:
     """Return the counters of this attempt, locked until the transaction ends. One order of locks prevents deadlocks."""
     counters = attempt.counters()
     # In the same order as the locks below, because an insert also waits for another insert of the same counter.

@@ -70,7 +70,7 @@ def check(text: str, address: str, now: datetime) -> ApiToken:
     token = ApiToken.objects.select_related("owner").filter(key=parts[1]).first() if parts else None
     if parts is None or token is None or not hmac.compare_digest(token.digest, _digest(parts[2])):
         # A counter of its own: a script with a wrong token must not keep people at its address from signing in.
-        throttle.count_attempt(throttle.Attempt("", address, f"token {throttle.network_of(address)}"), now)
+        throttle.count_attempt(throttle.SignInAttempt("", address, f"token {throttle.network_of(address)}"), now)
         raise InvalidToken(say("no-valid-token"))
     if reason := refusal(token, address, now):
         owner = token.owner.get_username()

@@ -159,7 +159,7 @@ def _request(
     tokens = {f"{token}-{line.row.pk}": line for line in shown.lines if line.refusal or line.row.pk in changing}
     for cluster in {line.row.cluster_id: line.row.cluster for line in tokens.values()}.values():
         requests = [
-            batches.Request(identity, registry.command(action, line.key, answers), line.refusal)
+            batches.CommandRequest(identity, registry.command(action, line.key, answers), line.refusal)
             for identity, line in tokens.items()
             if line.row.cluster_id == cluster.pk
         ]

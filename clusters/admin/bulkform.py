@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.definition import LISTS, Action, Answer, Question
+from clusters.domain.actions.definition import LISTS, Action, AnswerKind, Question
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.presenters.actions.fields import Field, dialog_field
@@ -16,7 +16,7 @@ TYPED_ABOVE = 5
 """For more objects, the user has to type their number to confirm."""
 
 PREFIX = "ask"  # Django's administration has its own field named "action"
-OF_ONE_CLUSTER = frozenset({Answer.NODE, Answer.DISK, Answer.OBJECT}) | LISTS
+OF_ONE_CLUSTER = frozenset({AnswerKind.NODE, AnswerKind.DISK, AnswerKind.OBJECT}) | LISTS
 
 Sent = Mapping[str, Any] | None
 
@@ -90,9 +90,9 @@ def _field(field: Field, question: Question) -> forms.Field:
             return forms.CharField(label=field.label, required=required, initial=field.value)
 
 
-def _text(answer: Answer, value: Any) -> str:
+def _text(answer: AnswerKind, value: Any) -> str:
     if answer in LISTS:
         return ",".join(value)
-    if answer is Answer.FLAG:
+    if answer is AnswerKind.FLAG:
         return "on" if value else "off"
     return "" if value is None else str(value)

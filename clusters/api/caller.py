@@ -10,7 +10,7 @@ from django.utils import timezone
 from clusters.access import permissions, selectors, signin, tokens
 from clusters.access.permissions import Audience
 from clusters.access.throttle import MustWait
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.domain.actions.definition import Tier
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope, included
@@ -50,26 +50,26 @@ class Caller:
         return not isinstance(self.audience.rights(cluster.pk), Tier)
 
     def cluster(self, slug: str) -> Cluster:
-        """Return the cluster of the address. Raises Problem: 404 also without permission, so that guessing reveals
+        """Return the cluster of the address. Raises ApiProblem: 404 also without permission, so that guessing reveals
         nothing, and 403 if the address needs an operator."""
         if slug not in self._clusters:
             try:
                 self._clusters[slug] = selectors.cluster(self.audience, slug)
             except Cluster.DoesNotExist:
-                raise Problem(404, say("not-found")) from None
+                raise ApiProblem(404, say("not-found")) from None
         self.require(self.needs, self._clusters[slug])
         return self._clusters[slug]
 
     def require(self, scope: Scope, cluster: Cluster | None = None) -> None:
-        """Raise Problem unless the token has the scope, and its owner the permission that belongs to it."""
+        """Raise ApiProblem unless the token has the scope, and its owner the permission that belongs to it."""
         if scope not in self.scopes:
-            raise Problem(403, say("scope-missing", scope=scope))
+            raise ApiProblem(403, say("scope-missing", scope=scope))
         if scope is Scope.ADMIN and not permissions.may_configure(self.user):
-            raise Problem(403, say("api-needs-superuser"))
+            raise ApiProblem(403, say("api-needs-superuser"))
         if scope is Scope.READ or cluster is None or (self.accepts_limits and self.audience.has_actions(cluster.pk)):
             return
         if reason := permissions.refusal_for(self.audience, cluster):
-            raise Problem(403, reason)
+            raise ApiProblem(403, reason)
 
 
 class ApiRequest(HttpRequest):
@@ -79,17 +79,20 @@ class ApiRequest(HttpRequest):
 
 
 def identify(request: HttpRequest, needs: Scope, accepts_limits: bool = False) -> Caller:
-    """Return who sends the request. Cookies do not count, so that no foreign page can use the API. Raises Problem."""
+    """Return who sends the request. Raises ApiProblem.
+
+    Cookies do not count, so that no foreign page can use the API.
+    """
     scheme, _, text = request.headers.get("Authorization", "").partition(" ")
     if scheme.lower() != "bearer":
-        raise Problem(401, say("token-missing"))
+        raise ApiProblem(401, say("token-missing"))
     address = signin.address_of(request)
     try:
         caller = Caller(tokens.check(text, address, timezone.now()), address, needs, accepts_limits)
     except tokens.InvalidToken as invalid:
-        raise Problem(401, invalid.message) from None
+        raise ApiProblem(401, invalid.message) from None
     except MustWait as wait:
-        raise Problem(429, say("too-many-wrong-tokens"), retry_seconds=wait.seconds) from None
+        raise ApiProblem(429, say("too-many-wrong-tokens"), retry_seconds=wait.seconds) from None
     vars(request)["token_user"] = caller.user  # for the audit log, also if the scope is missing
     caller.require(needs)
     return caller

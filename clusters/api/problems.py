@@ -23,7 +23,7 @@ class ProblemOut(MessageOut):
     field: Annotated[str | None, Field(description="The field or parameter with the wrong value.")]
 
 
-class Problem(Exception):
+class ApiProblem(Exception):
     """Ends a request with an error. `names` maps ids of objects to their names, and `more` are further fields."""
 
     def __init__(

@@ -13,12 +13,12 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from clusters.audit import origin
-from clusters.domain.audit.entry import Entry, bounded, shortened
+from clusters.domain.audit.entry import AuditRecord, bounded, shortened
 from clusters.domain.audit.events import AuditEvent, Way
 from clusters.domain.audit.seals import Keys, content_parts
 from clusters.models import AuditEntry
 
-FIELDS = tuple(field.name for field in fields(Entry))
+FIELDS = tuple(field.name for field in fields(AuditRecord))
 
 _keys = cache(Keys)
 
@@ -41,7 +41,7 @@ def token_of(user: origin.Person) -> str:
 
 def compose(
     event: AuditEvent, person: str, token: str, subject: str, cluster: str, details: Mapping[str, object]
-) -> Entry:
+) -> AuditRecord:
     """Return an entry of this moment, with the way and the address of the present work."""
     source = origin.current()
     now = timezone.now()
@@ -53,7 +53,7 @@ def compose(
         more.setdefault("caused_by", name_of(present))
     if source.command:
         more |= {"command": source.command, "system_user": _system_user()}
-    return Entry(
+    return AuditRecord(
         key=uuid4().hex,
         at=now.replace(microsecond=now.microsecond // 1000 * 1000),
         event=event.value,
@@ -67,15 +67,15 @@ def compose(
     )
 
 
-def store(entry: Entry) -> None:
+def store(entry: AuditRecord) -> None:
     """Sign the entry, and store it in the present transaction."""
     signed = replace(entry, signature=keys().sign(content_parts(entry)))
     AuditEntry.objects.create(**{name: getattr(signed, name) for name in FIELDS})
 
 
-def read(rows: QuerySet[AuditEntry]) -> list[Entry]:
+def read(rows: QuerySet[AuditEntry]) -> list[AuditRecord]:
     """Return the rows as values."""
-    return [Entry(*values) for values in rows.values_list(*FIELDS)]
+    return [AuditRecord(*values) for values in rows.values_list(*FIELDS)]
 
 
 def _system_user() -> str:

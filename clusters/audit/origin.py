@@ -6,7 +6,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
-from clusters.domain.audit.entry import Entry
+from clusters.domain.audit.entry import AuditRecord
 from clusters.domain.audit.events import Way
 from clusters.domain.messages import Message
 
@@ -24,7 +24,7 @@ class Origin:
     address: str = ""
     user: Callable[[], Person] = lambda: None
     command: str = ""
-    refusals: list[Entry] | None = None  # of a request: stored at its end, outside its transactions
+    refusals: list[AuditRecord] | None = None  # of a request: stored at its end, outside its transactions
     reasons: list["Reason"] | None = None  # of a request or command: why parts of it were refused
 
 

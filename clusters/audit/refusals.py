@@ -17,7 +17,7 @@ from django.db import Error, transaction
 from django.db.models import F
 
 from clusters.audit import entries, origin
-from clusters.domain.audit.entry import Entry
+from clusters.domain.audit.entry import AuditRecord
 from clusters.domain.audit.events import AuditEvent, Way
 from clusters.models import RefusalCount
 
@@ -39,7 +39,7 @@ def record_refused_sign_in(name: str, reason: str = NOT_ACCEPTED) -> None:
     add(entries.compose(AuditEvent.SIGN_IN_REFUSED, _existing_name(name), "", "", "", {"reason": reason}))
 
 
-def add(entry: Entry) -> None:
+def add(entry: AuditRecord) -> None:
     """Store the refusal: in a request at its end, otherwise now."""
     pending = origin.current().refusals
     if pending is None:
@@ -48,9 +48,9 @@ def add(entry: Entry) -> None:
         pending.append(entry)
 
 
-def store(refusals: Sequence[Entry]) -> None:
+def store(refusals: Sequence[AuditRecord]) -> None:
     """Store the refusals of one request: of each kind, the first that says more than `NOT_ACCEPTED`."""
-    chosen: dict[str, Entry] = {}
+    chosen: dict[str, AuditRecord] = {}
     for entry in sorted(refusals, key=lambda entry: entry.details.get("reason") == NOT_ACCEPTED):
         chosen.setdefault(entry.event, entry)
     try:
@@ -72,7 +72,7 @@ def record_counts(now: datetime) -> None:
                 entries.store(entries.compose(AuditEvent.REFUSALS_COUNTED, "", "", row.source, "", details))
 
 
-def _is_within_limits(entry: Entry) -> bool:
+def _is_within_limits(entry: AuditRecord) -> bool:
     hour = _hour(entry.at)
     is_sign_in = entry.event == AuditEvent.SIGN_IN_REFUSED
     if entry.way == Way.COMMAND:  # whoever runs commands can fill the disk anyway

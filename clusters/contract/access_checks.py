@@ -14,7 +14,7 @@ JUMP = "jump host"
 """What the jump host is called among the nodes; no node is called so, for their names have no spaces."""
 
 
-class Verdict(StrEnum):
+class AccessVerdict(StrEnum):
     """Result of a test. A test is skipped if one that it needs has failed."""
 
     WELL = "well"
@@ -24,11 +24,11 @@ class Verdict(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class AccessFinding:
     """Result of one test on one machine. `check` is the message code of the test's name, such as "check-login"."""
 
     check: str
-    verdict: Verdict
+    verdict: AccessVerdict
     message: Message = NOTHING
 
 
@@ -49,6 +49,6 @@ class ConnectionTests(Protocol):
         confirmed are left out. Raises Refused for options that make no sense."""
         ...
 
-    async def tests(self, options: Options, secrets: Secrets) -> Mapping[str, tuple[Finding, ...]]:
+    async def tests(self, options: Options, secrets: Secrets) -> Mapping[str, tuple[AccessFinding, ...]]:
         """The tests of every machine, in their order. Raises Refused for options that make no sense."""
         ...

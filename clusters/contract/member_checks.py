@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol, runtime_checkable
 
-from clusters.contract.access_checks import ConnectionTests, Finding, Options, Secrets
+from clusters.contract.access_checks import AccessFinding, ConnectionTests, Options, Secrets
 from clusters.contract.backend import Refused
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.states import NodeState
@@ -39,7 +39,7 @@ class Certificate:
 
 
 @dataclass(frozen=True, slots=True)
-class Contact:
+class NodeContact:
     """The response of a node before any logon. `error` says why the console cannot connect to it."""
 
     certificate: Certificate | None = None
@@ -71,10 +71,10 @@ class Membership:
 
 
 @dataclass(frozen=True, slots=True)
-class Report:
+class MemberReport:
     """The results of the tests by node."""
 
-    findings: Mapping[str, tuple[Finding, ...]]
+    findings: Mapping[str, tuple[AccessFinding, ...]]
     is_password_refused: bool = False
 
 
@@ -82,7 +82,7 @@ class Report:
 class MemberTests(ConnectionTests, Protocol):
     """The checks for such a cluster. Each ends within a time limit, and raises Refused for invalid options."""
 
-    async def contacts(self, options: Options) -> Mapping[str, Contact]:
+    async def contacts(self, options: Options) -> Mapping[str, NodeContact]:
         """Connect to each node, without sending the account or its password."""
         ...
 
@@ -90,7 +90,7 @@ class MemberTests(ConnectionTests, Protocol):
         """Read the cluster from the first node that can describe it. Raises PasswordRefused, BackendError."""
         ...
 
-    async def report(self, options: Options, secrets: Secrets) -> Report:
+    async def report(self, options: Options, secrets: Secrets) -> MemberReport:
         """Test every node. No logon begins after a refused one."""
         ...
 

@@ -4,7 +4,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import Protocol
 
-from clusters.contract.access_checks import Finding, Options, Secrets, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict, Options, Secrets
 
 LISTEN_SECONDS = 60
 """The shortest time for which a self-test waits for notifications, unless the user chooses another."""
@@ -14,23 +14,23 @@ Progress = Callable[[int], object]
 
 
 @dataclass(frozen=True, slots=True)
-class Section:
+class SelfTestSection:
     """The results for one node, or with `node` "" for the whole cluster."""
 
     node: str
-    findings: tuple[Finding, ...]
+    findings: tuple[AccessFinding, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Report:
+class SelfTestReport:
     """The results, and the replies of the cluster without its names, as the text of a JSON file."""
 
-    sections: tuple[Section, ...]
+    sections: tuple[SelfTestSection, ...]
     recording: str
 
     @property
     def has_failed(self) -> bool:
-        return any(finding.verdict is Verdict.FAILED for section in self.sections for finding in section.findings)
+        return any(finding.verdict is AccessVerdict.FAILED for section in self.sections for finding in section.findings)
 
 
 class SelfTest(Protocol):
@@ -41,6 +41,6 @@ class SelfTest(Protocol):
         mark_refused: Callable[[str, str], Awaitable[object]],
         progress: Progress,
         listen_s: float,
-    ) -> Report:
+    ) -> SelfTestReport:
         """Run the test, which can take minutes. Raises Refused for invalid options; other failures are results."""
         ...

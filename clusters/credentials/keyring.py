@@ -29,7 +29,7 @@ NONCE_BYTES = 12  # the standard size for GCM; random, because far too few texts
 ID_LENGTH = 12
 
 
-class Unreadable(Exception):
+class UnreadableSecret(Exception):
     """A secret cannot be decrypted or encrypted. The message says why and what to do."""
 
     def __init__(self, message: Message) -> None:
@@ -69,48 +69,48 @@ class Encrypted:
 
 @sensitive_variables()
 def encrypt(text: str, *context: str) -> Encrypted:
-    """Encrypt a text for this context. Creates the first key if there is none. Raises Unreadable."""
+    """Encrypt a text for this context. Creates the first key if there is none. Raises UnreadableSecret."""
     key = (read_keys() or [_create_first_key()])[0]
     nonce = secrets.token_bytes(NONCE_BYTES)
     return Encrypted(key.id, nonce + AESGCM(key.raw).encrypt(nonce, text.encode(), _context_bytes(context)))
 
 
 def decrypt(encrypted: Encrypted, *context: str) -> str:
-    """Decrypt a text. Raises Unreadable if its key is missing, or the text is damaged or from another context."""
+    """Decrypt a text. Raises UnreadableSecret if its key is missing, or the text is damaged or from another context."""
     keys = {key.id: key for key in read_keys()}
     if encrypted.key_id not in keys:
-        raise Unreadable(say("credential-key-lost", key=encrypted.key_id))
+        raise UnreadableSecret(say("credential-key-lost", key=encrypted.key_id))
     nonce = encrypted.ciphertext[:NONCE_BYTES]
     body = encrypted.ciphertext[NONCE_BYTES:]
     try:
         return AESGCM(keys[encrypted.key_id].raw).decrypt(nonce, body, _context_bytes(context)).decode()
     except (InvalidTag, ValueError) as error:
-        raise Unreadable(say("credential-damaged")) from error
+        raise UnreadableSecret(say("credential-damaged")) from error
 
 
 def read_keys() -> list[Key]:
-    """Return the keys, newest first. Never cached, because another process may add a key. Raises Unreadable."""
+    """Return the keys, newest first. Never cached, because another process may add a key. Raises UnreadableSecret."""
     if settings.CREDENTIAL_KEYS:
         if keys := _parse_keys(settings.CREDENTIAL_KEYS, "CLUSTERMGR_CREDENTIAL_KEYS"):
             return keys
-        raise Unreadable(say("credential-keys-unreadable", place="CLUSTERMGR_CREDENTIAL_KEYS"))
+        raise UnreadableSecret(say("credential-keys-unreadable", place="CLUSTERMGR_CREDENTIAL_KEYS"))
     try:
         return _parse_keys(text_of(_file().read_bytes()), str(_file()))
     except FileNotFoundError:
         return []
     except (OSError, NotText) as error:
-        raise Unreadable(say("credential-keys-unreadable", place=_file())) from error
+        raise UnreadableSecret(say("credential-keys-unreadable", place=_file())) from error
 
 
 def add_key() -> Key:
-    """Add a new key, which encrypts from now on. Raises KeysInEnvironment, Unreadable."""
+    """Add a new key, which encrypts from now on. Raises KeysInEnvironment, UnreadableSecret."""
     key = Key(secrets.token_bytes(KEY_BYTES))
     _rewrite(lambda ring: [key, *ring])
     return key
 
 
 def delete_unused_keys(needed: Container[str]) -> int:
-    """Delete the unused keys except the first, and return their number. Raises KeysInEnvironment, Unreadable."""
+    """Delete the unused keys except the first, and return their number. Raises KeysInEnvironment, UnreadableSecret."""
     before = len(read_keys())
     _rewrite(lambda ring: [key for place, key in enumerate(ring) if place == 0 or key.id in needed])
     return before - len(read_keys())
@@ -130,14 +130,14 @@ def _parse_keys(text: str, place: str) -> list[Key]:
     try:
         read = [Key(base64.b64decode(word, b"-_", validate=True)) for word in text.replace(",", " ").split()]
     except (binascii.Error, ValueError) as error:
-        raise Unreadable(say("credential-keys-unreadable", place=place)) from error
+        raise UnreadableSecret(say("credential-keys-unreadable", place=place)) from error
     if any(len(key.raw) != KEY_BYTES for key in read):
-        raise Unreadable(say("credential-keys-unreadable", place=place))
+        raise UnreadableSecret(say("credential-keys-unreadable", place=place))
     return read
 
 
 def _rewrite(change: Callable[[list[Key]], list[Key]]) -> list[Key]:
-    """Replace the keys in the file, completely or not at all. Raises KeysInEnvironment, Unreadable."""
+    """Replace the keys in the file, completely or not at all. Raises KeysInEnvironment, UnreadableSecret."""
     if settings.CREDENTIAL_KEYS:
         raise KeysInEnvironment
     try:
@@ -154,7 +154,7 @@ def _rewrite(change: Callable[[list[Key]], list[Key]]) -> list[Key]:
             _sync_folder()
             return changed
     except OSError as error:
-        raise Unreadable(say("credential-keys-unreadable", place=_file())) from error
+        raise UnreadableSecret(say("credential-keys-unreadable", place=_file())) from error
 
 
 def _sync_folder() -> None:

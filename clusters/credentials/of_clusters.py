@@ -17,7 +17,7 @@ from clusters.contract.access_checks import Secrets
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.keys import PrivateKey
 from clusters.credentials import keyring
-from clusters.credentials.keyring import Encrypted, Unreadable
+from clusters.credentials.keyring import Encrypted, UnreadableSecret
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.text.domain_accounts import domain_account
 from clusters.models import Cluster, Credential
@@ -40,7 +40,10 @@ Secret = PrivateKey | Password
 
 
 def save(cluster: Cluster, name: str, secret: Secret) -> Credential:
-    """Store a key or password in place of the former one of that name. Raises Unreadable if it cannot be encrypted."""
+    """Store a key or password in place of the former one of that name.
+
+    Raises UnreadableSecret if it cannot be encrypted.
+    """
     encrypted = keyring.encrypt(secret.text, *_context(cluster, name))
     stored, _new = Credential.objects.update_or_create(
         cluster=cluster,
@@ -61,10 +64,10 @@ def save(cluster: Cluster, name: str, secret: Secret) -> Credential:
 
 
 def decrypt(cluster: Cluster, name: str) -> str:
-    """Return the private key or password. Raises Unreadable, also for a password that was refused."""
+    """Return the private key or password. Raises UnreadableSecret, also for a password that was refused."""
     stored = Credential.objects.filter(cluster=cluster, name=name).first()
     if stored is None:
-        raise Unreadable(missing(name))
+        raise UnreadableSecret(missing(name))
     return _usable(stored)
 
 
@@ -86,7 +89,7 @@ def _mark(cluster: Cluster, name: str, password: str, refused_at: datetime | Non
         candidates = Credential.objects.filter(name=name, refused_at__isnull=refused_at is not None)
         for stored in candidates.select_for_update(of=["self"]).select_related("cluster").order_by("pk"):
             is_same_account = stored.cluster_id == cluster.pk or (account and _account(stored.cluster) == account)
-            with suppress(Unreadable):  # then no process can send it
+            with suppress(UnreadableSecret):  # then no process can send it
                 if is_same_account and _decrypt(stored) == password:
                     stored.refused_at = refused_at
                     stored.save(update_fields=["refused_at"])
@@ -108,7 +111,7 @@ def secrets_of(cluster: Cluster) -> Secrets:
     async def secret(name: str) -> str:
         try:
             return await database_sync_to_async(decrypt, thread_sensitive=False)(cluster, name)
-        except Unreadable as unreadable:
+        except UnreadableSecret as unreadable:
             raise Refused(unreadable.message) from unreadable
 
     return secret
@@ -121,7 +124,7 @@ def decrypt_all(cluster: Cluster) -> dict[str, str | Message]:
     for stored in Credential.objects.filter(cluster=cluster).select_related("cluster"):
         try:
             secrets[stored.name] = _usable(stored)
-        except Unreadable as unreadable:
+        except UnreadableSecret as unreadable:
             secrets[stored.name] = unreadable.message
     return secrets
 
@@ -145,7 +148,7 @@ def encrypt_again() -> tuple[int, list[tuple[Credential, Message]]]:
         for stored in Credential.objects.select_for_update().select_related("cluster"):
             try:
                 encrypted = keyring.encrypt(_decrypt(stored), *_context(stored.cluster, stored.name))
-            except Unreadable as unreadable:
+            except UnreadableSecret as unreadable:
                 lost.append((stored, unreadable.message))
                 continue
             stored.ciphertext = encrypted.ciphertext
@@ -162,7 +165,7 @@ def keys_in_use() -> frozenset[str]:
 
 def _usable(stored: Credential) -> str:
     if stored.refused_at:
-        raise Unreadable(say("password-blocked"))
+        raise UnreadableSecret(say("password-blocked"))
     return _decrypt(stored)
 
 
@@ -170,9 +173,9 @@ def _decrypt(stored: Credential) -> str:
     encrypted = Encrypted(stored.key_id, bytes(stored.ciphertext))
     try:
         return keyring.decrypt(encrypted, *_context(stored.cluster, stored.name))
-    except Unreadable as unreadable:
+    except UnreadableSecret as unreadable:
         if stored.kind == Credential.Kind.PASSWORD:
-            raise Unreadable(about_password(unreadable.message)) from unreadable
+            raise UnreadableSecret(about_password(unreadable.message)) from unreadable
         raise
 
 

@@ -11,7 +11,7 @@ CONTEXT = "secret"
 
 @sensitive_variables()
 def save(name: str, text: str) -> None:
-    """Store or replace a secret. Raises Unreadable."""
+    """Store or replace a secret. Raises UnreadableSecret."""
     encrypted = keyring.encrypt(text, CONTEXT, name)
     Secret.objects.update_or_create(
         name=name, defaults={"key_id": encrypted.key_id, "ciphertext": encrypted.ciphertext}
@@ -19,7 +19,7 @@ def save(name: str, text: str) -> None:
 
 
 def read(name: str) -> str:
-    """Return the secret, or "" if there is none. Raises Unreadable."""
+    """Return the secret, or "" if there is none. Raises UnreadableSecret."""
     stored = Secret.objects.filter(name=name).first()
     return _decrypt(stored) if stored else ""
 
@@ -41,7 +41,7 @@ def encrypt_again() -> tuple[int, list[tuple[Secret, Message]]]:
     for stored in Secret.objects.all():
         try:
             encrypted = keyring.encrypt(_decrypt(stored), CONTEXT, stored.name)
-        except keyring.Unreadable as unreadable:
+        except keyring.UnreadableSecret as unreadable:
             lost.append((stored, unreadable.message))
             continue
         # A secret that was replaced meanwhile keeps its new value.

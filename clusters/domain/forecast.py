@@ -51,7 +51,7 @@ ASSUMPTION = "forecast-assumes-"
 
 
 @dataclass(frozen=True, slots=True)
-class Outcome:
+class ForecastOutcome:
     """The effect on one role. `status` is its status afterwards; `reason` says why it cannot leave its node."""
 
     role: str
@@ -117,7 +117,7 @@ class Forecast:
     """
 
     findings: tuple[Message, ...]
-    outcomes: tuple[Outcome, ...] = ()
+    outcomes: tuple[ForecastOutcome, ...] = ()
     counts: tuple[tuple[str, int], ...] = ()
     interrupted: int = 0
     spaces: tuple[NodeMemory, ...] = ()
@@ -210,7 +210,7 @@ _RANK = {effect: place for place, effect in enumerate(RoleEffect)}
 
 def _outcome(
     role: Role, after: State, method: Method, leaving: Collection[str], capacity: Capacity | None
-) -> Outcome | None:
+) -> ForecastOutcome | None:
     later = after.find(Role, role.id)
     if later is None:
         return None
@@ -220,7 +220,7 @@ def _outcome(
     stays = effect is RoleEffect.STAYS
     stops = effect is RoleEffect.STOPS and role.owner in leaving
     stop_reason = _why_it_stops(later, leaving, after) if stops else NOTHING
-    return Outcome(
+    return ForecastOutcome(
         role.id, role.name, effect, _method(role, later, effect, method), role.owner, later.owner, later.status,
         later.severity, role.priority, role.memory_mb, _why_it_stays(later, after, capacity) if stays else stop_reason,
     )  # fmt: skip
@@ -288,7 +288,7 @@ def _method(role: Role, later: Role, effect: RoleEffect, method: Method) -> Meth
     return Method.OWNER if role.state in INACTIVE else method or MOVE_STATUSES.get(role.status, Method.UNKNOWN)
 
 
-def _interrupts(outcome: Outcome) -> bool:
+def _interrupts(outcome: ForecastOutcome) -> bool:
     broken = outcome.method in (Method.QUICK, Method.MOVE, Method.RESTART)
     return outcome.effect is RoleEffect.RESTARTS or (outcome.effect is RoleEffect.MOVES and broken)
 

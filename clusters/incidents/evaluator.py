@@ -14,7 +14,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
-from clusters.domain.incidents.incident import Identity, Incident, Problem
+from clusters.domain.incidents.incident import Identity, Incident, ObjectProblem
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.state import State
 from clusters.domain.times import pauses
@@ -99,7 +99,9 @@ class Evaluator:
         if evaluated is not None:
             self._seq, self._state = evaluated, history.state_at(self.cluster_id, evaluated, snapshot)
 
-    def _follow(self, snapshot: Snapshot, problems: tuple[Problem, ...], thresholds: Thresholds) -> Sequence[Incident]:
+    def _follow(
+        self, snapshot: Snapshot, problems: tuple[ObjectProblem, ...], thresholds: Thresholds
+    ) -> Sequence[Incident]:
         """Continue the incidents change by change. Return those that are different now."""
         changed: dict[tuple[Identity, int], Incident] = {}
         successors = Counter[Identity]()

@@ -10,7 +10,7 @@ from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
 from clusters.domain import codec
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
-from clusters.domain.incidents.incident import Problem
+from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.incidents.requests import FailedOperation, failed_requests, without_incident
 from clusters.domain.incidents.rules import NO_FAILURES, RULES, RuleCode
@@ -31,7 +31,7 @@ FAILURE_STANDS = timedelta(days=1)
 """A failed operation is no longer a problem after this time, when a later operation on its object succeeds, or when an
 incident of its object has ended since then: the object is healthy again."""
 NO_RESPONSE_AFTER = timedelta(seconds=settings.STALE_AFTER_SECONDS)
-REPORTERS: Table[str, Callable[[int], Iterable[Problem]]] = Table()
+REPORTERS: Table[str, Callable[[int], Iterable[ObjectProblem]]] = Table()
 """Functions that return further problems for the id of a cluster, by the kind of change after which they are asked."""
 
 
@@ -42,7 +42,7 @@ class Reports:
         self._cluster_id = cluster_id
         self._main: Source | None = None  # the source of the whole cluster
         self._failed: tuple[FailedOperation, ...] = ()
-        self._reported: dict[str, tuple[Problem, ...]] = {}  # by the keys of REPORTERS
+        self._reported: dict[str, tuple[ObjectProblem, ...]] = {}  # by the keys of REPORTERS
 
     def read(self, changed: Collection[str], snapshot: Snapshot, now: datetime) -> None:
         """Read what may have changed. `changed` are kinds of objects, and `now` is wall time."""
@@ -63,7 +63,7 @@ class Reports:
         """Return whether a problem may begin although nothing changes."""
         return bool(draining_nodes(snapshot.state)) or (self._main is not None and self._main.failing_since is not None)
 
-    def problems(self, snapshot: Snapshot, thresholds: Thresholds, now: datetime) -> Iterator[Problem]:
+    def problems(self, snapshot: Snapshot, thresholds: Thresholds, now: datetime) -> Iterator[ObjectProblem]:
         """Return the problems at `now` (wall time)."""
         main = self._main
         # Nodes without quorum respond, although they are not enough: that is an incident of the quorum.
@@ -72,7 +72,9 @@ class Reports:
             rule = RULES[RuleCode.NO_RESPONSE]
             since = cluster_time(snapshot, main.failing_since)
             cluster = Key("cluster", "self")
-            yield Problem(rule.code.value, cluster, main.cluster.name, rule.level, codec.decode(main.error), since)
+            yield ObjectProblem(
+                rule.code.value, cluster, main.cluster.name, rule.level, codec.decode(main.error), since
+            )
         if draining_nodes(snapshot.state):
             minutes = thresholds.get(RuleCode.DRAIN_STUCK, RULES[RuleCode.DRAIN_STUCK].only_after_min)
             progress = _drain_progress(self._cluster_id, snapshot)

@@ -14,7 +14,7 @@ from django.db.models import Count, Min, QuerySet
 
 from clusters.domain import log
 from clusters.domain.keys import Key
-from clusters.domain.times.timebar.counts import FIELDS, STORED_SECONDS, Commit, Outcome, Tally, Weight, tallies
+from clusters.domain.times.timebar.counts import FIELDS, STORED_SECONDS, Commit, FieldOutcome, Tally, Weight, tallies
 from clusters.domain.times.timebar.windows import Window
 from clusters.models import Change, ChangeCount, Ledger, Transition
 
@@ -32,7 +32,8 @@ def count_commit(
     if changed:
         alike = Counter((one.key.kind, one.what, one.after, one.cause) for one in transitions)
         outcomes = (
-            Outcome(Key(kind, ""), what, after, cause, count) for (kind, what, after, cause), count in alike.items()
+            FieldOutcome(Key(kind, ""), what, after, cause, count)
+            for (kind, what, after, cause), count in alike.items()
         )
         _add(cluster_id, [Commit(seq, at, len(changed), changed[0], tuple(outcomes))])
 
@@ -83,7 +84,7 @@ def commits_of(cluster_id: int, changes: QuerySet[Change]) -> list[Commit]:
     alike = transitions.values_list("seq", "kind", "what", "after", "cause").annotate(Count("pk"), Min("key"))
     outcomes = defaultdict(list)
     for seq, kind, what, after, cause, count, key in alike.filter(kind__in={kind for kind, _what in FIELDS}):
-        outcomes[seq].append(Outcome(Key(kind, key), what, after, cause, count))
+        outcomes[seq].append(FieldOutcome(Key(kind, key), what, after, cause, count))
     return [Commit(seq, *values, tuple(outcomes[seq])) for seq, values in found.items()]
 
 

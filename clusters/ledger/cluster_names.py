@@ -6,7 +6,7 @@ from django.db import connection
 
 from clusters.domain.items import ClusterInfo
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.observing.changes import Change
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 
@@ -26,7 +26,7 @@ def name_in_use(name: str, of: int | None = None) -> Message:
     return say("cluster-name-in-use", name=name) if used else NOTHING
 
 
-def follow_renaming(cluster_id: int, changes: Iterable[Change]) -> None:
+def follow_renaming(cluster_id: int, changes: Iterable[ItemChange]) -> None:
     """Give the cluster its new name in the console. Real clusters keep the name that a user chose for them here."""
     for change in changes:
         before = change.before

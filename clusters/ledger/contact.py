@@ -7,7 +7,7 @@ reconnected. The first one that is back must therefore wait before it takes over
 from math import inf
 
 
-class Contact:
+class RegularReads:
     """The regular reads of one worker. Times are seconds of a monotonic clock."""
 
     def __init__(self, outage_seconds: float, patience_seconds: float) -> None:

@@ -13,7 +13,7 @@ from clusters.domain import codec
 from clusters.domain import log as domain
 from clusters.domain.events import narration
 from clusters.domain.keys import Key
-from clusters.domain.observing.changes import Change as DomainChange
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.observing.json_texts import json_texts
 from clusters.ledger import mapping
 from clusters.ledger.database.upsert import insert
@@ -63,7 +63,7 @@ def with_causes_of_losses(cluster_id: int, transitions: Sequence[domain.Transiti
     ]
 
 
-def save_changes(cluster_id: int, seq: int, at: datetime, now: datetime, changes: Iterable[DomainChange]) -> None:
+def save_changes(cluster_id: int, seq: int, at: datetime, now: datetime, changes: Iterable[ItemChange]) -> None:
     """Store the value of each object after its change, or None if it was deleted."""
     commit = cluster_id, seq, *map(connection.ops.adapt_datetimefield_value, (at, now))
     kept = [change for change in changes if mapping.of(change.key.kind).has_history]

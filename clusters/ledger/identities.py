@@ -13,7 +13,7 @@ from clusters.domain.commands import RemoveRole
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.observing import identities
-from clusters.domain.observing.identities import LastSeen, Verdict
+from clusters.domain.observing.identities import IdentityVerdict, LastSeen
 from clusters.domain.operations import Operation, Status
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
@@ -30,7 +30,7 @@ class Replacement:
     """The id of a role is, or may be, no longer that of the role that it was up to the number `last_seq`."""
 
     role: str
-    verdict: Verdict
+    verdict: IdentityVerdict
     last_seq: int
     parts: Collection[Key]
 
@@ -45,7 +45,7 @@ class Findings:
     @property
     def other_objects(self) -> set[Key]:
         """The objects that are certainly not those which had their keys before."""
-        return {key for found in self.replacements if found.verdict is Verdict.ANOTHER for key in found.parts}
+        return {key for found in self.replacements if found.verdict is IdentityVerdict.ANOTHER for key in found.parts}
 
 
 def examine(
@@ -61,7 +61,7 @@ def examine(
     created = identities.created_by(operations)
     # Windows gives each role a new GUID, so a role that returns is the same.
     may_return = any(identities.has_trait(state, Trait.WINDOWS) for state in (old, new))
-    replacements = [Replacement(role, Verdict.ANOTHER, seq + 1, _former_parts(role, old)) for role in deleted]
+    replacements = [Replacement(role, IdentityVerdict.ANOTHER, seq + 1, _former_parts(role, old)) for role in deleted]
     unconfirmed: dict[str, LastSeen | None] = dict.fromkeys(deleted)
     for role in sorted(set(roles) - deleted):
         key = Key(Role.kind, role)
@@ -69,11 +69,11 @@ def examine(
             continue
         seen = known.get(role) or LastSeen(identities.identity_of(old, role), seq)
         verdict = identities.verdict(seen, old, new, role, created)
-        if verdict in (Verdict.UNREAD, Verdict.DOUBTFUL):
+        if verdict in (IdentityVerdict.UNREAD, IdentityVerdict.DOUBTFUL):
             unconfirmed[role] = LastSeen(seen.identity, seen.seq, seen.was_missing or key not in new)
         elif role in known:
             unconfirmed[role] = None
-        if verdict not in (Verdict.SAME, Verdict.UNREAD):
+        if verdict not in (IdentityVerdict.SAME, IdentityVerdict.UNREAD):
             replacements.append(Replacement(role, verdict, seen.seq, identities.parts_of(role, old, new)))
     return Findings(replacements, unconfirmed)
 
@@ -105,7 +105,7 @@ def save(cluster_id: int, number: int, at: datetime, findings: Findings) -> None
         if seen
     )
     for found in findings.replacements:
-        if found.verdict is Verdict.ANOTHER:
+        if found.verdict is IdentityVerdict.ANOTHER:
             EndedRole.objects.create(cluster_id=cluster_id, role=found.role, seq=found.last_seq, at=at)
         role_replaced.send(EndedRole, cluster_id=cluster_id, number=number, replacement=found)
 

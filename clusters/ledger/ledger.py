@@ -23,7 +23,7 @@ from clusters.domain.events import narration
 from clusters.domain.keys import Key
 from clusters.domain.log import LogEntry, Transition
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.observing.changes import Change, apply, diff
+from clusters.domain.observing.changes import ItemChange, apply, diff
 from clusters.domain.observing.identities import roles_in_question
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.protections import Protection, shares_objects, with_protections
@@ -65,7 +65,7 @@ _open = Prepared(lambda cluster: Operation.objects.filter(cluster_id=cluster, st
 class _Content:
     """What a commit writes."""
 
-    changes: Sequence[Change]
+    changes: Sequence[ItemChange]
     updated: Sequence[operations.Operation]
     transitions: Sequence[Transition] = ()
     events: Sequence[LogEntry] = ()
@@ -185,7 +185,7 @@ def reset(cluster_id: int) -> int:
         stored = snapshots.current(cluster_id)
         number = start_new_history(cluster_id)
         # Record the deletion of each object. Otherwise the history would show them for ever.
-        deletions = [Change(key, item, None) for key, item in stored.state.items()]
+        deletions = [ItemChange(key, item, None) for key, item in stored.state.items()]
         history.save_changes(cluster_id, number, stored.at or now, now, deletions)
         change_counts.count_commit(cluster_id, number, stored.at or now, _kept(deletions))
         roles = roles_in_question(stored.state, State(), deletions)
@@ -274,7 +274,7 @@ def _content_of(
     )
 
 
-def _state_as_stored(observed: State, changes: Sequence[Change], due_changes: Sequence[Change]) -> State:
+def _state_as_stored(observed: State, changes: Sequence[ItemChange], due_changes: Sequence[ItemChange]) -> State:
     """Return the observed state with the former value of each change that is not yet due, as the tables contain it.
 
     All other objects are the backend's own, because comparing identical objects is much faster.
@@ -283,7 +283,7 @@ def _state_as_stored(observed: State, changes: Sequence[Change], due_changes: Se
         return observed
     due_keys = {change.key for change in due_changes}
     postponed = (change for change in changes if change.key not in due_keys)
-    return apply(observed, (Change(change.key, change.after, change.before) for change in postponed))
+    return apply(observed, (ItemChange(change.key, change.after, change.before) for change in postponed))
 
 
 def _read_at(stored: Snapshot, observation: Observation, now: datetime) -> datetime:
@@ -327,7 +327,7 @@ def _write(
 ) -> None:
     at = observation.at if observation else stored_at
     origin = observation.origin if observation else {}
-    by_kind = defaultdict[str, list[Change]](list)
+    by_kind = defaultdict[str, list[ItemChange]](list)
     for change in content.changes:
         by_kind[change.key.kind].append(change)
     for kind, changes in by_kind.items():
@@ -348,12 +348,12 @@ def _write(
     sources.save(number, content.sources, now)
 
 
-def _kept(changes: Sequence[Change]) -> list[Key]:
+def _kept(changes: Sequence[ItemChange]) -> list[Key]:
     """Return the changed objects that have a history."""
     return [change.key for change in changes if mapping.of(change.key.kind).has_history]
 
 
-def _write_rows(cluster_id: int, number: int, kind: str, changes: Sequence[Change], origin: mapping.Origin) -> None:
+def _write_rows(cluster_id: int, number: int, kind: str, changes: Sequence[ItemChange], origin: mapping.Origin) -> None:
     table = mapping.of(kind)
     present = [(change.after, origin.get(change.key, sources.MAIN)) for change in changes if change.after is not None]
     upsert(table, cluster_id, number, present)

@@ -6,14 +6,14 @@ Nothing is lost: a postponed change is still a difference from the stored state,
 from datetime import datetime, timedelta
 
 from clusters.domain.keys import Key
-from clusters.domain.observing.changes import Change
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.times import pauses
 from clusters.ledger import mapping
 
 MIN_INTERVAL = timedelta(seconds=1)  # each write sends a frame to every browser
 
 
-def is_volatile(change: Change) -> bool:
+def is_volatile(change: ItemChange) -> bool:
     """Return whether only volatile fields changed, such as progress."""
     before = change.before
     after = change.after
@@ -33,7 +33,7 @@ class Pace:
         """The number of the last commit that contained only progress."""
         self._written: dict[Key, datetime] = {}
 
-    def is_due(self, change: Change, now: datetime) -> bool:
+    def is_due(self, change: ItemChange, now: datetime) -> bool:
         """Return whether the change may be written now."""
         if not is_volatile(change):
             return True

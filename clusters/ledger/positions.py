@@ -13,7 +13,7 @@ from django.db.models import Min
 from clusters.models import Ledger, Source
 
 
-class Mark(NamedTuple):
+class LedgerMark(NamedTuple):
     """The position of one cluster. A tuple, because each frame compares and hashes the marks of all clusters."""
 
     cluster: int
@@ -24,7 +24,7 @@ class Mark(NamedTuple):
         return f"{self.cluster}:{self.epoch}:{self.seq}"
 
 
-Position = tuple[Mark, ...]
+Position = tuple[LedgerMark, ...]
 """The marks of the clusters, in the order of the page."""
 
 
@@ -33,7 +33,7 @@ def parse(text: str) -> Position:
     marks = []
     for part in text.split():
         cluster, epoch, seq = part.split(":")
-        marks.append(Mark(int(cluster), epoch, int(seq)))
+        marks.append(LedgerMark(int(cluster), epoch, int(seq)))
     return tuple(marks)
 
 
@@ -47,13 +47,13 @@ def now(clusters: Iterable[int]) -> Position:
     wanted = tuple(clusters)
     marks = read(wanted)
     # An empty epoch, which no real history has, marks a cluster without a ledger.
-    return tuple(marks.get(cluster) or Mark(cluster, "", 0) for cluster in wanted)
+    return tuple(marks.get(cluster) or LedgerMark(cluster, "", 0) for cluster in wanted)
 
 
-def read(clusters: Iterable[int]) -> dict[int, Mark]:
+def read(clusters: Iterable[int]) -> dict[int, LedgerMark]:
     """Return the marks of these clusters, with one query."""
     heads = Ledger.objects.filter(cluster__in=tuple(clusters)).values_list("cluster", "epoch", "seq")
-    return {cluster: Mark(cluster, epoch, seq) for cluster, epoch, seq in heads}
+    return {cluster: LedgerMark(cluster, epoch, seq) for cluster, epoch, seq in heads}
 
 
 def ages(clusters: Iterable[int]) -> dict[int, datetime | None]:

@@ -13,7 +13,7 @@ from threading import Lock
 
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key
-from clusters.domain.observing.changes import Change, apply
+from clusters.domain.observing.changes import ItemChange, apply
 from clusters.domain.state import State
 from clusters.domain.values.tables import Rows
 from clusters.ledger import mapping
@@ -182,8 +182,10 @@ def _advance(snapshot: Snapshot, head: Ledger) -> Snapshot:
     return Snapshot(head.epoch, head.seq, head.at, state, head.read_at, (snapshot.seq, changed))
 
 
-def _changes(cluster_id: int, since: int, changed: Changed) -> Iterator[Change]:
+def _changes(cluster_id: int, since: int, changed: Changed) -> Iterator[ItemChange]:
     for kind, keys in changed.items():
         if mapping.is_observed(kind):
-            yield from (Change(key_of(item), None, item) for item in mapping.of(kind).changed_items(cluster_id, since))
-            yield from (Change(Key(kind, key), None, None) for key, gone in keys.items() if gone)
+            yield from (
+                ItemChange(key_of(item), None, item) for item in mapping.of(kind).changed_items(cluster_id, since)
+            )
+            yield from (ItemChange(Key(kind, key), None, None) for key, gone in keys.items() if gone)

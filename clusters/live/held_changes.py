@@ -10,7 +10,7 @@ import asyncio
 from asyncio import TimerHandle
 from collections.abc import Callable, Set
 
-from clusters.ledger.positions import Mark
+from clusters.ledger.positions import LedgerMark
 
 HOLD_SECONDS = 1.0
 
@@ -19,13 +19,13 @@ class HeldChanges:
     """The held changes of one event loop. `on_release` is called with their clusters."""
 
     def __init__(self, on_release: Callable[[Set[int]], None]) -> None:
-        self.marks: dict[int, Mark] = {}
+        self.marks: dict[int, LedgerMark] = {}
         """For each cluster with held changes, its mark before them."""
         self._due: set[int] = set()  # the clusters with more than progress
         self._on_release = on_release
         self._timer: TimerHandle | None = None
 
-    def hold(self, before: Mark, is_progress: bool = False) -> None:
+    def hold(self, before: LedgerMark, is_progress: bool = False) -> None:
         """Note that a cluster has changed since this mark."""
         self.marks.setdefault(before.cluster, before)
         if not is_progress:

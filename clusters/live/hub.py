@@ -22,7 +22,7 @@ from django.conf import settings
 from clusters.ledger import positions
 from clusters.ledger.database.cancellation import kept_cancellation
 from clusters.ledger.notify import WEB_PROCESSES, Account, group
-from clusters.ledger.positions import Mark, Position
+from clusters.ledger.positions import LedgerMark, Position
 from clusters.live.held_changes import HeldChanges
 
 log = logging.getLogger(__name__)
@@ -33,7 +33,7 @@ LATE_SECONDS = 5  # a heartbeat that takes so long counts as missed
 JOIN_SECONDS = 1  # the longest that a page waits for the channel layer when it connects
 
 Wake = Callable[[], None]
-Heads = tuple[Mapping[int, Mark], Mapping[int, datetime | None]]
+Heads = tuple[Mapping[int, LedgerMark], Mapping[int, datetime | None]]
 """For each cluster, its newest sequence number and the time of its last observation."""
 ReadHeads = Callable[[Iterable[int]], Awaitable[Heads]]
 
@@ -60,7 +60,7 @@ class Hub:
         self._changes_for_all = 0
         self._changes_by_account = Counter[Account | None]()
         self._read_heads = read
-        self._marks: dict[int, Mark] = {}
+        self._marks: dict[int, LedgerMark] = {}
         self._observed_at: dict[int, datetime | None] = {}
         self._watchers: dict[int, set[Wake]] = defaultdict(set)
         self._wakes: dict[Wake, tuple[int, ...]] = {}
@@ -109,7 +109,7 @@ class Hub:
 
     def position(self, clusters: tuple[int, ...]) -> Position:
         """Return the newest position of these clusters that this process knows."""
-        return tuple(self._marks.get(cluster) or Mark(cluster, "", 0) for cluster in clusters)
+        return tuple(self._marks.get(cluster) or LedgerMark(cluster, "", 0) for cluster in clusters)
 
     def next_position(self, at: Position, others: Set[int]) -> Position:
         """Return the position that a page should reach now: the newest, without the held changes of `others`."""
@@ -120,7 +120,7 @@ class Hub:
             mark = held.get(own.cluster) if own.cluster in others else None
             # A page that was just loaded may have some of the held changes already, and must not go back.
             is_held = mark is not None and mark.epoch == own.epoch and mark.seq >= own.seq
-            upto.append((mark if is_held else newest.get(own.cluster)) or Mark(own.cluster, "", 0))
+            upto.append((mark if is_held else newest.get(own.cluster)) or LedgerMark(own.cluster, "", 0))
         return tuple(upto)
 
     def observed_at(self, clusters: tuple[int, ...]) -> tuple[tuple[int, datetime | None], ...]:
@@ -183,7 +183,7 @@ class Hub:
         for wake in tuple(self._wakes):
             wake()
 
-    def _advance(self, *marks: Mark, is_progress: bool = False) -> None:
+    def _advance(self, *marks: LedgerMark, is_progress: bool = False) -> None:
         changed = []
         for mark in marks:
             old = self._marks.get(mark.cluster)

@@ -9,7 +9,7 @@ from clusters.access import permissions, selectors
 from clusters.access.permissions import Audience
 from clusters.ledger import snapshots
 from clusters.ledger.changes_since import Changed
-from clusters.ledger.positions import Mark
+from clusters.ledger.positions import LedgerMark
 from clusters.models import Cluster
 from clusters.models.lookups import Prepared
 from clusters.presenters.current_state import VERSION_FIELDS, load_changed, load_state_once, snapshot_of
@@ -28,7 +28,7 @@ def all_readable(audience: Audience) -> list[Cluster]:
     return load_changed(readable, lambda cluster_ids: filter(None, map(_load, cluster_ids)))
 
 
-def at(audience: Audience, mark: Mark) -> Cluster | None:
+def at(audience: Audience, mark: LedgerMark) -> Cluster | None:
     """Return the cluster at `mark` or later, like `between`, but without its changes."""
     if not audience.may_read(mark.cluster):
         return None
@@ -37,7 +37,7 @@ def at(audience: Audience, mark: Mark) -> Cluster | None:
     return known if is_current else _load(mark.cluster)
 
 
-def between(audience: Audience, old: Mark, new: Mark) -> Loaded:
+def between(audience: Audience, old: LedgerMark, new: LedgerMark) -> Loaded:
     """Return the cluster at `new` or later, and what has changed after `old`. Do not change them.
 
     The cluster is None without permission, and if it is disabled or removed.
@@ -47,7 +47,7 @@ def between(audience: Audience, old: Mark, new: Mark) -> Loaded:
     return (_load(old.cluster), {}) if old == new else _load_change(old, new)
 
 
-def changes_of(cluster: Cluster, old: Mark, new: Mark) -> Changed:
+def changes_of(cluster: Cluster, old: LedgerMark, new: LedgerMark) -> Changed:
     """Return what has changed after `old`, for a cluster that was loaded at `new` or later."""
     return snapshots.changed_after(cluster.pk, snapshot_of(cluster), old.seq) if old.seq != new.seq else {}
 
@@ -59,7 +59,7 @@ def clear_cache() -> None:
 
 
 @lru_cache(maxsize=MAX_CHANGES)
-def _load_change(old: Mark, new: Mark) -> Loaded:
+def _load_change(old: LedgerMark, new: LedgerMark) -> Loaded:
     # Kept together: the ledger of this cluster says whether these changes are complete.
     cluster = _load(old.cluster)
     return cluster, changes_of(cluster, old, new) if cluster else {}

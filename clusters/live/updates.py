@@ -20,7 +20,7 @@ from clusters.access.permissions import Audience
 from clusters.domain.keys import Key, dom_id
 from clusters.ledger import positions
 from clusters.ledger.changes_since import Changed
-from clusters.ledger.positions import Mark, Position
+from clusters.ledger.positions import LedgerMark, Position
 from clusters.live import changed_regions, loaded_changes
 from clusters.live.fragment_cache import render_cached
 from clusters.live.list_window import LIST_WINDOWS, ROW_TOKENS, MergedRows, PageList, Window, merge_rows
@@ -144,7 +144,7 @@ def _render_frame(page: Page, upto: Position) -> Frame | Resync:
     return Frame("".join([*fragments, position_of_page(after)]), after, list_pending)
 
 
-def _load_change(view: View, clusters: dict[int, Cluster], old: Mark, new: Mark) -> loaded_changes.Loaded:
+def _load_change(view: View, clusters: dict[int, Cluster], old: LedgerMark, new: LedgerMark) -> loaded_changes.Loaded:
     """Return the cluster and its changes. `clusters` are all of them, if the page has regions that show all."""
     # Not for a page that is ahead of the notifications: what is cached is older than that page.
     if old.seq < new.seq and not view.needs_changes(old.cluster):
@@ -199,7 +199,7 @@ def clear_caches() -> None:
     _ROWS.clear()
 
 
-def _is_reachable(old: Mark, ledger: Ledger) -> bool:
+def _is_reachable(old: LedgerMark, ledger: Ledger) -> bool:
     return old.epoch == ledger.epoch and ledger.horizon <= old.seq <= ledger.seq
 
 

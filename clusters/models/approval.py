@@ -12,7 +12,7 @@ class ApprovalRule(models.Model):
     """Which actions of a cluster need approval. Without a row, only `GeneralApprovalRule` applies."""
 
     cluster = models.OneToOneField(Cluster, primary_key=True, on_delete=models.CASCADE, related_name="approval_rule")
-    level = models.CharField(max_length=20)  # a value of `clusters.domain.requests.approvals.Level`
+    level = models.CharField(max_length=20)  # a value of `clusters.domain.requests.approvals.ApprovalLevel`
 
     def __str__(self) -> str:
         return f"{self.cluster}: {self.level}"
@@ -21,7 +21,7 @@ class ApprovalRule(models.Model):
 class GeneralApprovalRule(models.Model):
     """The one level that all clusters have at least, also new ones. It does not apply to copies."""
 
-    level = models.CharField(max_length=20)  # a value of `clusters.domain.requests.approvals.Level`
+    level = models.CharField(max_length=20)  # a value of `clusters.domain.requests.approvals.ApprovalLevel`
 
     def __str__(self) -> str:
         return self.level

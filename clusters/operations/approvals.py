@@ -23,7 +23,7 @@ from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
-from clusters.domain.requests.approvals import Level, Outcome, Topic, highest, valid_requests
+from clusters.domain.requests.approvals import ApprovalLevel, Outcome, Topic, highest, valid_requests
 from clusters.domain.state import State
 from clusters.ledger import ledger, notify, snapshots
 from clusters.models import Approval, ApprovalRule, Cluster, GeneralApprovalRule, Operation
@@ -59,13 +59,13 @@ class Proposal:
     identity: codec.Json = None
 
 
-def level_of(cluster: Cluster) -> Level:
+def level_of(cluster: Cluster) -> ApprovalLevel:
     """Return which actions of the cluster need approval now, with one query."""
     own = ApprovalRule.objects.filter(cluster=cluster).values_list("level", flat=True)
     return highest(own if cluster.is_copy else own.union(GeneralApprovalRule.objects.values_list("level", flat=True)))
 
 
-def general_level() -> Level:
+def general_level() -> ApprovalLevel:
     """Return the level that all clusters except copies have at least."""
     return highest(GeneralApprovalRule.objects.values_list("level", flat=True))
 

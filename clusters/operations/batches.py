@@ -26,7 +26,7 @@ from clusters.operations import approvals, repeating, services, undoing
 
 
 @dataclass(frozen=True, slots=True)
-class Request:
+class CommandRequest:
     """One command. `token` is the same when the request is repeated, and `refusal` is a reason that is known before."""
 
     token: str
@@ -35,7 +35,7 @@ class Request:
 
 
 def request_each(
-    cluster: Cluster, requests: Sequence[Request], user: User, reason: str = "", batch: str = ""
+    cluster: Cluster, requests: Sequence[CommandRequest], user: User, reason: str = "", batch: str = ""
 ) -> dict[str, Operation]:
     """Store each command as an operation. Return those that were refused, by the token of the request.
 
@@ -47,7 +47,7 @@ def request_each(
 
 
 def request_cleared(
-    cluster: Cluster, requests: Sequence[Request], user: User, reason: str, batch: str
+    cluster: Cluster, requests: Sequence[CommandRequest], user: User, reason: str, batch: str
 ) -> dict[str, Operation]:
     """Do the same for commands that were approved, or need no approval."""
     refused = []
@@ -60,11 +60,11 @@ def request_cleared(
                 raise services.Refused(request.refusal)
             services.request(cluster, request.command, user, reason, request.token, batch, is_cleared=True)
         except services.Refused as refusal:
-            refused.append(Request(request.token, request.command, refusal.message))
+            refused.append(CommandRequest(request.token, request.command, refusal.message))
     return _refused_by_token(cluster, refused, user, reason, batch)
 
 
-def _within_limits(cluster: Cluster, requests: Sequence[Request], user: User) -> Sequence[Request]:
+def _within_limits(cluster: Cluster, requests: Sequence[CommandRequest], user: User) -> Sequence[CommandRequest]:
     """Return the requests; those that the user's permissions do not include as refused. Raises Denied if all are."""
     audience = permissions.audience(user)
     if audience.may_operate(cluster.pk) or not requests:
@@ -83,13 +83,13 @@ def _within_limits(cluster: Cluster, requests: Sequence[Request], user: User) ->
 
 
 def _without_approval(
-    cluster: Cluster, requests: Sequence[Request], user: User, reason: str, batch: str
-) -> Sequence[Request]:
+    cluster: Cluster, requests: Sequence[CommandRequest], user: User, reason: str, batch: str
+) -> Sequence[CommandRequest]:
     """Return the requests if none that is possible now needs approval. Otherwise, raise AwaitsApproval."""
     if not approvals.is_needed_for(cluster, [request.command for request in requests if not request.refusal]):
         return requests
     state = snapshots.current(cluster.pk).state
-    checked = list[Request]()
+    checked = list[CommandRequest]()
     for request in requests:
         if _exists(cluster, request):
             continue
@@ -105,12 +105,12 @@ def _without_approval(
     raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason), refused)
 
 
-def _exists(cluster: Cluster, request: Request) -> bool:
+def _exists(cluster: Cluster, request: CommandRequest) -> bool:
     return Operation.objects.filter(cluster=cluster, token=request.token).exists()
 
 
 def _refused_by_token(
-    cluster: Cluster, refused: Sequence[Request], user: User, reason: str, batch: str
+    cluster: Cluster, refused: Sequence[CommandRequest], user: User, reason: str, batch: str
 ) -> dict[str, Operation]:
     refusals = _refusals(cluster, refused, user, reason, batch, timezone.now())
     if refusals and batch:
@@ -142,7 +142,7 @@ def undo(operations: Sequence[Operation], reasons: Mapping[str, str], user: User
         batch = undoing.batch_of(operations[0])
         for operation, message in refused:
             with suppress(codec.Unreadable):  # of another version
-                request = Request(f"undo-{operation.key}", undoing.command(operation), message)
+                request = CommandRequest(f"undo-{operation.key}", undoing.command(operation), message)
                 refusals += _refusals(cluster, [request], user, reasons[operation.key], batch, now)
         _store(cluster, refusals, batch)
     return refused
@@ -154,7 +154,7 @@ def _denied_undos(operations: Sequence[Operation], user: User) -> dict[str, Mess
     for operation in operations:
         with suppress(codec.Unreadable):  # of another version
             if operation.undo is not None:
-                requests.append(Request(f"undo-{operation.key}", undoing.command(operation)))
+                requests.append(CommandRequest(f"undo-{operation.key}", undoing.command(operation)))
     checked = _within_limits(operations[0].cluster, requests, user)
     return {request.token.removeprefix("undo-"): request.refusal for request in checked if request.refusal}
 
@@ -162,10 +162,10 @@ def _denied_undos(operations: Sequence[Operation], user: User) -> dict[str, Mess
 def _undo_without_approval(operations: Sequence[Operation], reason: str, user: User, now: datetime) -> None:
     """Raise AwaitsApproval with one request for all operations, if the undo of one of them needs approval."""
     cluster = operations[0].cluster
-    requests = dict[str, Request]()
+    requests = dict[str, CommandRequest]()
     for operation in operations:
         with suppress(codec.Unreadable):  # of another version
-            requests[operation.key] = Request(f"undo-{operation.key}", undoing.command(operation))
+            requests[operation.key] = CommandRequest(f"undo-{operation.key}", undoing.command(operation))
     if approvals.is_needed_for(cluster, [request.command for request in requests.values()]):
         readable = (operation for operation in operations if operation.key in requests)
         checked = [replace(requests[one.key], refusal=undoing.refusal(one, now)) for one in readable]
@@ -180,20 +180,20 @@ def repeat(operations: Sequence[Operation], user: User, reason: str = "") -> lis
     cluster = operations[0].cluster
     repeatable = repeating.find_repeatable(operations)
     repeated = (operation for operation in operations if operation.key in repeatable)
-    requests = [Request(f"again-{operation.key}", codec.decode(operation.command)) for operation in repeated]
+    requests = [CommandRequest(f"again-{operation.key}", codec.decode(operation.command)) for operation in repeated]
     if len(operations) == 1 and not requests:
         services.repeat(operations[0], user)
     batch = uuid4().hex if len(requests) > 1 else ""
     return list(request_each(cluster, requests, user, reason or operations[0].reason, batch).values())
 
 
-def _token(refused: Request) -> str:
+def _token(refused: CommandRequest) -> str:
     """Return the token of a refusal: if the click is repeated, each reason is stored once."""
     return f"{refused.token}-{refused.refusal.code}"[:64]
 
 
 def _refusals(
-    cluster: Cluster, refused: Sequence[Request], user: User, reason: str, batch: str, now: datetime
+    cluster: Cluster, refused: Sequence[CommandRequest], user: User, reason: str, batch: str, now: datetime
 ) -> list[Operation]:
     """Return the refused requests as operations that have ended."""
     state = snapshots.current(cluster.pk).state

@@ -18,7 +18,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.observing import identities
-from clusters.domain.observing.identities import Verdict
+from clusters.domain.observing.identities import IdentityVerdict
 from clusters.domain.operations import OPEN, Operation, Status
 from clusters.domain.requests.approvals import Outcome
 from clusters.domain.state import State
@@ -39,9 +39,11 @@ def end_references(cluster_id: int, number: int, replacement: Replacement, **als
     role = replacement.role
     _end_requests(cluster_id, replacement.parts)
     _end_undo_and_repetition(cluster_id, replacement.parts)
-    if replacement.verdict is not Verdict.DOUBTFUL:  # until then they do not count (`permissions.limited_permissions`)
+    if (
+        replacement.verdict is not IdentityVerdict.DOUBTFUL
+    ):  # until then they do not count (`permissions.limited_permissions`)
         LimitedPermission.objects.filter(cluster_id=cluster_id, limit_kind=LimitKind.MACHINE, limit_value=role).delete()
-    if replacement.verdict is Verdict.ANOTHER:
+    if replacement.verdict is IdentityVerdict.ANOTHER:
         _end_protection(cluster_id, number, replacement)
         kinds = {key.kind for key in replacement.parts}
         Gauge.objects.filter(cluster_id=cluster_id, kind__in=kinds, key=role).update(since=timezone.now())

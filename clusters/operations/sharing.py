@@ -11,7 +11,7 @@ from clusters.domain.operations import OPEN
 from clusters.domain.requests import spread
 from clusters.domain.times import pauses
 from clusters.ledger import lease, processes
-from clusters.ledger.contact import Contact
+from clusters.ledger.contact import RegularReads
 from clusters.models import Inquiry, Operation, Process
 from clusters.models.run import open_runs
 
@@ -41,7 +41,7 @@ class Sharing:
 
     def __init__(self, process: str) -> None:
         self._process = process
-        self._contact = Contact(OUTAGE_SECONDS, WAIT_SECONDS)
+        self._contact = RegularReads(OUTAGE_SECONDS, WAIT_SECONDS)
         self._free_since: dict[int, float] = {}
         self._given: set[int] = set()  # and not taken by another process yet
         self._paused_until = -inf

@@ -14,7 +14,7 @@ from django.utils.translation import get_language
 
 from clusters.domain.state import State
 from clusters.ledger import snapshots
-from clusters.ledger.past.states import Moment
+from clusters.ledger.past.states import PastMoment
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Ledger
 from clusters.models.lookups import rows
@@ -56,7 +56,7 @@ def state_of(cluster: Cluster) -> State:
     return snapshot_of(cluster).state
 
 
-def moment_of(cluster: Cluster) -> Moment | None:
+def moment_of(cluster: Cluster) -> PastMoment | None:
     """Return the earlier moment that this object shows; None for the present."""
     return vars(cluster).get("_moment")
 
@@ -66,7 +66,7 @@ def cache_id(cluster: Cluster) -> int | None:
     return None if "_moment" in vars(cluster) else cluster.pk
 
 
-def at_moment(cluster: Cluster, moment: Moment) -> Cluster:
+def at_moment(cluster: Cluster, moment: PastMoment) -> Cluster:
     """Return another object for the cluster, with which presenters show that moment.
 
     What is computed from it stays in this object, so that it never gets into a cache of the present.

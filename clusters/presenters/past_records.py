@@ -19,7 +19,7 @@ from clusters.domain.operations import OPEN, Status
 from clusters.domain.values.traits import Trait
 from clusters.incidents.records import columns, incident_of
 from clusters.ledger import identities, outages
-from clusters.ledger.past.states import Moment
+from clusters.ledger.past.states import PastMoment
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Incident, Operation, Outage, Source
 from clusters.presenters.current_state import moment_of
@@ -106,12 +106,12 @@ def open_incidents(cluster: Cluster, rows: QuerySet[Incident]) -> Iterable[Incid
     return [then for row in rows if (then := incident_then(cluster, row)) and then.ended_at is None]
 
 
-def may_have_begun(moment: Moment) -> Q:
+def may_have_begun(moment: PastMoment) -> Q:
     """Return the condition for the incidents that `incident_then` may find."""
     return Q(began_at__lt=moment.end) | Q(recorded_at__lt=moment.wall) | Q(times__gt=1)
 
 
-def sources_then(cluster: Cluster, moment: Moment) -> list[Source]:
+def sources_then(cluster: Cluster, moment: PastMoment) -> list[Source]:
     """Return the cluster itself and the sources that did not respond, as unsaved rows."""
     sources = {MAIN: Source(name=MAIN, seen_at=moment.wall)}
     is_simulated = Trait.SIMULATED in moment.snapshot.state.cluster.traits
@@ -124,7 +124,7 @@ def sources_then(cluster: Cluster, moment: Moment) -> list[Source]:
     return list(sources.values())
 
 
-def _older_outages(cluster: Cluster, moment: Moment) -> list[Outage]:
+def _older_outages(cluster: Cluster, moment: PastMoment) -> list[Outage]:
     """Return what the incidents tell about the time before outages were stored."""
     if Outage.objects.filter(cluster=cluster, began_at__lt=moment.wall).exists():
         return []

@@ -13,7 +13,7 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
-from clusters.ledger.past.states import Moment
+from clusters.ledger.past.states import PastMoment
 from clusters.ledger.positions import Position
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster
@@ -33,7 +33,7 @@ class Visit:
     user: User
     audience: Audience
     position: Position = ()
-    moment: Moment | None = None  # None in the present
+    moment: PastMoment | None = None  # None in the present
 
     @property
     def tier(self) -> Tier:

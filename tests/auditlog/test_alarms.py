@@ -10,7 +10,7 @@ from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.auditlog.presenters import states
 from clustermgr.auditlog.services import alarms, connections, sealing
 from clustermgr.auditlog.worker import sealing as worker
-from clusters.domain.audit.seals import Link
+from clusters.domain.audit.seals import ChainLink
 from clusters.models import AuditChain, AuditEntry, AuditReceiver
 from tests.auditlog.stored import write
 from tests.auditlog.test_seals import LONG_AGO, checkaudit, entry
@@ -52,7 +52,7 @@ def test_an_empty_log_is_not_intact(root):
 
 def test_a_running_console_notices_that_its_log_begins_again():
     write(2)
-    seen = alarms.follow_end(Link())
+    seen = alarms.follow_end(ChainLink())
     empty_the_log()
     write(5)
     seen = alarms.follow_end(seen)
@@ -64,7 +64,7 @@ def test_a_running_console_notices_that_its_log_begins_again():
 
 def test_new_entries_and_the_deletion_of_old_ones_are_no_fault():
     write(2, LONG_AGO)
-    seen = alarms.follow_end(Link())
+    seen = alarms.follow_end(ChainLink())
     write(2, LONG_AGO)
     assert sealing.delete_old(timezone.now())
     alarms.follow_end(seen)

@@ -16,8 +16,8 @@ from clustermgr.auditlog.domain import formats
 from clustermgr.auditlog.forms import ReceiverForm
 from clustermgr.auditlog.services import connections, delivery, sealing
 from clustermgr.auditlog.services.connections import Failure, NotDelivered, Target
-from clusters.domain.audit.entry import Entry
-from clusters.domain.audit.seals import Link
+from clusters.domain.audit.entry import AuditRecord
+from clusters.domain.audit.seals import ChainLink
 from clusters.ledger import lease
 from clusters.models import AuditEntry, AuditReceiver, Secret
 from tests.auditlog.stored import write
@@ -25,7 +25,7 @@ from tests.winlab.server.certificates import certificate
 
 SEAL = f"{'a' * 8}.{'b' * 64}"
 AT = datetime(2026, 12, 26, 6, 30, tzinfo=UTC)
-ENTRY = Entry("k", AT, "access-refused", "a=b\\", "page", "", "192.0.2.1", "", "x|é\ny", {}, "", 7, AT, SEAL)
+ENTRY = AuditRecord("k", AT, "access-refused", "a=b\\", "page", "", "192.0.2.1", "", "x|é\ny", {}, "", 7, AT, SEAL)
 SHOWN = certificate(["127.0.0.1"])
 
 
@@ -45,7 +45,7 @@ def test_names_cannot_add_fields_to_cef():
 
 def test_a_name_cannot_put_another_seal_into_a_copy():
     entry = replace(ENTRY, subject=f'{{"number":9,"seal":"{SEAL}"|externalId=9 cs6={SEAL} ')
-    assert {formats.link_in(line(entry)) for line in (formats.cef_line, formats.json_line)} == {Link(7, SEAL)}
+    assert {formats.link_in(line(entry)) for line in (formats.cef_line, formats.json_line)} == {ChainLink(7, SEAL)}
 
 
 class Wire:

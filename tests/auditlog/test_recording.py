@@ -180,7 +180,7 @@ def test_changed_connections_name_their_options_and_entries_outlive_the_cluster(
 
 
 def test_silences_are_recorded_and_unchanged_alert_rules_are_not(cluster):
-    setting = next(iter(rules.Settings().of(None).values()))
+    setting = next(iter(rules.RulesInEffect().of(None).values()))
     with new_entries("setting-changed") as found:
         for _ in range(2):
             rules.save(None, [replace(setting, enabled=not setting.enabled)])

@@ -12,7 +12,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from clustermgr.auditlog.domain import formats
-from clustermgr.auditlog.domain.findings import Finding, Kind
+from clustermgr.auditlog.domain.findings import SealFault, SealFinding
 from clustermgr.auditlog.services import checking, sealing
 from clustermgr.auditlog.worker import sealing as worker
 from clustermgr.server.configuration import keyfile
@@ -79,7 +79,7 @@ def test_the_test_of_changes_knows_all_fields():
 def test_a_removed_entry_is_found_at_any_place(number):
     write(8)
     entry(number).delete()
-    assert findings() == [Finding(Kind.MISSING, number, number)]
+    assert findings() == [SealFinding(SealFault.MISSING, number, number)]
     assert checkaudit() == (False, f"Entry {number}: Removed from the database.\nThe audit log is not intact.")
 
 
@@ -89,7 +89,7 @@ def test_a_removed_entry_is_found_if_the_others_are_renumbered():
     for number in (4, 5):
         entry(number).update(number=number - 1)
     AuditChain.objects.update(last_number=4)
-    assert findings()[0] == Finding(Kind.MISPLACED, 3, 4)
+    assert findings()[0] == SealFinding(SealFault.MISPLACED, 3, 4)
 
 
 def insert(**fields):
@@ -103,7 +103,7 @@ def insert(**fields):
 def test_an_inserted_entry_is_found_before_and_after_the_chain(number):
     write(5)
     insert(number=number)
-    assert findings() == [Finding(Kind.MISPLACED, number, number)]
+    assert findings() == [SealFinding(SealFault.MISPLACED, number, number)]
     write(1)
     assert findings()
     assert not AuditEntry.objects.filter(number=None).exists()
@@ -114,31 +114,31 @@ def test_an_inserted_entry_is_found_inside_the_chain():
     AuditEntry.objects.filter(number__gte=3).update(number=F("number") + 100)
     AuditEntry.objects.filter(number__gte=100).update(number=F("number") - 99)
     insert(number=3)
-    assert findings()[0] == Finding(Kind.CHANGED, 3, 3)
+    assert findings()[0] == SealFinding(SealFault.CHANGED, 3, 3)
 
 
 def test_an_inserted_row_does_not_become_valid_by_being_sealed():
     write(2)
     row = insert(seal="", person="anna")
-    assert findings() == [Finding(Kind.FORGED_UNSEALED, row.pk, row.pk)]
+    assert findings() == [SealFinding(SealFault.FORGED_UNSEALED, row.pk, row.pk)]
     sealing.seal_all(timezone.now())
-    assert findings() == [Finding(Kind.CHANGED, 3, 3)]
+    assert findings() == [SealFinding(SealFault.CHANGED, 3, 3)]
 
 
 def test_a_moved_end_is_found_also_after_further_entries():
     write(5)
     AuditEntry.objects.filter(number__gt=3).delete()
     AuditChain.objects.update(last_number=3, last_seal=entry(3).get().seal)
-    assert findings() == [Finding(Kind.FORGED_END, 3, 3)]
+    assert findings() == [SealFinding(SealFault.FORGED_END, 3, 3)]
     write(1)
-    assert [finding.kind for finding in findings()] == [Kind.FORGED_END]
+    assert [finding.kind for finding in findings()] == [SealFault.FORGED_END]
 
 
 def test_a_moved_beginning_is_found():
     write(5)
     AuditChain.objects.update(deleted_number=2, deleted_seal=entry(2).get().seal)
     AuditEntry.objects.filter(number__lte=2).delete()
-    assert findings() == [Finding(Kind.FORGED_END, 2, 2)]
+    assert findings() == [SealFinding(SealFault.FORGED_END, 2, 2)]
 
 
 @pytest.mark.parametrize("form", [formats.Format.SYSLOG, formats.Format.CEF, formats.Format.JSON])
@@ -201,7 +201,7 @@ def test_old_entries_are_deleted_and_their_last_seal_is_kept():
     assert checkaudit("--seal", f"5:{seal}")[0]
     assert AuditEntry.objects.get(event=AuditEvent.ENTRIES_DELETED).details["last_seal"] == seal
     entry(6).delete()
-    assert findings() == [Finding(Kind.MISSING, 6, 6)]
+    assert findings() == [SealFinding(SealFault.MISSING, 6, 6)]
 
 
 def test_entries_of_a_lost_key_are_deleted_with_the_first_later_ones(settings):
@@ -236,7 +236,7 @@ def test_a_new_key_continues_the_chain_and_a_missing_one_is_named(settings):
     write(2)
     assert not findings()
     settings.AUDIT_KEYS = ["n" * 32]
-    assert findings() == [Finding(Kind.UNKNOWN_KEY, 1, 3)]
+    assert findings() == [SealFinding(SealFault.UNKNOWN_KEY, 1, 3)]
 
 
 def test_all_computers_get_the_same_key_and_keep_it_when_the_secret_key_changes(tmp_path):
@@ -270,4 +270,4 @@ def test_the_worker_checks_once_a_day_and_on_request():
     assert not sealing.chain().findings
     worker.request_check()
     async_to_sync(worker.check_if_due)()
-    assert checking.stored_findings(sealing.chain()) == [Finding(Kind.MISSING, 2, 2)]
+    assert checking.stored_findings(sealing.chain()) == [SealFinding(SealFault.MISSING, 2, 2)]

@@ -6,7 +6,7 @@ from pathlib import Path
 from django.http import HttpResponse
 from django.test import Client
 
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from tests.backends.pacemaker.ssh_node import HOST, USER, Node
 
 NAME = "Lab <b>&\"'"
@@ -27,8 +27,8 @@ class WizardClient:
         return self.browser.post(address, answers)
 
     @property
-    def draft(self) -> Draft:
-        return Draft(**self.browser.session["cluster-draft"])
+    def draft(self) -> WizardDraft:
+        return WizardDraft(**self.browser.session["cluster-draft"])
 
     def to_key(self, node: Node, name: str = NAME) -> None:
         """Enter type, name and nodes; the next step is the key."""

@@ -14,7 +14,7 @@ from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
 from clustermgr.backends.simulator.scenario import runner
-from clustermgr.backends.simulator.scenario.language import Line, parse
+from clustermgr.backends.simulator.scenario.language import ScenarioLine, parse
 from clusters.domain.commands import Command
 from clusters.domain.items import Item, Resource, Role, key_of
 from clusters.domain.log import Cause, Transition
@@ -147,7 +147,7 @@ def commands(engine: Engine, text: str) -> list[Command]:
     return runner.commands(engine, VOCABULARY, _line(text))
 
 
-def _line(text: str) -> Line:
+def _line(text: str) -> ScenarioLine:
     return parse(text).blocks[0].lines[0]
 
 

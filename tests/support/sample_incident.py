@@ -2,7 +2,7 @@
 
 from datetime import datetime, timedelta
 
-from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -13,12 +13,12 @@ from tests.support.sample_cluster import NOON
 
 BEGAN = NOON - timedelta(minutes=14)
 ROLES = (
-    ("DC-02", Outcome.RESTARTED, "ams-hv01", 45, NOTHING),
-    ("MON-01", Outcome.RESTARTED, "ams-hv02", 63, NOTHING),
-    ("VDI-02", Outcome.RESTARTED, "ams-hv02", 149, NOTHING),
-    ("SQL-PROD-01", Outcome.WAITING, "", 20, say("not-enough-memory-anywhere")),
-    ("DEV-01", Outcome.WAITING, "", 20, say("incident-needs-operator")),
-    ("CA-01", Outcome.FAILED, "ams-hv05", 95, say("restarts-used-up", of=2)),
+    ("DC-02", IncidentOutcome.RESTARTED, "ams-hv01", 45, NOTHING),
+    ("MON-01", IncidentOutcome.RESTARTED, "ams-hv02", 63, NOTHING),
+    ("VDI-02", IncidentOutcome.RESTARTED, "ams-hv02", 149, NOTHING),
+    ("SQL-PROD-01", IncidentOutcome.WAITING, "", 20, say("not-enough-memory-anywhere")),
+    ("DEV-01", IncidentOutcome.WAITING, "", 20, say("incident-needs-operator")),
+    ("CA-01", IncidentOutcome.FAILED, "ams-hv05", 95, say("restarts-used-up", of=2)),
 )
 
 
@@ -38,7 +38,7 @@ def incident(*, ended_at: datetime | None = None) -> Incident:
     )
 
 
-def _role(name: str, outcome: Outcome, node: str, seconds: int, reason: Message) -> AffectedRole:
+def _role(name: str, outcome: IncidentOutcome, node: str, seconds: int, reason: Message) -> AffectedRole:
     return AffectedRole(name.lower(), name, outcome, node, BEGAN + timedelta(seconds=seconds), reason)
 
 

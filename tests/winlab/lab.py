@@ -12,7 +12,7 @@ from typing import Any, Self
 from clustermgr.backends.simulator.cluster import demo_events
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.machines import samples
-from clustermgr.backends.simulator.scenario.language import Line
+from clustermgr.backends.simulator.scenario.language import ScenarioLine
 from tests.winlab import binding, commands
 from tests.winlab.calls import output_of
 from tests.winlab.cau import Cau
@@ -89,7 +89,7 @@ class Lab:
             if self._network:
                 self._network.close()
 
-    def run(self, lines: str | Iterable[Line]) -> list[str]:
+    def run(self, lines: str | Iterable[ScenarioLine]) -> list[str]:
         """Run lines of a scenario, such as "fail power N2" or "settle", and return their transcript."""
         with self.present():
             return self.script.run(lines_of(lines) if isinstance(lines, str) else lines)

@@ -8,7 +8,7 @@ from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
 from clustermgr.backends.simulator.scenario import runner
 from clustermgr.backends.simulator.scenario.incidents import Incidents
-from clustermgr.backends.simulator.scenario.language import Block, Line, parse
+from clustermgr.backends.simulator.scenario.language import Block, ScenarioLine, parse
 from clustermgr.backends.simulator.scenario.progress import Progress
 from clustermgr.backends.simulator.scenario.transcript import Transcript
 from clusters.domain.log import Transition
@@ -43,7 +43,7 @@ class Script(Progress):
         super().follow_incidents(transitions)
         self.changed()
 
-    def run(self, lines: Iterable[Line]) -> list[str]:
+    def run(self, lines: Iterable[ScenarioLine]) -> list[str]:
         """Return the transcript. Raises ScenarioError, and AssertionError for a line `expect` that is not true."""
         self.output, self.failures = [], []
         for line in lines:
@@ -59,6 +59,6 @@ class Script(Progress):
         engine.run_until(until)
 
 
-def lines_of(text: str) -> list[Line]:
+def lines_of(text: str) -> list[ScenarioLine]:
     """Raises ScenarioError."""
     return [line for block in parse(text).blocks for line in block.lines]

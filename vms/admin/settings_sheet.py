@@ -103,7 +103,7 @@ def _request(
     tokens = {f"{token}-{line.number}": line for line in lines if line.command}
     for cluster in {line.cluster.pk: line.cluster for line in tokens.values() if line.cluster}.values():
         requests = [
-            batches.Request(identity, line.command, line.refusal)
+            batches.CommandRequest(identity, line.command, line.refusal)
             for identity, line in tokens.items()
             if line.command and line.cluster == cluster
         ]

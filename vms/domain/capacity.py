@@ -39,7 +39,7 @@ class NodeMemory:
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
+class CapacityOutlook:
     """The result.
 
     `added` is the number of new machines for which there is room, and `refusal` says why there is none for the next.
@@ -66,7 +66,7 @@ def unknown(state: State, count: int) -> Message:
     return say("memory-not-reported", nodes=listed(silent)) if needs_memory and silent else NOTHING
 
 
-def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> Plan:
+def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> CapacityOutlook:
     """Start `count` new machines with this memory, then let the nodes in `lost` fail at the same moment."""
     added, refusal, with_new = _add_machines(state, count, memory_mb)
     votes = quorum.votes_without(state, lost)
@@ -79,7 +79,7 @@ def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> Pla
     )
     next_losses = [loss for loss in losses(after) if loss.stranded] if votes.quorum else []
     next_losses.sort(key=lambda loss: -len(loss.stranded))
-    return Plan(added, refusal, votes, stopped, memory, tuple(next_losses))
+    return CapacityOutlook(added, refusal, votes, stopped, memory, tuple(next_losses))
 
 
 def _add_machines(state: State, count: int, memory_mb: int) -> tuple[int, Message, State]:

@@ -38,7 +38,7 @@ class Copied:
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
+class MigrationPlan:
     """The rounds and the blackout of a migration. `seconds` is its whole duration."""
 
     memory_mb: int
@@ -57,7 +57,7 @@ def plan(
     bandwidth_mb_s: float,
     shared_volume: bool = True,
     copied: Copied | None = None,
-) -> Plan:
+) -> MigrationPlan:
     """Return the plan of a live migration, or of the rest of it (F01-F03). Raises ValueError without bandwidth."""
     if bandwidth_mb_s <= 0:
         raise ValueError("no bandwidth, no migration")
@@ -72,14 +72,14 @@ def plan(
         shrinks = left < rounds[-1].sent_mb * MAX_ROUND_SHARE
     copy_ms = left / bandwidth_mb_s * 1000
     hand_over_ms = HAND_OVER_SHARED_MS if shared_volume else HAND_OVER_DISK_MS
-    return Plan(memory_mb, tuple(rounds), left, round(copy_ms + hand_over_ms))
+    return MigrationPlan(memory_mb, tuple(rounds), left, round(copy_ms + hand_over_ms))
 
 
 def _written_mb(memory_mb: int, dirty_mb_s: float, during: Round) -> int:
     return min(memory_mb, round(dirty_mb_s * during.seconds))
 
 
-def phase_starts(plan: Plan) -> tuple[float, ...]:
+def phase_starts(plan: MigrationPlan) -> tuple[float, ...]:
     """Return the seconds from the start until each round, the blackout and the end."""
     starts = [SETUP_SECONDS]
     for part in plan.rounds:

@@ -8,7 +8,7 @@ from django import forms
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from vms.domain import capacity
-from vms.domain.capacity import Plan
+from vms.domain.capacity import CapacityOutlook
 from vms.forms.fields import GB, GigabytesField
 from vms.forms.new_machine import MAX_MEMORY_GB
 
@@ -39,7 +39,7 @@ class CapacityForm(forms.Form):
         count = self.cleaned_data.get("count")
         return int(bool(self.cleaned_data.get("memory"))) if count is None else int(count)
 
-    def plan(self) -> Plan:
+    def plan(self) -> CapacityOutlook:
         """Return the result for the fields that are valid. Call `is_valid` first."""
         entered = self.cleaned_data
         # A node that has failed meanwhile is no longer a choice.

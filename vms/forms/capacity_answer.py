@@ -15,7 +15,7 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import NODE
 from vms.domain import capacity
-from vms.domain.capacity import NodeMemory, Plan, Stopped, is_new
+from vms.domain.capacity import CapacityOutlook, NodeMemory, Stopped, is_new
 from vms.forms.capacity import CapacityForm
 
 MAX_LINES = 50
@@ -82,7 +82,7 @@ def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
     )
 
 
-def _details(form: CapacityForm, plan: Plan, wanted: int, names: Mapping[str, str]) -> Iterator[str]:
+def _details(form: CapacityForm, plan: CapacityOutlook, wanted: int, names: Mapping[str, str]) -> Iterator[str]:
     if not plan.votes.quorum:
         text = _(
             "The cluster loses quorum, and all roles stop. %(present)s of %(votes)s votes remain; it needs %(needed)s."

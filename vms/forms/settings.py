@@ -33,7 +33,7 @@ from vms.domain.windows_settings import is_real_windows
 from vms.forms.fields import GigabytesField, gigabytes
 from vms.forms.hyperv_options import HyperVOptions
 from vms.forms.new_machine import MAX_CPUS, MAX_DISK_GB, MAX_MEMORY_GB, choices_of
-from vms.presenters.machine_settings import SETTINGS, Setting
+from vms.presenters.machine_settings import SETTINGS, MachineSetting
 from vms.words.actions import OFFLINE_ACTIONS
 from vms.words.hardware import SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
 
@@ -155,7 +155,7 @@ class MachineSettingsForm(forms.Form):
         """The values that the page showed when it was opened."""
         return {setting.field: self._seen(setting) for setting in SETTINGS}
 
-    def _seen(self, setting: Setting) -> str:
+    def _seen(self, setting: MachineSetting) -> str:
         """Return the value that the browser sent, or the stored one if that is not a value of the setting."""
         stored = self.stored[setting.field]
         text = plain_lines(self.data.get(SEEN + setting.field, stored))
@@ -192,7 +192,7 @@ class MachineSettingsForm(forms.Form):
             "boot": ",".join(cleaned["boot"]) or self.stored["boot"],
         }
 
-    def changed(self) -> tuple[Setting, ...]:
+    def changed(self) -> tuple[MachineSetting, ...]:
         """Return the settings that the user has changed."""
         return tuple(setting for setting in SETTINGS if self.entered[setting.field] != self.seen[setting.field])
 

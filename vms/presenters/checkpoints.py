@@ -15,7 +15,7 @@ from clusters.domain.actions import registry
 from clusters.domain.keys import Key
 from clusters.presenters.actions.links import address
 from clusters.presenters.current_state import snapshot_of
-from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
 from clusters.presenters.words import values
 from vms.domain.hardware import Checkpoint
 from vms.domain.items import Power, VirtualMachine
@@ -57,7 +57,7 @@ class Checkpoints:
     is_known: bool
 
 
-def present_checkpoints(subject: Subject) -> Checkpoints:
+def present_checkpoints(subject: TabSubject) -> Checkpoints:
     """Return the checkpoints of the role's machine."""
     vm = subject.state.find(VirtualMachine, subject.id)
     assert vm is not None
@@ -106,7 +106,7 @@ def _with_branches(siblings: Sequence[Checkpoint], before: tuple[str, ...]) -> l
 
 
 def _line(
-    subject: Subject, vm: VirtualMachine, checkpoint: Checkpoint, branches: tuple[str, ...], now: datetime | None
+    subject: TabSubject, vm: VirtualMachine, checkpoint: Checkpoint, branches: tuple[str, ...], now: datetime | None
 ) -> CheckpointLine:
     if checkpoint is NOW:
         otherwise = _("unknown") if vm.power is Power.UNKNOWN else _("off")
@@ -145,7 +145,7 @@ def _summary(checkpoints: Sequence[Checkpoint]) -> str:
     return _("%(checkpoints)s, together %(size)s") % {"checkpoints": text, "size": values.size(size)}
 
 
-def _is_machine(subject: Subject) -> bool:
+def _is_machine(subject: TabSubject) -> bool:
     return subject.state.find(VirtualMachine, subject.id) is not None
 
 

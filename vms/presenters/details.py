@@ -12,14 +12,14 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.states import DiskUse, RoleType
 from clusters.presenters.actions.links import address, properties_address
-from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
 from clusters.presenters.details.places import selected
 from clusters.presenters.details.readings import readings_address
 from clusters.presenters.details.roles import policy_facts, role_meters, role_notes, why_facts
 from clusters.presenters.details.tables import TABLE
 from clusters.presenters.details.usage import usage_address
 from clusters.presenters.lists.definition import Cell
-from clusters.presenters.lists.facts import Fact, Facts, Note, Table, TableRow
+from clusters.presenters.lists.facts import Fact, Facts, FactTable, Note, TableRow
 from clusters.presenters.words import replication, states, values
 from clusters.presenters.words.actions import CHOICES, action_label
 from clusters.presenters.words.durations import duration
@@ -33,12 +33,12 @@ from vms.words.actions import HEARTBEATS, MIGRATIONS, OFFLINE_ACTIONS
 from vms.words.repairs import corrections
 
 
-def machine(subject: Subject) -> VirtualMachine | None:
+def machine(subject: TabSubject) -> VirtualMachine | None:
     """Return the virtual machine of the role."""
     return subject.state.find(VirtualMachine, subject.id)
 
 
-def is_machine(subject: Subject) -> bool:
+def is_machine(subject: TabSubject) -> bool:
     return (
         isinstance(subject.item, Role)
         and subject.item.type == RoleType.VIRTUAL_MACHINE
@@ -46,14 +46,14 @@ def is_machine(subject: Subject) -> bool:
     )
 
 
-def machine_summary(subject: Subject) -> MachineSummary:
+def machine_summary(subject: TabSubject) -> MachineSummary:
     """Return the summary of a virtual machine."""
     vm = machine(subject)
     assert vm is not None
     return MachineSummary(machine_facts(subject), subject, vm)
 
 
-def machine_facts(subject: Subject) -> Facts:
+def machine_facts(subject: TabSubject) -> Facts:
     """Return the facts about a virtual machine: where it runs and why, then the machine itself."""
     vm = machine(subject)
     assert vm is not None
@@ -97,7 +97,7 @@ def _offline_action(vm: VirtualMachine) -> Fact:
     return Fact(_("Offline action"), action, hint=_("only for Move and Take offline"), setting="action")
 
 
-def _hardware(subject: Subject, vm: VirtualMachine) -> tuple[Fact, ...]:
+def _hardware(subject: TabSubject, vm: VirtualMachine) -> tuple[Fact, ...]:
     disk = subject.state.find(Disk, vm.disk)
     shared = disk is not None and disk.use == DiskUse.SHARED_VOLUME
     processors = _("unknown") if vm.cpus is None else _("%(count)s virtual") % {"count": vm.cpus}
@@ -118,7 +118,7 @@ def _hardware(subject: Subject, vm: VirtualMachine) -> tuple[Fact, ...]:
     return tuple(facts)
 
 
-def _notes(subject: Subject, vm: VirtualMachine) -> tuple[Note, ...]:
+def _notes(subject: TabSubject, vm: VirtualMachine) -> tuple[Note, ...]:
     notes = [Note(sentence(warning, subject.names), "", "warn") for warning in vm.warnings]
     notes += [*(Note("", sentence(remark, subject.names)) for remark in vm.remarks), *pending_notes(vm)]
     if changes := drift_text(subject.item, subject.names):
@@ -136,7 +136,7 @@ def _notes(subject: Subject, vm: VirtualMachine) -> tuple[Note, ...]:
     return tuple(notes)
 
 
-def _offer(subject: Subject, name: str) -> tuple[str, str]:
+def _offer(subject: TabSubject, name: str) -> tuple[str, str]:
     """Return address and label of an action that solves the problem."""
     action = registry.ACTIONS[name]
     return address(action, subject.slug, [Key("role", subject.id)]), action_label(name)
@@ -170,7 +170,7 @@ class Offline:
 _TONES = {OfflineAction.SAVE: "calm", OfflineAction.TURN_OFF: "crit"}
 
 
-def offline(subject: Subject) -> Offline:
+def offline(subject: TabSubject) -> Offline:
     """Return the offline actions with their scope and possible losses (F10-F18)."""
     vm = machine(subject)
     assert vm is not None
@@ -194,7 +194,7 @@ def offline(subject: Subject) -> Offline:
 # Services clustered inside guests
 
 
-def guests(subject: Subject) -> Table:
+def guests(subject: TabSubject) -> FactTable:
     """Return the services of the guest clusters that this machine belongs to, and its monitored services."""
     rows = []
     for service in _services(subject):
@@ -218,20 +218,20 @@ def guests(subject: Subject) -> Table:
         further = (Cell(mark=mark), Cell(_("monitored by the cluster")), *[Cell()] * 4)
         rows += [TableRow((Cell(name, "name"), *further)) for name in vm.monitored_services]
     heads = (_("Name"), _("Status"), _("Guest cluster"), _("Runs on"), _("Nodes"), _("So far"), _("Information"))
-    return Table(_("Services inside"), heads, tuple(rows))
+    return FactTable(_("Services inside"), heads, tuple(rows))
 
 
-def _services(subject: Subject) -> list[GuestService]:
+def _services(subject: TabSubject) -> list[GuestService]:
     services = (service for service in subject.state.all(GuestService) if subject.id in service.nodes)
     return sorted(services, key=lambda service: service.name)
 
 
-def has_guests(subject: Subject) -> bool:
+def has_guests(subject: TabSubject) -> bool:
     vm = machine(subject)
     return vm is not None and bool(vm.monitored_services or _services(subject))
 
 
-def _name(subject: Subject, role: str) -> str:
+def _name(subject: TabSubject, role: str) -> str:
     found = subject.state.find(Role, role)
     return found.name if found else role
 
@@ -239,7 +239,7 @@ def _name(subject: Subject, role: str) -> str:
 # Machines on a volume
 
 
-def machines_on(subject: Subject) -> Table:
+def machines_on(subject: TabSubject) -> FactTable:
     """Return the virtual machines whose files are on the disk."""
     machines = sorted((vm for vm in subject.state.all(VirtualMachine) if vm.disk == subject.id), key=lambda vm: vm.name)
     rows = []
@@ -254,7 +254,7 @@ def machines_on(subject: Subject) -> Table:
         )
         rows.append(TableRow(cells, reverse("role", args=[subject.slug, vm.role])))
     heads = (_("Name"), _("Status"), _("Owner Node"), _("Memory"))
-    return Table(_("Virtual machines"), heads, tuple(rows), _("No machine's files lie here."))
+    return FactTable(_("Virtual machines"), heads, tuple(rows), _("No machine's files lie here."))
 
 
 SUMMARY = TabSpec("summary", lazy("Summary"), "vms/_summary.html", machine_summary, is_machine)

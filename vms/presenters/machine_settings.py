@@ -18,7 +18,7 @@ from vms.words.hardware import BOOT_DEVICES, FIRMWARE, SECURE_BOOT, START_ACTION
 
 
 @dataclass(frozen=True, slots=True)
-class Setting:
+class MachineSetting:
     """A setting of the machine or its role: the field of the form, its name in commands, and how it is shown.
 
     `read` returns the present value as the text that commands contain.
@@ -49,55 +49,83 @@ def _boot_order(vm: VirtualMachine, role: Role) -> str:
 
 
 SETTINGS = (
-    Setting("name", "name", lazy("Name"), lambda vm, role: vm.name),
-    Setting("memory", "memory_mb", lazy("Memory"), lambda vm, role: field_text(vm.memory_mb), memory_text),
-    Setting("minimum", "memory_min_mb", lazy("Minimum"), lambda vm, role: str(vm.memory_min_mb), memory_text),
-    Setting("maximum", "memory_max_mb", lazy("Maximum"), lambda vm, role: str(vm.memory_max_mb), memory_text),
-    Setting("cpus", "cpus", lazy("Processors"), lambda vm, role: field_text(vm.cpus)),
-    Setting("dvd", "dvd", lazy("DVD drive"), lambda vm, role: vm.dvd or "", lambda text: text or _("Empty")),
-    Setting(
-        "boot", "boot_order", lazy("Boot order"), _boot_order,
+    MachineSetting("name", "name", lazy("Name"), lambda vm, role: vm.name),
+    MachineSetting("memory", "memory_mb", lazy("Memory"), lambda vm, role: field_text(vm.memory_mb), memory_text),
+    MachineSetting("minimum", "memory_min_mb", lazy("Minimum"), lambda vm, role: str(vm.memory_min_mb), memory_text),
+    MachineSetting("maximum", "memory_max_mb", lazy("Maximum"), lambda vm, role: str(vm.memory_max_mb), memory_text),
+    MachineSetting("cpus", "cpus", lazy("Processors"), lambda vm, role: field_text(vm.cpus)),
+    MachineSetting("dvd", "dvd", lazy("DVD drive"), lambda vm, role: vm.dvd or "", lambda text: text or _("Empty")),
+    MachineSetting(
+        "boot",
+        "boot_order",
+        lazy("Boot order"),
+        _boot_order,
         lambda text: ", ".join(str(BOOT_DEVICES[BootDevice(part)]) for part in text.split(",") if part),
     ),
-    Setting("protected_network", "protected_network", lazy("Protected network"), lambda vm, role: vm.protected_network),
-    Setting(
-        "monitor_heartbeat", "monitor_heartbeat", lazy("Heartbeat monitoring"),
-        lambda vm, role: setting_text(vm.monitor_heartbeat), flag_text,
+    MachineSetting(
+        "protected_network", "protected_network", lazy("Protected network"), lambda vm, role: vm.protected_network
     ),
-    Setting(
-        "monitor_applications", "monitor_applications", lazy("Application monitoring"),
-        lambda vm, role: setting_text(vm.monitor_applications), flag_text,
+    MachineSetting(
+        "monitor_heartbeat",
+        "monitor_heartbeat",
+        lazy("Heartbeat monitoring"),
+        lambda vm, role: setting_text(vm.monitor_heartbeat),
+        flag_text,
     ),
-    Setting(
+    MachineSetting(
+        "monitor_applications",
+        "monitor_applications",
+        lazy("Application monitoring"),
+        lambda vm, role: setting_text(vm.monitor_applications),
+        flag_text,
+    ),
+    MachineSetting(
         "services", "monitored_services", lazy("Monitored services"), lambda vm, role: ",".join(vm.monitored_services)
     ),
-    Setting(
-        "priority", "priority", lazy("Startup priority"), lambda vm, role: str(role.priority),
+    MachineSetting(
+        "priority",
+        "priority",
+        lazy("Startup priority"),
+        lambda vm, role: str(role.priority),
         lambda text: values.word(values.PRIORITIES, int(text)),
     ),
-    Setting(
-        "offline_action", "offline_action", lazy("Offline action"), lambda vm, role: str(int(vm.offline_action)),
+    MachineSetting(
+        "offline_action",
+        "offline_action",
+        lazy("Offline action"),
+        lambda vm, role: str(int(vm.offline_action)),
         lambda text: values.word(OFFLINE_ACTIONS, int(text)),
     ),
-    Setting(
-        "start_action", "start_action", lazy("Automatic start action"), lambda vm, role: vm.start_action or "",
+    MachineSetting(
+        "start_action",
+        "start_action",
+        lazy("Automatic start action"),
+        lambda vm, role: vm.start_action or "",
         lambda text: str(START_ACTIONS[StartAction(text)]),
     ),
-    Setting(
-        "stop_action", "stop_action", lazy("Automatic stop action"), lambda vm, role: vm.stop_action or "",
+    MachineSetting(
+        "stop_action",
+        "stop_action",
+        lazy("Automatic stop action"),
+        lambda vm, role: vm.stop_action or "",
         lambda text: str(STOP_ACTIONS[StopAction(text)]),
     ),
-    Setting(
-        "secure_boot", "secure_boot", lazy("Secure Boot"), lambda vm, role: vm.secure_boot or "",
+    MachineSetting(
+        "secure_boot",
+        "secure_boot",
+        lazy("Secure Boot"),
+        lambda vm, role: vm.secure_boot or "",
         lambda text: str(SECURE_BOOT[SecureBoot(text)]),
     ),
-    Setting("tags", "tags", lazy("Tags"), lambda vm, role: ",".join(vm.tags), lambda text: text.replace(",", ", ")),
-    Setting("notes", "notes", lazy("Notes"), lambda vm, role: vm.notes),
-)  # fmt: skip
+    MachineSetting(
+        "tags", "tags", lazy("Tags"), lambda vm, role: ",".join(vm.tags), lambda text: text.replace(",", ", ")
+    ),
+    MachineSetting("notes", "notes", lazy("Notes"), lambda vm, role: vm.notes),
+)
 
 
-def _other(name: str, label: Promise, show: Callable[[str], str] = str) -> Setting:
-    return Setting(
+def _other(name: str, label: Promise, show: Callable[[str], str] = str) -> MachineSetting:
+    return MachineSetting(
         name, name, label, lambda vm, role: setting_text(getattr(vm, name)), lambda text: text and show(text)
     )
 

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Disk
-from clusters.presenters.details.details import Subject
+from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.places import selected
 from clusters.presenters.details.why import PastMove, moves
 from clusters.presenters.lists.definition import Cell
-from clusters.presenters.lists.facts import Facts, Meter, Table, TableRow, percent
+from clusters.presenters.lists.facts import Facts, FactTable, Meter, TableRow, percent
 from clusters.presenters.words import values
 from vms.domain.items import VirtualMachine
 from vms.words.hardware import VLAN_MODES
@@ -33,7 +33,7 @@ class MachineSummary:
     """The content of `vms/_summary.html`. Only the page of the machine calls the methods."""
 
     facts: Facts
-    subject: Subject
+    subject: TabSubject
     machine: VirtualMachine
 
     def disks(self) -> tuple[DiskRow, ...]:
@@ -49,7 +49,7 @@ class MachineSummary:
             rows.append(DiskRow(disk.name, values.size(disk.size_mb), used, volume.name if volume else "–", href))
         return tuple(rows)
 
-    def adapters(self) -> Table:
+    def adapters(self) -> FactTable:
         """Return the network adapters."""
         rows = (
             (
@@ -60,7 +60,7 @@ class MachineSummary:
             )
             for number, adapter in enumerate(self.machine.adapters, start=1)
         )
-        return Table(
+        return FactTable(
             _("Networks"), (_("Adapter"), _("Switch"), _("VLAN"), _("MAC address")), tuple(map(TableRow, rows))
         )
 

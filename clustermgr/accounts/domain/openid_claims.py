@@ -43,7 +43,12 @@ class Problem(StrEnum):
 
 
 ENDS_ACCESS = frozenset(
-    {Problem.GRANT_REFUSED, Problem.NO_GROUPS_CLAIM, Problem.TOO_MANY_GROUPS, Problem.NO_MAPPED_GROUP}
+    {
+        Problem.GRANT_REFUSED,
+        Problem.NO_GROUPS_CLAIM,
+        Problem.TOO_MANY_GROUPS,
+        Problem.NO_MAPPED_GROUP,
+    }
 )
 """Answers about the person. All other problems say nothing about the person."""
 
@@ -58,7 +63,7 @@ class NotConfirmed(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Person:
+class ProviderPerson:
     """Who signed in. Only `subject` identifies the person."""
 
     subject: str
@@ -79,14 +84,14 @@ def seconds_of(claims: Claims, name: str) -> int | None:
     return int(value) if isinstance(value, int | float) and 1 < value < 2**40 else None
 
 
-def person_of(claims: Claims) -> Person:
+def person_of(claims: Claims) -> ProviderPerson:
     """Raises NotConfirmed."""
     subject = text_of(claims, "sub")
     email = text_of(claims, "email").strip()
     if not 0 < len(subject) <= MAX_SUBJECT_LENGTH:
         raise NotConfirmed(Problem.INVALID_TOKEN, "sub")
     name = text_of(claims, "preferred_username").strip() or email or text_of(claims, "name").strip() or subject
-    return Person(subject, name[:150], email if len(email) <= 254 else "", _is_email_verified(claims))
+    return ProviderPerson(subject, name[:150], email if len(email) <= 254 else "", _is_email_verified(claims))
 
 
 def groups_of(claims: Claims, name: str) -> tuple[str, ...]:

@@ -39,7 +39,7 @@ class ProxySettings:
 
 
 @dataclass(frozen=True, slots=True)
-class Person:
+class ProxyPerson:
     """The name identifies the person, exactly as the proxy writes it."""
 
     name: str
@@ -55,7 +55,7 @@ class Flaw(StrEnum):
     UNREADABLE = "a header of the proxy is repeated or not valid"
 
 
-def read_person(settings: ProxySettings, headers: Headers) -> Person | Flaw:
+def read_person(settings: ProxySettings, headers: Headers) -> ProxyPerson | Flaw:
     """Return the person in the headers of a request that comes from the proxy."""
     sent = tuple(headers)
     wanted = (settings.name_header, settings.mail_header, settings.groups_header, SECRET_HEADER)
@@ -71,7 +71,7 @@ def read_person(settings: ProxySettings, headers: Headers) -> Person | Flaw:
     if "," in name or name == "(null)" or len(name) > MAX_NAME_LENGTH:
         return Flaw.UNREADABLE
     named = {group.strip() for group in groups.split(settings.separator)} - {""}
-    return Person(name, email, tuple(sorted({EVERYBODY, *named})))
+    return ProxyPerson(name, email, tuple(sorted({EVERYBODY, *named})))
 
 
 def _value(headers: Headers, name: str) -> str:

@@ -14,7 +14,7 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 
-from clustermgr.accounts.domain.proxy_sign_in import Flaw, Person
+from clustermgr.accounts.domain.proxy_sign_in import Flaw, ProxyPerson
 from clustermgr.accounts.services.proxy import accounts, headers
 from clusters.access.signin import WAY, SignInWay
 
@@ -46,7 +46,7 @@ def _without_name(request: HttpRequest, flaw: Flaw, respond: Respond) -> HttpRes
     return render(request, "accounts/proxy/unnamed.html", status=403)
 
 
-def _for_person(request: HttpRequest, person: Person, respond: Respond) -> HttpResponseBase:
+def _for_person(request: HttpRequest, person: ProxyPerson, respond: Respond) -> HttpResponseBase:
     is_signed_in = request.user.is_authenticated
     is_of_proxy = is_signed_in and request.session.get(WAY) == SignInWay.PROXY
     if is_of_proxy and not accounts.follow_changes(request, person):

@@ -13,7 +13,7 @@ from clusters.access import passwords, signin
 from clusters.access.company_accounts import SourceUnavailable
 from clusters.access.throttle import MustWait
 from clusters.audit.refusals import record_refused_sign_in
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 
 
 @sensitive_variables()
@@ -63,7 +63,7 @@ def check_code(request: HttpRequest, user: User, code: str) -> tuple[str, str]:
             wait.seconds,
         )
         return "", text % {"count": wait.seconds}
-    except Unreadable:
+    except UnreadableSecret:
         return "", _("The console cannot check codes, because its encryption key is missing. Use a recovery code.")
 
 

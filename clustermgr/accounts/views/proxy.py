@@ -4,7 +4,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST, require_safe
 
-from clustermgr.accounts.domain.proxy_sign_in import Person
+from clustermgr.accounts.domain.proxy_sign_in import ProxyPerson
 from clustermgr.accounts.services.proxy import accounts
 from clustermgr.accounts.services.proxy.headers import named_in_request, proxy_settings
 
@@ -13,7 +13,7 @@ from clustermgr.accounts.services.proxy.headers import named_in_request, proxy_s
 def sign_in(request: HttpRequest) -> HttpResponse:
     """Sign in the person whom the proxy names."""
     person = named_in_request(request)
-    if not isinstance(person, Person):
+    if not isinstance(person, ProxyPerson):
         return render(request, "accounts/proxy/direct.html", status=403)
     return accounts.sign_in(request, person, request.POST.get("next", ""))
 

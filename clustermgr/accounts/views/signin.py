@@ -31,7 +31,7 @@ from clustermgr.accounts.services.factors import passkeys
 from clusters.access import company_accounts, passwords, signin, token_lists, tokens
 from clusters.access.company_accounts import SourceUnavailable
 from clusters.access.signin import SignInWay
-from clusters.access.throttle import Attempt, MustWait
+from clusters.access.throttle import MustWait, SignInAttempt
 from clusters.models import ApiToken
 from clusters.views.content_policy import allow_also
 from clusters.views.frame import Crumb, render_denial, themes
@@ -65,7 +65,7 @@ class SignInForm(AuthenticationForm):
         name = self.cleaned_data.get("username", "")
         if not name or not self.cleaned_data.get("password") or self.request is None:
             raise self.get_invalid_login_error()
-        attempt = Attempt(name, signin.address_of(self.request), browser_id(self.request, name))
+        attempt = SignInAttempt(name, signin.address_of(self.request), browser_id(self.request, name))
         try:
             self.user_cache, self.way = passwords.identify(self.request, attempt, self.cleaned_data["password"])
         except passwords.WrongPassword as wrong:

@@ -10,7 +10,7 @@ from django.utils import timezone
 from clustermgr.accounts.models import Directory
 from clustermgr.accounts.services.directory import accounts, configuration, searches
 from clustermgr.accounts.services.directory.connection import Connection, connect
-from clustermgr.accounts.services.directory.problems import DirectoryError, Problem
+from clustermgr.accounts.services.directory.problems import DirectoryError, DirectoryProblem
 from clusters.access import company_accounts
 from clusters.access.company_accounts import NoMappedGroup
 from clusters.audit.origin import working_as
@@ -94,7 +94,7 @@ def _check_all(directory: Directory, stop: Event) -> DirectoryError | None:
                 broken.close()
             except Exception as error:  # one person must not keep all others from being checked
                 log.exception("the account %s could not be checked", account)
-                failure = DirectoryError(Problem.FAILED, type(error).__name__)
+                failure = DirectoryError(DirectoryProblem.FAILED, type(error).__name__)
     finally:
         connection.close()
     return failure

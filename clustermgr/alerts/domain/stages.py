@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-from clusters.domain.incidents.incident import AffectedRole, Outcome
+from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
 from clusters.domain.times import pauses
 
 MAX_WAIT = timedelta(minutes=3)  # for the outcome
@@ -21,7 +21,7 @@ CALM = tuple(timedelta(minutes=minutes) for minutes in (1, 10, 30, 60))
 message."""
 
 
-class Stage(StrEnum):
+class AlertStage(StrEnum):
     """What a message says."""
 
     BEGAN = "began"
@@ -45,39 +45,41 @@ class Course:
 class SentMessage:
     """An earlier message about the incident to the same address."""
 
-    stage: Stage
+    stage: AlertStage
     level: int
     at: datetime
 
 
 def is_settled(roles: Iterable[AffectedRole]) -> bool:
     """Return whether every role runs, waits or has failed."""
-    return not any(role.state in (Outcome.STARTING, Outcome.UNKNOWN) for role in roles)
+    return not any(role.state in (IncidentOutcome.STARTING, IncidentOutcome.UNKNOWN) for role in roles)
 
 
-def due_stage(course: Course, earlier: Sequence[SentMessage], only_after: timedelta, now: datetime) -> Stage | None:
+def due_stage(
+    course: Course, earlier: Sequence[SentMessage], only_after: timedelta, now: datetime
+) -> AlertStage | None:
     """Return which message is due now, if any. `earlier` are the messages until now, the oldest first."""
     if not earlier:
         return _first(course, only_after, now)
-    ends = [message for message in earlier if message.stage is Stage.OVER]
+    ends = [message for message in earlier if message.stage is AlertStage.OVER]
     calm = CALM[min(len(ends), len(CALM) - 1)]
-    if earlier[-1].stage is Stage.OVER:
+    if earlier[-1].stage is AlertStage.OVER:
         # The problem has returned.
         is_calm = pauses.is_over(max(calm, only_after), earlier[-1].at, now)
-        return Stage.BEGAN if is_calm and not course.is_over else None
+        return AlertStage.BEGAN if is_calm and not course.is_over else None
     if course.is_over:
-        return Stage.OVER if pauses.is_over(calm, course.changed_at, now) else None
-    return Stage.WORSE if course.level > max(message.level for message in earlier) else None
+        return AlertStage.OVER if pauses.is_over(calm, course.changed_at, now) else None
+    return AlertStage.WORSE if course.level > max(message.level for message in earlier) else None
 
 
-def _first(course: Course, only_after: timedelta, now: datetime) -> Stage | None:
+def _first(course: Course, only_after: timedelta, now: datetime) -> AlertStage | None:
     if course.is_over:
         # Over before its outcome was known: one message says everything.
         has_lasted = pauses.is_over(only_after, course.recorded_at, course.changed_at)
         is_recent = now - course.changed_at < FORGOTTEN
-        return Stage.OVER if has_lasted and is_recent and pauses.is_over(CALM[0], course.changed_at, now) else None
+        return AlertStage.OVER if has_lasted and is_recent and pauses.is_over(CALM[0], course.changed_at, now) else None
     if not pauses.is_over(only_after, course.recorded_at, now):
         return None
     is_stable = pauses.is_over(SPREADING if course.may_spread else STABLE, course.changed_at, now)
     is_late = pauses.is_over(MAX_WAIT, course.recorded_at, now)
-    return Stage.BEGAN if (course.is_settled and is_stable) or is_late else None
+    return AlertStage.BEGAN if (course.is_settled and is_stable) or is_late else None

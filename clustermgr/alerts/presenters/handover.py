@@ -10,10 +10,10 @@ from clustermgr.alerts.models import Silence
 from clusters.domain.items import Node
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
-from clusters.presenters.pages.handover import HandoverLine, Section, section
+from clusters.presenters.pages.handover import HandoverLine, HandoverSection, section
 
 
-def silences_section(clusters: Sequence[Cluster]) -> Section:
+def silences_section(clusters: Sequence[Cluster]) -> HandoverSection:
     """Return the silences of these clusters that have not ended."""
     by_id = {cluster.pk: cluster for cluster in clusters}
     silences = Silence.objects.filter(cluster__in=by_id, ends_at__gt=timezone.now())

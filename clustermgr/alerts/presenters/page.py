@@ -15,7 +15,7 @@ from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.alerts.services import outbox
 from clustermgr.alerts.services.channels import SERVICES, Channel
 from clustermgr.alerts.services.report import incident_url
-from clustermgr.alerts.services.rules import Setting, Settings
+from clustermgr.alerts.services.rules import RuleInEffect, RulesInEffect
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.models import Incident
 from clusters.presenters.words.durations import duration
@@ -52,7 +52,7 @@ class RuleLine:
     code: str
     name: "_StrPromise"
     text: "_StrPromise"
-    setting: Setting
+    setting: RuleInEffect
     unit: str
     is_critical: bool
     count: int
@@ -138,7 +138,7 @@ def rule_lines(cluster_id: int | None, now: datetime) -> tuple[RuleLine, ...]:
             is_critical=setting.rule.level is IncidentLevel.CRITICAL,
             count=counts.get(code, 0),
         )
-        for code, setting in Settings().of(cluster_id).items()
+        for code, setting in RulesInEffect().of(cluster_id).items()
     )
 
 
@@ -192,7 +192,7 @@ def test_result(address: AlertAddress) -> str:
     return _("Test delivered after %(time)s.") % {"time": duration(address.test_s or 0)}
 
 
-def _unit(setting: Setting) -> str:
+def _unit(setting: RuleInEffect) -> str:
     if setting.rule.code is RuleCode.VOLUME_FULL:
         return _("percent")
     return ngettext("more node", "more nodes", setting.threshold or 0) if setting.threshold is not None else ""

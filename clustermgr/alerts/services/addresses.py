@@ -7,12 +7,12 @@ from django.db import transaction
 from clustermgr.alerts.models import AlertAddress
 from clustermgr.alerts.services.address_formats import Parsed
 from clusters.credentials import keyring
-from clusters.credentials.keyring import Encrypted, Unreadable
+from clusters.credentials.keyring import Encrypted, UnreadableSecret
 from clusters.domain.messages import Message, say
 
 
 def store(address: AlertAddress, parsed: Parsed) -> None:
-    """Save an address with this URL. Raises Unreadable if it cannot be encrypted."""
+    """Save an address with this URL. Raises UnreadableSecret if it cannot be encrypted."""
     # The encrypted text belongs to the row, whose number a new address gets when it is saved.
     with transaction.atomic():
         address.shown = parsed.shown
@@ -21,11 +21,11 @@ def store(address: AlertAddress, parsed: Parsed) -> None:
 
 
 def decrypt(address: AlertAddress) -> str:
-    """Return the URL or the e-mail address. Raises Unreadable."""
+    """Return the URL or the e-mail address. Raises UnreadableSecret."""
     try:
         return keyring.decrypt(Encrypted(address.key_id, bytes(address.ciphertext)), *_context(address))
-    except Unreadable as error:
-        raise Unreadable(say("alert-address-unreadable")) from error
+    except UnreadableSecret as error:
+        raise UnreadableSecret(say("alert-address-unreadable")) from error
 
 
 def encrypt_again() -> tuple[int, list[tuple[AlertAddress, Message]]]:
@@ -37,7 +37,7 @@ def encrypt_again() -> tuple[int, list[tuple[AlertAddress, Message]]]:
             try:
                 _encrypt(address, decrypt(address))
                 done += 1
-            except Unreadable as unreadable:
+            except UnreadableSecret as unreadable:
                 lost.append((address, unreadable.message))
     return done, lost
 

@@ -6,13 +6,13 @@ from datetime import datetime, timedelta
 
 from django.db.models import Q
 
-from clustermgr.alerts.domain.stages import Course, SentMessage, Stage, due_stage, is_settled
+from clustermgr.alerts.domain.stages import AlertStage, Course, SentMessage, due_stage, is_settled
 from clustermgr.alerts.models import AlertAddress, AlertMessage, Silence
 from clustermgr.alerts.services import silences
 from clustermgr.alerts.services.channels import SERVICES
 from clustermgr.alerts.services.covering import Covering
 from clustermgr.alerts.services.grouping import Due, store
-from clustermgr.alerts.services.rules import Setting, Settings
+from clustermgr.alerts.services.rules import RuleInEffect, RulesInEffect
 from clusters.incidents import records
 from clusters.models import Incident
 
@@ -47,7 +47,7 @@ class _Circumstances:
         self._now = now
         self._earlier = _earlier_messages(incidents)
         self._silences: list[Silence] = silences.find(now)
-        settings = Settings()
+        settings = RulesInEffect()
         self._rules = {cluster: settings.of(cluster) for cluster in {incident.cluster_id for incident in incidents}}
         self._covering = Covering(incidents, self._rules)
 
@@ -60,16 +60,16 @@ class _Circumstances:
                 due[incident.cluster_id].append(Due(incident, stage, earlier))
         return due
 
-    def _stage(self, incident: Incident, earlier: tuple[SentMessage, ...]) -> Stage | None:
+    def _stage(self, incident: Incident, earlier: tuple[SentMessage, ...]) -> AlertStage | None:
         rule = self._rules[incident.cluster_id].get(incident.rule)
         is_reported = self._is_reported(incident, rule)
         if not earlier and not (is_reported and not self._covering.covers(incident, self._now)):
             return None
         stage = due_stage(self._course(incident, earlier), earlier, rule.only_after if rule else timedelta(), self._now)
         # The end of what was reported is reported, too, whatever was changed meanwhile.
-        return stage if is_reported or stage is Stage.OVER else None
+        return stage if is_reported or stage is AlertStage.OVER else None
 
-    def _is_reported(self, incident: Incident, rule: Setting | None) -> bool:
+    def _is_reported(self, incident: Incident, rule: RuleInEffect | None) -> bool:
         return not ((rule and not rule.enabled) or silences.is_silenced(incident, self._silences, self._now))
 
     def _course(self, incident: Incident, earlier: tuple[SentMessage, ...]) -> Course:
@@ -95,7 +95,7 @@ def _earlier_messages(incidents: list[Incident]) -> Mapping[tuple[int, int], tup
     rows = AlertMessage.objects.filter(incident__in=[incident.pk for incident in incidents], event="").order_by("id")
     for address, incident, stage, level, at in rows.values_list("address", "incident", "stage", "level", "created_at"):
         if incident is not None:
-            messages[address, incident] += (SentMessage(Stage(stage), level, at),)
+            messages[address, incident] += (SentMessage(AlertStage(stage), level, at),)
     return messages
 
 

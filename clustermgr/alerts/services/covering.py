@@ -5,12 +5,12 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 
 from clustermgr.alerts.domain.stages import MAX_WAIT
-from clustermgr.alerts.services.rules import Setting
+from clustermgr.alerts.services.rules import RuleInEffect
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.times import pauses
 from clusters.models import Incident
 
-Rules = Mapping[int, Mapping[str, Setting]]
+Rules = Mapping[int, Mapping[str, RuleInEffect]]
 """The rules by cluster and code."""
 
 

@@ -10,7 +10,7 @@ from clustermgr.alerts.services.outbox import Claimed
 from clustermgr.alerts.services.transport import NotDelivered
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.ledger import lease
-from clusters.ledger.contact import Contact
+from clusters.ledger.contact import RegularReads
 from clusters.ledger.database.threads import in_database_thread
 
 MAX_ADDRESSES = 8  # at the same time, without those that are slow
@@ -32,7 +32,7 @@ class Delivery:
         self._tasks: dict[int, asyncio.Task[None]] = {}  # by address
         self._quick: set[int] = set()  # those of them that may still answer quickly
         self._is_closing = False
-        self._contact = Contact(OUTAGE_SECONDS, OUTAGE_SECONDS)
+        self._contact = RegularReads(OUTAGE_SECONDS, OUTAGE_SECONDS)
         self.has_place = asyncio.Event()  # for the next message
 
     async def start_due(self) -> int:

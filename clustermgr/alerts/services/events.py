@@ -13,7 +13,7 @@ from django.db.models import Q, QuerySet
 from django.utils import translation
 from django.utils.module_loading import import_string
 
-from clustermgr.alerts.domain.stages import Stage
+from clustermgr.alerts.domain.stages import AlertStage
 from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.alerts.services.channels import SERVICES
 from clustermgr.alerts.services.composing import LOOK_BACK
@@ -95,7 +95,7 @@ class EventComposer:
         if isinstance(row, Incident):
             message.incident = row
             message.level = row.highest_level
-            message.stage = Stage.BEGAN if event.type == INCIDENT_OPENED else Stage.OVER
+            message.stage = AlertStage.BEGAN if event.type == INCIDENT_OPENED else AlertStage.OVER
         return message
 
 

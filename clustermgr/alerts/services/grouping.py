@@ -9,7 +9,7 @@ from django.utils import translation
 from django.utils.translation import ngettext
 
 from clustermgr.alerts.domain.quiet_hours import DAY
-from clustermgr.alerts.domain.stages import SentMessage, Stage
+from clustermgr.alerts.domain.stages import AlertStage, SentMessage
 from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.alerts.services import quiet
 from clustermgr.alerts.services.channels import SERVICES
@@ -23,13 +23,13 @@ class Due:
     """A message that has to be written."""
 
     incident: Incident
-    stage: Stage
+    stage: AlertStage
     earlier: tuple[SentMessage, ...]
 
     @property
     def level(self) -> int:
         """Return the level of the message. The end of an incident is as important as what was reported of it."""
-        if self.stage is not Stage.OVER:
+        if self.stage is not AlertStage.OVER:
             return self.incident.level
         return max((message.level for message in self.earlier), default=self.incident.highest_level)
 

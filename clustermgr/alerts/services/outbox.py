@@ -7,11 +7,11 @@ from django.conf import settings
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from clustermgr.alerts.domain import attempts
-from clustermgr.alerts.domain.stages import Stage
+from clustermgr.alerts.domain.stages import AlertStage
 from clustermgr.alerts.models import AlertAddress, AlertMessage, Silence
 from clustermgr.alerts.services import addresses
 from clustermgr.alerts.services.transport import UNCONFIRMED, Parcel, Urgency
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 from clusters.domain import codec
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.times import pauses
@@ -132,7 +132,7 @@ def _prepare(message: AlertMessage) -> Claimed:
     address = message.address
     try:
         url = addresses.decrypt(address)
-    except Unreadable as unreadable:
+    except UnreadableSecret as unreadable:
         return Claimed(message.pk, address.pk, None, unreadable.message)
     earlier = AlertMessage.objects.filter(address=address, incident=message.incident_id, pk__lt=message.pk)
     first = earlier.exclude(incident=None).order_by("id").first()
@@ -151,7 +151,7 @@ def _prepare(message: AlertMessage) -> Claimed:
 
 
 def _urgency(message: AlertMessage) -> Urgency:
-    if message.stage == Stage.OVER:
+    if message.stage == AlertStage.OVER:
         return Urgency.OVER
     return Urgency.CRITICAL if message.level == AlertAddress.Level.CRITICAL else Urgency.WARNING
 

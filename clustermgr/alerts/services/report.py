@@ -12,8 +12,8 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clustermgr.alerts.domain.stages import Stage
-from clusters.domain.incidents.incident import SETTLED, AffectedRole, Outcome
+from clustermgr.alerts.domain.stages import AlertStage
+from clusters.domain.incidents.incident import SETTLED, AffectedRole, IncidentOutcome
 from clusters.domain.incidents.incident import Incident as Value
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.placement.node_losses import without_memory
@@ -79,12 +79,12 @@ class Report:
     moment_url: str = ""  # shows the cluster when the incident began
 
 
-def report(row: Incident, stage: Stage, first_at: datetime | None = None) -> Report:
+def report(row: Incident, stage: AlertStage, first_at: datetime | None = None) -> Report:
     """Return the message about an incident in the active language. `first_at` is the time of the first message."""
     incident = records.incident_of(row)
     snapshot = snapshots.current(row.cluster_id)
     names = names_of(snapshot.state)
-    is_over = stage is Stage.OVER
+    is_over = stage is AlertStage.OVER
     risk = _risk(row, snapshot, _("Now") if is_over else _("Risk now"))
     steps = _steps(row, incident, names)
     if is_over:
@@ -114,7 +114,7 @@ def subject(incident: Value, is_over: bool) -> str:
     if is_over:
         title = _("Over: %(title)s") % {"title": title}
     if incident.roles:
-        running = sum(role.state is Outcome.RESTARTED for role in incident.roles)
+        running = sum(role.state is IncidentOutcome.RESTARTED for role in incident.roles)
         figures = {"running": running, "count": len(incident.roles), "rest": len(incident.roles) - running}
         text = (
             ngettext("%(count)s role restarted", "%(count)s roles restarted", figures["count"])
@@ -169,7 +169,7 @@ def _restarted(incident: Value, names: Names) -> Section:
     """Return the restarted roles by node."""
     by_node = defaultdict(list)
     for role in incident.roles:
-        if role.state is Outcome.RESTARTED:
+        if role.state is IncidentOutcome.RESTARTED:
             by_node[names.get(role.node, role.node)].append(role.name)
     count = sum(map(len, by_node.values()))
     rows = [
@@ -187,7 +187,7 @@ def _restarts_since(
     if first_at is None:
         return _restarted(incident, names)
     first = cluster_time(snapshot, first_at)
-    later = [role for role in incident.roles if role.state is Outcome.RESTARTED and role.since > first]
+    later = [role for role in incident.roles if role.state is IncidentOutcome.RESTARTED and role.since > first]
     later.sort(key=lambda role: role.since)
     rows = [ReportRow(_started(role, names), f"{role.since.astimezone(zone):%H:%M}") for role in later[:MAX_ROLES]]
     return Section(_("Since the first message"), (*rows, *_more(len(later))))

@@ -10,7 +10,7 @@ from clusters.incidents.thresholds import ChangedThreshold
 
 
 @dataclass(frozen=True, slots=True)
-class Setting:
+class RuleInEffect:
     """A rule for one cluster, or for all."""
 
     rule: Rule
@@ -25,7 +25,7 @@ class Setting:
         return timedelta(minutes=0 if self.rule.code is RuleCode.DRAIN_STUCK else self.only_after_min)
 
 
-class Settings:
+class RulesInEffect:
     """All rules, as they were when this was created."""
 
     def __init__(self) -> None:
@@ -33,7 +33,7 @@ class Settings:
             (row.cluster_id, row.rule): row for row in AlertRule.objects.all()
         }
 
-    def of(self, cluster_id: int | None) -> Mapping[str, Setting]:
+    def of(self, cluster_id: int | None) -> Mapping[str, RuleInEffect]:
         """Return the rules of a cluster by code. Its own settings come before those for all clusters."""
         return {code: self._setting(cluster_id, rule) for code, rule in RULES.items()}
 
@@ -43,7 +43,7 @@ class Settings:
         general = self.of(None)
         return sum(own[code] != general[code] for code in RULES)
 
-    def _setting(self, cluster_id: int | None, rule: Rule) -> Setting:
+    def _setting(self, cluster_id: int | None, rule: Rule) -> RuleInEffect:
         enabled = rule.alerts
         threshold = rule.threshold
         minutes = rule.only_after_min
@@ -52,7 +52,7 @@ class Settings:
                 enabled = enabled if row.enabled is None else row.enabled
                 threshold = threshold if row.threshold is None else row.threshold
                 minutes = minutes if row.only_after_min is None else row.only_after_min
-        return Setting(rule, enabled, threshold, minutes)
+        return RuleInEffect(rule, enabled, threshold, minutes)
 
 
 def changed_thresholds() -> Iterator[ChangedThreshold]:
@@ -65,14 +65,14 @@ def changed_thresholds() -> Iterator[ChangedThreshold]:
             yield ChangedThreshold(rule, cluster_id, limit)
 
 
-def save(cluster_id: int | None, chosen: Iterable[Setting]) -> None:
+def save(cluster_id: int | None, chosen: Iterable[RuleInEffect]) -> None:
     """Store these rules for a cluster, or for all. Only what differs is stored, so that later changes for all apply."""
     for setting in chosen:
         code = setting.rule.code.value
-        if setting == Settings().of(cluster_id)[code]:  # the audit log shows only the rules that have changed
+        if setting == RulesInEffect().of(cluster_id)[code]:  # the audit log shows only the rules that have changed
             continue
         AlertRule.objects.filter(cluster=cluster_id, rule=code).delete()
-        inherited = Settings().of(cluster_id)[code]
+        inherited = RulesInEffect().of(cluster_id)[code]
         if setting != inherited:
             values = ((name, getattr(setting, name)) for name in ("enabled", "threshold", "only_after_min"))
             differing = {name: value for name, value in values if value != getattr(inherited, name)}

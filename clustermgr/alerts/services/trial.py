@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from clustermgr.alerts.models import AlertAddress
 from clustermgr.alerts.services import addresses, channels, events, mails, outbox
 from clustermgr.alerts.services.transport import NotDelivered, Parcel
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 from clusters.domain import codec
 from clusters.domain.messages import NOTHING
 
@@ -20,7 +20,7 @@ def send(address: AlertAddress, now: datetime) -> None:
     reason = NOTHING
     try:
         channels.send(_parcel(address, now))
-    except (NotDelivered, Unreadable) as failure:
+    except (NotDelivered, UnreadableSecret) as failure:
         reason = failure.message
     address.tested_at, address.test_s = now, time.monotonic() - began
     address.test_error = codec.encode(reason) if reason else {}

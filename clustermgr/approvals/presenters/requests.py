@@ -15,7 +15,7 @@ from clustermgr.approvals.words.titles import LEVELS, MAX_NAMES, outcome_mark, t
 from clusters.access import permissions, selectors
 from clusters.access.permissions import Audience
 from clusters.domain.actions.definition import Risk
-from clusters.domain.requests.approvals import LIFETIME, Level, Outcome, Topic, highest, outcome_at
+from clusters.domain.requests.approvals import LIFETIME, ApprovalLevel, Outcome, Topic, highest, outcome_at
 from clusters.models import Approval, ApprovalRule, Cluster
 from clusters.operations import approvals
 from clusters.presenters.current_state import state_of
@@ -103,7 +103,9 @@ def present_requests(user: User, now: datetime) -> Requests:
     rules = dict(ApprovalRule.objects.values_list("cluster", "level"))
     clusters = selectors.clusters(audience).order_by("name", "pk")
     general = approvals.general_level()
-    lines = tuple(_level_line(cluster, Level(rules.get(cluster.pk, Level.OFF)), general) for cluster in clusters)
+    lines = tuple(
+        _level_line(cluster, ApprovalLevel(rules.get(cluster.pk, ApprovalLevel.OFF)), general) for cluster in clusters
+    )
     return Requests(cards, waiting.count() - len(cards), tuple(decided), lines, str(LEVELS[general][0]))
 
 
@@ -187,7 +189,7 @@ def _result_href(approval: Approval) -> str:
     return reverse("operations", args=[slug]) if approval.topic == Topic.COMMANDS else ""
 
 
-def _level_line(cluster: Cluster, own: Level, general: Level) -> LevelLine:
+def _level_line(cluster: Cluster, own: ApprovalLevel, general: ApprovalLevel) -> LevelLine:
     level = own if cluster.is_copy else highest((own, general))
-    lacks_people = level is not Level.OFF and not levels.has_two_people(cluster)
+    lacks_people = level is not ApprovalLevel.OFF and not levels.has_two_people(cluster)
     return LevelLine(cluster.slug, cluster.name, str(LEVELS[level][0]), lacks_people)

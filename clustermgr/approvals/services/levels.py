@@ -11,13 +11,13 @@ from clusters.audit.recording import record
 from clusters.domain.actions.definition import Risk
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.requests.approvals import Level, Topic
+from clusters.domain.requests.approvals import ApprovalLevel, Topic
 from clusters.models import ApprovalRule, Cluster, GeneralApprovalRule
 from clusters.operations import approvals
 from clusters.operations.services import Refused
 
 
-def change(cluster: Cluster, level: Level, user: User, reason: str = "") -> None:
+def change(cluster: Cluster, level: ApprovalLevel, user: User, reason: str = "") -> None:
     """Set the level. A lower one needs approval. Raises Denied, Refused, AwaitsApproval."""
     if not permissions.may_configure(user):
         raise Denied(say("approval-needs-superuser"))
@@ -35,13 +35,13 @@ def change(cluster: Cluster, level: Level, user: User, reason: str = "") -> None
         raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason))
 
 
-def against_lowering(cluster: Cluster, level: Level) -> Message:
+def against_lowering(cluster: Cluster, level: ApprovalLevel) -> Message:
     """Return that the level is below that of all clusters, or NOTHING."""
     is_below = not cluster.is_copy and level.is_lower_than(approvals.general_level())
     return say("approval-for-all-clusters") if is_below else NOTHING
 
 
-def change_for_all(level: Level, user: User) -> None:
+def change_for_all(level: ApprovalLevel, user: User) -> None:
     """Set the level that all clusters have at least, also new ones. Raises Denied, Refused.
 
     After a change to a lower one, the present clusters keep their level: only a second person can lower that.
@@ -57,7 +57,7 @@ def change_for_all(level: Level, user: User) -> None:
                 raise Refused(say("approval-needs-two", cluster=cluster.name))
             if level.is_lower_than(before):
                 ApprovalRule.objects.update_or_create(cluster=cluster, defaults={"level": present.value})
-        if level is Level.OFF:
+        if level is ApprovalLevel.OFF:
             GeneralApprovalRule.objects.all().delete()
         else:
             GeneralApprovalRule.objects.update_or_create(pk=1, defaults={"level": level.value})
@@ -71,10 +71,10 @@ def has_two_people(cluster: Cluster) -> bool:
     return first is not None and any(not are_one_person(first.pk, other.pk) for other in operators)
 
 
-def store(cluster: Cluster, level: Level, user: User) -> None:
+def store(cluster: Cluster, level: ApprovalLevel, user: User) -> None:
     """Set the level without any check."""
     before = approvals.level_of(cluster)
-    if level is Level.OFF:
+    if level is ApprovalLevel.OFF:
         ApprovalRule.objects.filter(cluster=cluster).delete()
     else:
         ApprovalRule.objects.update_or_create(cluster=cluster, defaults={"level": level.value})

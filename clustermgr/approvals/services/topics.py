@@ -15,7 +15,7 @@ from clustermgr.maintenance.services import patching, validation
 from clusters.domain import codec, protections
 from clusters.domain.actions.command_risks import content_effects, refusals_together, risk_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
-from clusters.domain.requests.approvals import CLOCK_TOLERANCE, Level, Topic
+from clusters.domain.requests.approvals import CLOCK_TOLERANCE, ApprovalLevel, Topic
 from clusters.ledger import clocks, snapshots
 from clusters.models import Approval, Cluster
 from clusters.operations import approvals, batches, protecting, services, undoing
@@ -62,9 +62,9 @@ def _against_commands(case: Case) -> Message:
     return first if first and all(reasons) else NOTHING
 
 
-def _requests(case: Case) -> Iterator[batches.Request]:
+def _requests(case: Case) -> Iterator[batches.CommandRequest]:
     for token, command in zip(case.approval.content["tokens"], commands_of(case.approval), strict=True):
-        yield batches.Request(token, command, undoing.late_refusal(case.cluster, token))
+        yield batches.CommandRequest(token, command, undoing.late_refusal(case.cluster, token))
 
 
 def _request_commands(case: Case) -> Result:
@@ -132,11 +132,11 @@ def _remove_cluster(case: Case) -> Result:
 
 
 def _against_lowering(case: Case) -> Message:
-    return levels.against_lowering(case.cluster, Level(case.approval.content["level"]))
+    return levels.against_lowering(case.cluster, ApprovalLevel(case.approval.content["level"]))
 
 
 def _lower_level(case: Case) -> Result:
-    level = Level(case.approval.content["level"])
+    level = ApprovalLevel(case.approval.content["level"])
     if level.is_lower_than(approvals.level_of(case.cluster)):  # another request may have lowered it further
         levels.store(case.cluster, level, case.requester)
     return {}

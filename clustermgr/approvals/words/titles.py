@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import codec
 from clusters.domain.actions.origins import action_of
-from clusters.domain.requests.approvals import Level, Outcome, Topic
+from clusters.domain.requests.approvals import ApprovalLevel, Outcome, Topic
 from clusters.domain.state import State
 from clusters.models import Approval
 from clusters.presenters.words.actions import action_label, operation_label
@@ -19,15 +19,15 @@ MAX_NAMES = 3  # in a title
 OBJECTS = ("role", "node", "disk", "resource")  # fields of commands
 
 LEVELS = {
-    Level.OFF: (lazy("No approval"), lazy("Operators and administrators need no second person.")),
-    Level.DESTROYS: (
+    ApprovalLevel.OFF: (lazy("No approval"), lazy("Operators and administrators need no second person.")),
+    ApprovalLevel.DESTROYS: (
         lazy("Actions that destroy"),
         lazy(
             "Actions that cannot be undone, such as turn off, delete, evict, and applying a checkpoint without "
             "keeping the present state. Also removing the cluster and switching off delete protection."
         ),
     ),
-    Level.INTERRUPTS: (
+    ApprovalLevel.INTERRUPTS: (
         lazy("Actions that destroy or interrupt"),
         lazy(
             "Also actions such as shut down, drain and quick migrate, taking a disk or a network from a running "
@@ -60,7 +60,7 @@ def title_of(approval: Approval) -> str:
     if more := len(approval.names[MAX_NAMES:]):
         what += " " + _("and %(count)s more") % {"count": more}
     if approval.topic == Topic.LOWER_LEVEL:
-        if approval.content["level"] == Level.OFF:
+        if approval.content["level"] == ApprovalLevel.OFF:
             return _("Switch off approval for %(what)s") % {"what": what}
         return _("Require approval only for actions that destroy in %(what)s") % {"what": what}
     if approval.topic in TITLES:

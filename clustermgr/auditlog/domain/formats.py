@@ -5,9 +5,9 @@ import re
 from datetime import datetime
 from enum import StrEnum
 
-from clusters.domain.audit.entry import Entry, time_text
+from clusters.domain.audit.entry import AuditRecord, time_text
 from clusters.domain.audit.events import ALARMING, AuditEvent, Way
-from clusters.domain.audit.seals import Link
+from clusters.domain.audit.seals import ChainLink
 
 PROGRAM = "clustermgr"
 # The facility and the severities of syslog.
@@ -32,9 +32,9 @@ class Format(StrEnum):
     HTTPS = "https"
 
 
-def seal_notice(link: Link, now: datetime) -> Entry:
+def seal_notice(link: ChainLink, now: datetime) -> AuditRecord:
     """Return the hourly message with the last seal. It is sent, but not stored."""
-    return Entry(
+    return AuditRecord(
         key="",
         at=now,
         event=AuditEvent.LAST_SEAL,
@@ -52,7 +52,7 @@ def seal_notice(link: Link, now: datetime) -> Entry:
     )
 
 
-def fields_of(entry: Entry) -> dict[str, object]:
+def fields_of(entry: AuditRecord) -> dict[str, object]:
     """Return the entry as other programs receive it."""
     return {
         "number": entry.number,
@@ -70,12 +70,12 @@ def fields_of(entry: Entry) -> dict[str, object]:
     }
 
 
-def json_line(entry: Entry) -> str:
+def json_line(entry: AuditRecord) -> str:
     """Return the entry as one line of ASCII, without the line break."""
     return json.dumps(fields_of(entry), separators=(",", ":"))
 
 
-def cef_line(entry: Entry) -> str:
+def cef_line(entry: AuditRecord) -> str:
     """Return the entry in the Common Event Format."""
     values = {
         "externalId": entry.number,
@@ -95,7 +95,7 @@ def cef_line(entry: Entry) -> str:
     return f"CEF:0|{PROGRAM}|Cluster Console|1|{event}|{event.replace('-', ' ')}|{severity}|{extension}"
 
 
-def syslog_message(entry: Entry, host: str, text: str) -> str:
+def syslog_message(entry: AuditRecord, host: str, text: str) -> str:
     """Return the message with the header of RFC 5424."""
     priority = LOG_AUDIT * 8 + (WARNING if entry.event in ALARMING else INFORMATIONAL)
     has_place = entry.number and entry.event != AuditEvent.LAST_SEAL
@@ -105,7 +105,7 @@ def syslog_message(entry: Entry, host: str, text: str) -> str:
     )
 
 
-def framed(entry: Entry, form: Format, host: str) -> bytes:
+def framed(entry: AuditRecord, form: Format, host: str) -> bytes:
     """Return the bytes that a receiver gets for the entry."""
     if form in (Format.JSON, Format.HTTPS):
         return f"{json_line(entry)}\n".encode()
@@ -114,10 +114,10 @@ def framed(entry: Entry, form: Format, host: str) -> bytes:
     return b"%d %b" % (len(message), message)
 
 
-def link_in(line: str) -> Link | None:
+def link_in(line: str) -> ChainLink | None:
     """Return number and seal of a line that the console has sent or exported, whatever a receiver has put before it."""
     found = _LINK.search(line)
-    return Link(int(found[1] or found[3]), found[2] or found[4]) if found else None
+    return ChainLink(int(found[1] or found[3]), found[2] or found[4]) if found else None
 
 
 def _header(text: str, length: int) -> str:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.auditlog.words import event_label, way_label
-from clusters.domain.audit.entry import Detail, Entry, time_text
+from clusters.domain.audit.entry import AuditRecord, Detail, time_text
 from clusters.domain.audit.events import ALARMING
 
 COLUMNS = ("number", "at", "event", "person", "way", "token", "address", "cluster", "subject", "details", "seal")
@@ -33,7 +33,7 @@ SUMMARY = ("object", "change", "list", "method", "decision", "count")
 class Row:
     """`summary` says in a few words what was done with the subject."""
 
-    entry: Entry
+    entry: AuditRecord
     event: str
     way: str
     is_alarming: bool
@@ -42,7 +42,7 @@ class Row:
     more: tuple[tuple[str, str], ...]
 
 
-def present_entry(entry: Entry) -> Row:
+def present_entry(entry: AuditRecord) -> Row:
     """Return the row. Details stay as they were stored, so that the search finds what the page shows."""
     details = entry.details if isinstance(entry.details, dict) else {"details": str(entry.details)}
     summary = " · ".join(_text(details[name]) for name in SUMMARY if name in details)
@@ -52,7 +52,7 @@ def present_entry(entry: Entry) -> Row:
     return Row(entry, event_label(entry.event), way_label(entry.way), entry.event in ALARMING, summary, facts, more)
 
 
-def audit_lines(entries: Iterable[Entry]) -> Iterator[list[str]]:
+def audit_lines(entries: Iterable[AuditRecord]) -> Iterator[list[str]]:
     """Yield the headings and the entries. Both are the same in all languages, because programs read them."""
     yield list(COLUMNS)
     for entry in entries:

@@ -3,15 +3,15 @@
 from collections.abc import Sequence
 from hashlib import sha256
 
-from clustermgr.auditlog.domain.findings import Finding
+from clustermgr.auditlog.domain.findings import SealFinding
 from clustermgr.auditlog.services import sealing
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
-from clusters.domain.audit.seals import Link
+from clusters.domain.audit.seals import ChainLink
 from clusters.models import AuditChain, AuditEntry
 
 
-def record_findings(findings: Sequence[Finding]) -> None:
+def record_findings(findings: Sequence[SealFinding]) -> None:
     """Record what a check has found, unless the last such entry says the same: every later check finds it again."""
     text = ", ".join(f"{finding.kind.value} {finding.first}-{finding.last}" for finding in findings)
     last = AuditEntry.objects.filter(event=AuditEvent.SEAL_BROKEN).order_by("pk").last()
@@ -20,7 +20,7 @@ def record_findings(findings: Sequence[Finding]) -> None:
         record(AuditEvent.SEAL_BROKEN, None, reason=text, digest=digest)
 
 
-def follow_end(seen: Link) -> Link:
+def follow_end(seen: ChainLink) -> ChainLink:
     """Return the last seal. Record if the log no longer has the one that was seen before.
 
     Seals alone cannot show that the whole log was emptied, or replaced by an older state.

@@ -6,11 +6,11 @@ from itertools import islice
 
 from django.db.models import Min
 
-from clustermgr.auditlog.domain.findings import MAX_FINDINGS, Finding, Inspection, Kind
+from clustermgr.auditlog.domain.findings import MAX_FINDINGS, Inspection, SealFault, SealFinding
 from clustermgr.auditlog.services import sealing
 from clusters.audit import entries
-from clusters.domain.audit.entry import Entry
-from clusters.domain.audit.seals import End, Link, content_parts
+from clusters.domain.audit.entry import AuditRecord
+from clusters.domain.audit.seals import ChainLink, End, content_parts
 from clusters.models import AuditChain, AuditEntry
 
 BATCH = 2000
@@ -42,11 +42,11 @@ class Check:
             self._check_others()
         return bool(rows)
 
-    def compare(self, copy: Iterable[Link]) -> int:
+    def compare(self, copy: Iterable[ChainLink]) -> int:
         """Compare the seals of a copy with the stored ones, and return how many were compared."""
         links = iter(copy)
         compared = 0
-        wrong = set[tuple[int, Kind]]()
+        wrong = set[tuple[int, SealFault]]()
         while batch := set(islice(links, 500)):
             rows = AuditEntry.objects.filter(number__in={link.number for link in batch})
             stored = dict(rows.values_list("number", "seal"))
@@ -55,8 +55,10 @@ class Check:
             for link in (link for link in batch if link.number >= ends.deleted_number):
                 compared += 1
                 if stored.get(link.number) != link.seal:
-                    wrong.add((link.number, Kind.DIFFERS_FROM_COPY if link.number in stored else Kind.MISSING))
-        known = tuple(finding for finding in self.inspection.findings if finding.kind is Kind.MISSING)
+                    wrong.add(
+                        (link.number, SealFault.DIFFERS_FROM_COPY if link.number in stored else SealFault.MISSING)
+                    )
+        known = tuple(finding for finding in self.inspection.findings if finding.kind is SealFault.MISSING)
         for number, kind in sorted(wrong):
             if not any(finding.first <= number <= finding.last for finding in known):
                 self.inspection.add(kind, number)
@@ -72,7 +74,7 @@ class Check:
         inspection = self.inspection
         inspection.require_up_to(self.last.number)
         if inspection.reached.number == self.last.number and inspection.reached != self.last:
-            inspection.add(Kind.MISPLACED, self.last.number)
+            inspection.add(SealFault.MISPLACED, self.last.number)
         proofs = {
             End.DELETED: (ends.deleted_proof, sealing.deleted_link(ends)),
             End.LAST: (self._ends.last_proof, self.last),
@@ -80,7 +82,7 @@ class Check:
         for end, (proof, link) in proofs.items():
             if not self._keys.verifies_end(proof, end, link):
                 is_of_other_key = "." in proof and not self._keys.knows(proof)
-                inspection.add(Kind.UNKNOWN_KEY if is_of_other_key else Kind.FORGED_END, link.number)
+                inspection.add(SealFault.UNKNOWN_KEY if is_of_other_key else SealFault.FORGED_END, link.number)
 
     def _check_others(self) -> None:
         """Check the entries outside the chain: before it, after it, and without a seal."""
@@ -90,11 +92,11 @@ class Check:
         late = list(numbers.filter(number__gt=before.last_number)[:MAX_FINDINGS])
         last = sealing.chain().last_number  # entries may have been sealed meanwhile
         for number in (*early, *(number for number in late if number and number > last)):
-            self.inspection.add(Kind.MISPLACED, number or 0)
+            self.inspection.add(SealFault.MISPLACED, number or 0)
         for pk, *values in AuditEntry.objects.filter(number=None).values_list("pk", *entries.FIELDS).iterator():
-            entry = Entry(*values)
+            entry = AuditRecord(*values)
             if not self._keys.verifies(entry.signature, content_parts(entry)):
-                self.inspection.add(Kind.FORGED_UNSEALED, pk)
+                self.inspection.add(SealFault.FORGED_UNSEALED, pk)
 
 
 def check_all() -> Check:
@@ -105,6 +107,6 @@ def check_all() -> Check:
     return check
 
 
-def stored_findings(ends: AuditChain) -> list[Finding]:
+def stored_findings(ends: AuditChain) -> list[SealFinding]:
     """Return the findings of the last check."""
-    return [Finding(Kind(kind), first, last) for kind, first, last in ends.findings]
+    return [SealFinding(SealFault(kind), first, last) for kind, first, last in ends.findings]

@@ -15,7 +15,7 @@ from clustermgr.auditlog.services import connections, sealing
 from clustermgr.auditlog.services.connections import Failure, NotDelivered, Target
 from clusters.audit import entries
 from clusters.credentials import stored_secrets
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 from clusters.domain.times import pauses
 from clusters.ledger import lease
 from clusters.models import AuditEntry, AuditReceiver
@@ -151,6 +151,6 @@ def _needs_seal(receiver: AuditReceiver, now: datetime) -> bool:
 def _target(receiver: AuditReceiver) -> Target | None:
     try:
         identity, authorization = (stored_secrets.read(secret_name(receiver, name)) for name in SECRETS)
-    except Unreadable:
+    except UnreadableSecret:
         return None
     return Target(receiver.host, receiver.port, receiver.authority, receiver.path, identity, authorization)

@@ -15,7 +15,7 @@ from clustermgr.auditlog.services import sealing
 from clusters.audit import entries
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
-from clusters.domain.audit.seals import Link
+from clusters.domain.audit.seals import ChainLink
 from clusters.models import AuditChain, AuditEntry
 
 BATCH = 500
@@ -57,10 +57,10 @@ class KeptLog:
         record(AuditEvent.BACKUP_RESTORED, None, backup, newer_entries_kept=is_continued, previous_seal=previous)
         return is_continued
 
-    def _continues(self, ends: AuditChain, restored: Link) -> bool:
-        if restored == Link() or restored == sealing.deleted_link(ends):
+    def _continues(self, ends: AuditChain, restored: ChainLink) -> bool:
+        if restored == ChainLink() or restored == sealing.deleted_link(ends):
             return True
-        return any(Link(row["number"], row["seal"]) == restored for row in self._rows())
+        return any(ChainLink(row["number"], row["seal"]) == restored for row in self._rows())
 
     def _rows(self) -> Iterator[dict[str, Any]]:
         self._file.seek(0)

@@ -15,7 +15,7 @@ from clustermgr.auditlog.domain.findings import has_valid_seal
 from clusters.audit import entries
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
-from clusters.domain.audit.seals import End, Link, end_parts, seal_parts
+from clusters.domain.audit.seals import ChainLink, End, end_parts, seal_parts
 from clusters.models import AuditChain, AuditEntry
 from clusters.models.lookups import any_row_without
 
@@ -28,14 +28,14 @@ def chain() -> AuditChain:
     return AuditChain.objects.filter(pk=1).first() or AuditChain(pk=1)
 
 
-def last_link(ends: AuditChain) -> Link:
+def last_link(ends: AuditChain) -> ChainLink:
     """Return the newest sealed entry."""
-    return Link(ends.last_number, ends.last_seal)
+    return ChainLink(ends.last_number, ends.last_seal)
 
 
-def deleted_link(ends: AuditChain) -> Link:
+def deleted_link(ends: AuditChain) -> ChainLink:
     """Return the newest entry that was deleted because of its age."""
-    return Link(ends.deleted_number, ends.deleted_seal)
+    return ChainLink(ends.deleted_number, ends.deleted_seal)
 
 
 def seal(now: datetime) -> int:
@@ -51,7 +51,7 @@ def seal(now: datetime) -> int:
         stored_at = connection.ops.adapt_datetimefield_value(now)
         sealed = []
         for pk, signature in waiting.order_by("pk").values_list("pk", "signature")[:BATCH]:
-            link = Link(link.number + 1, keys.sign(seal_parts(link.seal, link.number + 1, now, signature)))
+            link = ChainLink(link.number + 1, keys.sign(seal_parts(link.seal, link.number + 1, now, signature)))
             sealed.append((link.number, stored_at, link.seal, pk))
         with connection.cursor() as cursor:  # `bulk_update` takes twenty times as long
             cursor.executemany("UPDATE clusters_auditentry SET number=%s, sealed_at=%s, seal=%s WHERE id=%s", sealed)
@@ -85,7 +85,7 @@ def delete_old(now: datetime) -> int:
     return count
 
 
-def _old_link(start: Link, limit: datetime) -> Link:
+def _old_link(start: ChainLink, limit: datetime) -> ChainLink:
     """Return up to which entry to delete next.
 
     Only a valid seal proves an age. Otherwise somebody could change a date to have the console delete entries.
@@ -98,7 +98,7 @@ def _old_link(start: Link, limit: datetime) -> Link:
         old = list(takewhile(lambda entry: entry.sealed_at is None or entry.sealed_at < limit, rows))
         for entry in old:
             is_valid = has_valid_seal(keys, link, entry)
-            link = Link(entry.number or 0, entry.seal)
+            link = ChainLink(entry.number or 0, entry.seal)
             proven = link if is_valid else proven
         if len(old) < BATCH:
             break
@@ -110,10 +110,10 @@ def _locked_chain() -> AuditChain:
     return AuditChain.objects.select_for_update().get(pk=1)
 
 
-def _continued_link(ends: AuditChain) -> Link:
+def _continued_link(ends: AuditChain) -> ChainLink:
     """Return the link after which to seal. If somebody has moved the end, record that: its new proof would hide it."""
     link = last_link(ends)
     highest = AuditEntry.objects.aggregate(number=Max("number"))["number"] or 0
     if highest > link.number or not entries.keys().verifies_end(ends.last_proof, End.LAST, link):
         record(AuditEvent.CHAIN_BROKEN, None, stored_end=link.number, last_entry=highest)
-    return Link(max(link.number, highest), link.seal)
+    return ChainLink(max(link.number, highest), link.seal)

@@ -10,7 +10,7 @@ from django.contrib.auth.models import User
 from django.db.models import Max, Min, Q, QuerySet
 
 from clusters.audit import entries
-from clusters.domain.audit.entry import Entry
+from clusters.domain.audit.entry import AuditRecord
 from clusters.models import AuditEntry
 
 WINDOW = 100_000  # ids that one query reads
@@ -21,7 +21,7 @@ SEARCHED = ("subject", "person", "details", "address", "cluster", "token", "even
 
 
 @dataclass(frozen=True, slots=True)
-class Filter:
+class AuditFilter:
     """Conditions that an entry must all meet. Each word of `text` must be somewhere in it."""
 
     text: str = ""
@@ -34,14 +34,14 @@ class Filter:
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class FoundEntries:
     """Entries, newest first. With `rest`, the search continues before that id."""
 
-    entries: list[Entry]
+    entries: list[AuditRecord]
     rest: int | None
 
 
-def matching(chosen: Filter) -> QuerySet[AuditEntry]:
+def matching(chosen: AuditFilter) -> QuerySet[AuditEntry]:
     """Return the entries that meet the conditions, in no order."""
     exact = {"event": chosen.event, "way": chosen.way, "cluster": chosen.cluster}
     conditions: dict[str, object] = {**exact, "at__gte": chosen.since, "at__lt": chosen.until}
@@ -54,7 +54,7 @@ def matching(chosen: Filter) -> QuerySet[AuditEntry]:
     return rows
 
 
-def find(chosen: Filter, limit: int, before: int | None = None) -> Found:
+def find(chosen: AuditFilter, limit: int, before: int | None = None) -> FoundEntries:
     """Return the newest entries before that id. After `SEARCH_SECONDS`, return those that were found so far."""
     (first, last), rows, deadline = _ids(), matching(chosen).order_by("-pk"), monotonic() + SEARCH_SECONDS
     found: list[int] = []
@@ -65,16 +65,16 @@ def find(chosen: Filter, limit: int, before: int | None = None) -> Found:
         if monotonic() > deadline:
             break
     rest = found[limit - 1] if len(found) > limit else end if end > first else None
-    return Found(entries.read(AuditEntry.objects.filter(pk__in=found[:limit]).order_by("-pk")), rest)
+    return FoundEntries(entries.read(AuditEntry.objects.filter(pk__in=found[:limit]).order_by("-pk")), rest)
 
 
-def every(chosen: Filter) -> Iterator[Entry]:
+def every(chosen: AuditFilter) -> Iterator[AuditRecord]:
     """Yield all entries that meet the conditions, oldest first. No query stays open between two of them."""
     (first, last), rows = _ids(), matching(chosen).order_by("pk")
     while first <= last:
         end = min(first + WINDOW, last)
         part = list(rows.filter(pk__range=(first, end)).values_list("pk", *entries.FIELDS)[:EXPORT_BATCH])
-        yield from (Entry(*values[1:]) for values in part)
+        yield from (AuditRecord(*values[1:]) for values in part)
         first = (part[-1][0] if len(part) == EXPORT_BATCH else end) + 1
 
 

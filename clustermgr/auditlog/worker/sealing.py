@@ -10,7 +10,7 @@ from django.utils import timezone
 from clustermgr.auditlog.services import alarms, sealing
 from clustermgr.auditlog.services.checking import Check
 from clusters.audit import refusals
-from clusters.domain.audit.seals import Link
+from clusters.domain.audit.seals import ChainLink
 from clusters.domain.times import pauses
 from clusters.ledger import lease
 from clusters.ledger.database.threads import in_database_thread
@@ -35,7 +35,7 @@ class AuditWorker:
 
     def __init__(self) -> None:
         self._deleted_at: datetime | None = None
-        self._seen = Link()
+        self._seen = ChainLink()
 
     async def run(self) -> None:
         """Work until cancelled."""

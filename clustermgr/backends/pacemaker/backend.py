@@ -33,7 +33,7 @@ from clustermgr.backends.pacemaker.observing.failure_output import FailureOutput
 from clustermgr.backends.pacemaker.observing.queries import DEADLINE_SECONDS, EXISTS
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, find_node, node_name
 from clustermgr.backends.pacemaker.state import overrides
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, parent_key, read_moves
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, parent_key, read_moves
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.contract.backend import Observation, Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError, common_reason
@@ -151,7 +151,7 @@ class Pacemaker(MovingCluster):
             self._operations.refuse(reasons)
             self._queue.queued.clear()
 
-    def _is_removable(self, move: Move, view: View, at: datetime) -> bool:
+    def _is_removable(self, move: MoveConstraint, view: View, at: datetime) -> bool:
         """Return whether the constraint of an ended move can be removed. The end is reported first."""
         current = move_results.move_task(move, view, at)
         task = self._operations.ended.get(move.key) or self._operations.with_stall(move.key, current)

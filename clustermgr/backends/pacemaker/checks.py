@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from clustermgr.backends.pacemaker.observing.queries import query_node
 from clustermgr.backends.pacemaker.options import transports
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clusters.contract.access_checks import Finding, Options, Secrets, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict, Options, Secrets
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Local, Transport
 from clusters.domain.messages import Message, say
@@ -50,14 +50,14 @@ VERSIONS = (
     ("virsh", "--version"),
 )
 
-FurtherTest = tuple[str, Callable[[Transport], Awaitable[Message | Finding]]]
+FurtherTest = tuple[str, Callable[[Transport], Awaitable[Message | AccessFinding]]]
 """A further test, such as that of libvirt: its name, and a function that returns the finding, or the message of a test
 that has passed. Raises TransportError."""
 
 
 async def check_nodes(
     options: Options, secrets: Secrets, further: Sequence[FurtherTest] = ()
-) -> dict[str, tuple[Finding, ...]]:
+) -> dict[str, tuple[AccessFinding, ...]]:
     """Test all nodes at the same time. Raises Refused."""
     nodes = transports(options, secrets)
     names = frozenset(transport.node for transport in nodes)
@@ -71,10 +71,10 @@ async def check_nodes(
 
 async def _check_node(
     transport: Transport, names: frozenset[str], further: Sequence[FurtherTest]
-) -> tuple[Finding, ...]:
+) -> tuple[AccessFinding, ...]:
     later_tests = (PROGRAMS, ACCOUNT, NAME, RIGHTS, MEMBERS, QUORUM, *(name for name, _ask in further))
     login_findings = await _check_login(transport)
-    if any(finding.verdict is Verdict.FAILED for finding in login_findings):
+    if any(finding.verdict is AccessVerdict.FAILED for finding in login_findings):
         return (*login_findings, *_skipped(later_tests))
     # At the same time, because a user is waiting.
     tests = _run_test(PROGRAMS, _check_programs(transport)), _check_account(transport), _check_name(transport)
@@ -85,7 +85,7 @@ async def _check_node(
     return (*login_findings, *findings[: len(tests)], *cluster_findings, *findings[len(tests) :])
 
 
-async def _check_login(transport: Transport) -> list[Finding]:
+async def _check_login(transport: Transport) -> list[AccessFinding]:
     """Test address, host key and login with one connection."""
     tests = (REACH,) if isinstance(transport, Local) else (REACH, HOST_KEY, LOGIN)
     try:
@@ -93,18 +93,22 @@ async def _check_login(transport: Transport) -> list[Finding]:
     except TransportError as error:
         code = error.message.code
         failed = tests.index(stop) if (stop := FAILED_TEST.get(code, REACH)) in tests else 0
-        verdict = Verdict.WELL if code in MACHINE_RESPONDED else Verdict.SKIPPED
-        earlier = [Finding(name, verdict) for name in tests[:failed]]
-        return [*earlier, Finding(tests[failed], Verdict.FAILED, error.message), *_skipped(tests[failed + 1 :])]
-    return [Finding(name, Verdict.WELL) for name in tests]
+        verdict = AccessVerdict.WELL if code in MACHINE_RESPONDED else AccessVerdict.SKIPPED
+        earlier = [AccessFinding(name, verdict) for name in tests[:failed]]
+        return [
+            *earlier,
+            AccessFinding(tests[failed], AccessVerdict.FAILED, error.message),
+            *_skipped(tests[failed + 1 :]),
+        ]
+    return [AccessFinding(name, AccessVerdict.WELL) for name in tests]
 
 
-async def _run_test(name: str, question: Awaitable[Message | Finding]) -> Finding:
+async def _run_test(name: str, question: Awaitable[Message | AccessFinding]) -> AccessFinding:
     try:
         answer = await question
-        return answer if isinstance(answer, Finding) else Finding(name, Verdict.WELL, answer)
+        return answer if isinstance(answer, AccessFinding) else AccessFinding(name, AccessVerdict.WELL, answer)
     except TransportError as error:
-        return Finding(name, Verdict.FAILED, error.message)
+        return AccessFinding(name, AccessVerdict.FAILED, error.message)
 
 
 async def _check_programs(transport: Transport) -> Message:
@@ -115,51 +119,53 @@ async def _check_programs(transport: Transport) -> Message:
     return say("check-versions", pacemaker=versions[0], libvirt=versions[-1])
 
 
-async def _check_account(transport: Transport) -> Finding:
+async def _check_account(transport: Transport) -> AccessFinding:
     """Report the account. An account that may change the cluster has the same power as root."""
     try:
         user = (await transport.run(("id", "-u", "-n"), DEADLINE_SECONDS)).out.strip()
         groups = (await transport.run(("id", "-G", "-n"), DEADLINE_SECONDS)).out.split()
     except TransportError as error:
-        return Finding(ACCOUNT, Verdict.FAILED, error.message)
+        return AccessFinding(ACCOUNT, AccessVerdict.FAILED, error.message)
     if user == "root":
-        return Finding(ACCOUNT, Verdict.WARNING, say("account-root", node=transport.node))
+        return AccessFinding(ACCOUNT, AccessVerdict.WARNING, say("account-root", node=transport.node))
     if "haclient" in groups:
-        return Finding(ACCOUNT, Verdict.WELL, say("account-in-haclient", user=user, node=transport.node))
-    return Finding(ACCOUNT, Verdict.WELL, say("account-plain", user=user, node=transport.node))
+        return AccessFinding(ACCOUNT, AccessVerdict.WELL, say("account-in-haclient", user=user, node=transport.node))
+    return AccessFinding(ACCOUNT, AccessVerdict.WELL, say("account-plain", user=user, node=transport.node))
 
 
-async def _check_name(transport: Transport) -> Finding:
+async def _check_name(transport: Transport) -> AccessFinding:
     """Test whether the node has the configured name."""
     try:
         finished = await transport.run(("crm_node", "-n"), DEADLINE_SECONDS)
     except TransportError as error:
-        return Finding(NAME, Verdict.FAILED, error.message)
+        return AccessFinding(NAME, AccessVerdict.FAILED, error.message)
     reported = finished.out.strip()
     if finished.code or not reported:
-        return Finding(NAME, Verdict.WARNING, say("check-name-not-reported", node=transport.node))
+        return AccessFinding(NAME, AccessVerdict.WARNING, say("check-name-not-reported", node=transport.node))
     if reported != transport.node:
-        return Finding(NAME, Verdict.FAILED, say("check-name-differs", node=transport.node, own=reported[:100]))
-    return Finding(NAME, Verdict.WELL)
+        return AccessFinding(
+            NAME, AccessVerdict.FAILED, say("check-name-differs", node=transport.node, own=reported[:100])
+        )
+    return AccessFinding(NAME, AccessVerdict.WELL)
 
 
-async def _check_cluster(transport: Transport, names: frozenset[str]) -> list[Finding]:
+async def _check_cluster(transport: Transport, names: frozenset[str]) -> list[AccessFinding]:
     """Test whether the account may read the cluster, which nodes it has, and whether it has quorum."""
     try:
         view = await query_node(transport)
     except TransportError as error:
-        return [Finding(RIGHTS, Verdict.FAILED, error.message), *_skipped((MEMBERS, QUORUM))]
-    return [Finding(RIGHTS, Verdict.WELL), _check_members(view, names), _check_quorum(view)]
+        return [AccessFinding(RIGHTS, AccessVerdict.FAILED, error.message), *_skipped((MEMBERS, QUORUM))]
+    return [AccessFinding(RIGHTS, AccessVerdict.WELL), _check_members(view, names), _check_quorum(view)]
 
 
-def _check_members(view: View, names: frozenset[str]) -> Finding:
+def _check_members(view: View, names: frozenset[str]) -> AccessFinding:
     members = {node.name for node in view.monitor.nodes if node.type != "remote"}
     if unknown := names - members:
-        return Finding(MEMBERS, Verdict.FAILED, say("check-not-members", nodes=", ".join(sorted(unknown))))
+        return AccessFinding(MEMBERS, AccessVerdict.FAILED, say("check-not-members", nodes=", ".join(sorted(unknown))))
     if missing := members - names:
         nodes = ", ".join(_node_lines(missing, view))
-        return Finding(MEMBERS, Verdict.WARNING, say("check-nodes-left-out", nodes=nodes))
-    return Finding(MEMBERS, Verdict.WELL)
+        return AccessFinding(MEMBERS, AccessVerdict.WARNING, say("check-nodes-left-out", nodes=nodes))
+    return AccessFinding(MEMBERS, AccessVerdict.WELL)
 
 
 def _node_lines(names: set[str], view: View) -> list[str]:
@@ -168,13 +174,13 @@ def _node_lines(names: set[str], view: View) -> list[str]:
     return [f"{name} {addresses[name]}".strip() for name in sorted(names)]
 
 
-def _check_quorum(view: View) -> Finding:
+def _check_quorum(view: View) -> AccessFinding:
     if view.quorate:
-        return Finding(QUORUM, Verdict.WELL)
+        return AccessFinding(QUORUM, AccessVerdict.WELL)
     if view.quorate is None:
-        return Finding(QUORUM, Verdict.WARNING, say("no-coordinator-yet", nodes=view.node))
-    return Finding(QUORUM, Verdict.WARNING, say("check-no-quorum", node=view.node))
+        return AccessFinding(QUORUM, AccessVerdict.WARNING, say("no-coordinator-yet", nodes=view.node))
+    return AccessFinding(QUORUM, AccessVerdict.WARNING, say("check-no-quorum", node=view.node))
 
 
-def _skipped(names: Sequence[str]) -> list[Finding]:
-    return [Finding(name, Verdict.SKIPPED) for name in names]
+def _skipped(names: Sequence[str]) -> list[AccessFinding]:
+    return [AccessFinding(name, AccessVerdict.SKIPPED) for name in names]

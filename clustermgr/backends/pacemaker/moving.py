@@ -14,7 +14,7 @@ from clustermgr.backends.pacemaker.forecasting.forecasting import MOVE_CHECK_SEC
 from clustermgr.backends.pacemaker.observing.queries import EXISTS, query_node
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.state import overrides
-from clustermgr.backends.pacemaker.state.moves import Move, MoveKind, read_moves
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, read_moves
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
@@ -114,12 +114,12 @@ class MovingCluster(ObservedCluster):
         migrations = move_cancellation.migrations_to_abort(self.chosen.view)
         return {key: role for key, role in migrations.items() if self._operations.is_own(key)}
 
-    def _open_move(self, role: str) -> Move | None:
+    def _open_move(self, role: str) -> MoveConstraint | None:
         moves = read_moves(self.chosen.view.cib) if self.chosen else ()
         own = (move for move in moves if self._operations.is_own(move.key) and move.key not in self._operations.ended)
         return next((move for move in own if move.role == role), None)
 
-    async def _continue_cancelling(self, move: Move, view: View, at: datetime) -> None:
+    async def _continue_cancelling(self, move: MoveConstraint, view: View, at: datetime) -> None:
         """Take the next step to cancel a move. Query the node again first: the move may have started meanwhile."""
         requested = move.key in self._cancelled_moves
         if self._operations.is_own(move.key) and (program := move_cancellation.next_step(move, requested, view, at)):

@@ -182,7 +182,7 @@ class Simulator:
         try:
             saved = await self._store.load()
             engine = await asyncio.to_thread(recover, saved, self._build, self._tables, self._zone)
-        except checkpoint.Unreadable as unreadable:
+        except checkpoint.UnreadableCheckpoint as unreadable:
             # Creating the cluster again would delete data that an administrator may still want to rescue.
             raise Unreachable(unreadable.message) from unreadable
         _set_limits(engine)

@@ -13,10 +13,10 @@ from django.utils.translation import gettext as _
 from clustermgr.connections.forms import windows_probes
 from clustermgr.connections.forms.wizard import StepForm
 from clustermgr.connections.presenters.windows_connection import grouped
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import authorities, entries, logons, members, passwords
 from clusters.contract.backend import Refused
-from clusters.contract.member_checks import ENDPOINT, HTTP, HTTPS, KERBEROS, NTLM, PORTS, Contact
+from clusters.contract.member_checks import ENDPOINT, HTTP, HTTPS, KERBEROS, NTLM, PORTS, NodeContact
 from clusters.credentials.of_clusters import PASSWORD, Password
 from clusters.presenters.words.sentences import sentence
 
@@ -52,14 +52,14 @@ class ProtocolForm(StepForm):
     removes_authority = forms.BooleanField(required=False)
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         port = members.port(draft)
         return {"transport": members.transport(draft), "port": None if port in PORTS.values() else port}
 
     def shown(self) -> dict[str, Any]:
         return {"authority": authorities.authority_names(self.draft.options.get("authority", ""))}
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         answers = self.cleaned_data
         draft = members.with_protocol(self.draft, answers["transport"], answers["port"])
         is_changed = answers["authority"] or answers["removes_authority"]
@@ -75,7 +75,7 @@ class NodeForm(StepForm):
     use_http = forms.BooleanField(required=False)
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         node = draft.nodes().get(members.first_name(draft), {})
         return {**ProtocolForm.answers(draft), "address": entries.format_place(node, members.port(draft))}
 
@@ -86,7 +86,7 @@ class NodeForm(StepForm):
         contact = members.contacts(self.draft).get(members.first_name(self.draft))
         return {"offers_http": bool(self.is_bound and self.non_field_errors() and contact and contact.offers_http)}
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         """Connect to the node. Raises Refused."""
         place, transport, port = (self.cleaned_data[name] for name in ("address", "transport", "port"))
         if self.cleaned_data["use_http"]:
@@ -106,12 +106,12 @@ class CertificateForm(StepForm):
     authority = AuthorityField(required=False)
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         return {"how": "thumbprint"}
 
     def shown(self) -> dict[str, Any]:
         name = members.first_name(self.draft)
-        contact = members.contacts(self.draft).get(name, Contact())
+        contact = members.contacts(self.draft).get(name, NodeContact())
         return {
             "node": name,
             "certificate": contact.certificate,
@@ -120,7 +120,7 @@ class CertificateForm(StepForm):
             "is_trusted": name not in members.unconfirmed(self.draft),
         }
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         """Raises ValidationError unless the certificate is trusted afterwards."""
         name = members.first_name(self.draft)
         if name not in members.unconfirmed(self.draft):
@@ -131,7 +131,7 @@ class CertificateForm(StepForm):
         except forms.ValidationError as error:
             raise forms.ValidationError({field: error}) from error
 
-    def _compared(self, name: str) -> Draft:
+    def _compared(self, name: str) -> WizardDraft:
         draft = members.with_confirmed(self.draft, {entries.parse_thumbprint(self.cleaned_data["thumbprint"])})
         if name in members.unconfirmed(draft):
             raise forms.ValidationError(
@@ -142,7 +142,7 @@ class CertificateForm(StepForm):
             )
         return draft
 
-    def _signed(self, name: str) -> Draft:
+    def _signed(self, name: str) -> WizardDraft:
         if not self.cleaned_data["authority"]:
             raise forms.ValidationError(_("Choose the certificate file of the authority."))
         draft = windows_probes.with_contacts(members.with_authority(self.draft, self.cleaned_data["authority"]))
@@ -174,7 +174,7 @@ class AccessForm(StepForm):
     refusal: int | None = None
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         endpoint = draft.options.get("endpoint")
         return {
             "session": "endpoint" if endpoint else "ordinary",
@@ -204,8 +204,8 @@ class AccessForm(StepForm):
             "refusal": self.refusal,
         }
 
-    def apply(self) -> Draft:
-        """Log on, and find the members. Raises BackendError, keyring.Unreadable."""
+    def apply(self) -> WizardDraft:
+        """Log on, and find the members. Raises BackendError, keyring.UnreadableSecret."""
         self.draft = self._answered(self.cleaned_data)
         account = self.cleaned_data["user"]
         password = passwords.password_of(self.draft)
@@ -220,7 +220,7 @@ class AccessForm(StepForm):
                 self.draft = windows_probes.with_contacts(self.draft)
             raise
 
-    def _answered(self, answers: Mapping[str, Any]) -> Draft:
+    def _answered(self, answers: Mapping[str, Any]) -> WizardDraft:
         draft = self.draft.with_options(**{name: answers[name] for name in ("user", "endpoint", "authentication")})
         if answers["password"]:
             return draft.with_key(PASSWORD, answers["password"]).with_options(credential=PASSWORD)

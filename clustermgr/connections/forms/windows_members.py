@@ -11,7 +11,7 @@ from clustermgr.connections.forms import windows_probes
 from clustermgr.connections.forms.wizard import FinishForm, NameForm, StepForm
 from clustermgr.connections.presenters import windows_connection
 from clustermgr.connections.services import registration
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import entries, members
 from clusters.domain.states import NodeState
 
@@ -19,7 +19,7 @@ from clusters.domain.states import NodeState
 class MembersForm(StepForm):
     """An address for each member, and the certificates that were compared. A member without an address is left out."""
 
-    def __init__(self, draft: Draft, data: Mapping[str, Any] | None = None, files: Any = None) -> None:
+    def __init__(self, draft: WizardDraft, data: Mapping[str, Any] | None = None, files: Any = None) -> None:
         super().__init__(draft, data, files)
         self.members = members.all_members(draft)
         nodes = {name.casefold(): node for name, node in draft.nodes().items()}
@@ -65,7 +65,7 @@ class MembersForm(StepForm):
             "cluster_description": windows_connection.description(found) if found and found.answered_by else "",
         }
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         """Connect to the nodes again. The page is shown again if there is something new to see."""
         before = members.contacts(self.draft)
         draft = windows_probes.with_contacts(members.with_addresses(self.draft, self.cleaned_data["nodes"]))
@@ -94,7 +94,7 @@ class ChangeForm(StepForm):
     anyway = forms.BooleanField(required=False)
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         return FinishForm.answers(draft)
 
     def clean_anyway(self) -> bool:
@@ -110,7 +110,7 @@ class ChangeForm(StepForm):
             "needed_rights": windows_connection.needed_rights(self.draft.options),
         }
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         return replace(self.draft, options={**self.draft.options, "acts": self.cleaned_data["acts"] == "yes"})
 
 
@@ -120,11 +120,11 @@ class AddForm(ChangeForm, NameForm):
     self_test = forms.BooleanField(required=False)
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         found = members.membership(draft)
         name = draft.name or (found.name if found else "")
         return {**ChangeForm.answers(draft), **NameForm.answers(draft), "name": name}
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         self.draft = NameForm.apply(self)
         return ChangeForm.apply(self)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from asgiref.sync import async_to_sync
 
 from clustermgr.connections.forms.wizard import WINDOWS
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import members
 from clustermgr.connections.services.windows.passwords import logging_on
 from clusters.contract.member_checks import MemberTests, PasswordRefused
@@ -15,19 +15,19 @@ from clusters.domain.messages import Message, say
 from clusters.operations import connections
 
 
-def with_contacts(draft: Draft) -> Draft:
+def with_contacts(draft: WizardDraft) -> WizardDraft:
     """Return the draft with what its nodes respond now. Raises Refused."""
     return replace(draft, contacts=codec.encode(async_to_sync(_tests().contacts)(draft.options)))
 
 
-def with_members(draft: Draft) -> Draft:
+def with_members(draft: WizardDraft) -> WizardDraft:
     """Log on, and return the draft with the members of the cluster. Raises PasswordRefused, BackendError."""
     with logging_on(draft) as secrets:
         found = async_to_sync(_tests().membership)(draft.options, secrets)
     return members.with_membership(draft, found)
 
 
-def with_findings(draft: Draft) -> Draft:
+def with_findings(draft: WizardDraft) -> WizardDraft:
     """Return the draft with the results of the tests. Raises Refused if they cannot begin."""
     with suppress(PasswordRefused), logging_on(draft) as secrets:
         report = async_to_sync(_tests().report)(draft.options, secrets)

@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.connections.services import registration
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clusters.contract.ssh import keys
 from clusters.contract.ssh.keys import NoKey, PrivateKey
 from clusters.credentials import of_clusters as credentials
@@ -53,12 +53,12 @@ class StepForm(forms.Form):
     stays = False
     """Set by `apply` if the same step is shown again, because it has something new to show."""
 
-    def __init__(self, draft: Draft, data: Mapping[str, Any] | None = None, files: Any = None) -> None:
+    def __init__(self, draft: WizardDraft, data: Mapping[str, Any] | None = None, files: Any = None) -> None:
         self.draft = draft
         super().__init__(data, files, initial=self.answers(draft), label_suffix="")
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         """Return the initial values of the fields."""
         return {}
 
@@ -66,8 +66,8 @@ class StepForm(forms.Form):
         """Return what the page shows besides the fields."""
         return {}
 
-    def apply(self) -> Draft:
-        """Return the draft with the answers of this step. Raises keyring.Unreadable, BackendError, ValidationError.
+    def apply(self) -> WizardDraft:
+        """Return the draft with this step's answers. Raises keyring.UnreadableSecret, BackendError, ValidationError.
 
         After an error, `draft` has what is kept of the answers.
         """
@@ -80,13 +80,13 @@ class KindForm(StepForm):
     backend = forms.ChoiceField(choices=[(name, name) for name in (SIMULATOR, PACEMAKER, WINDOWS)])
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         return {"backend": draft.backend or PACEMAKER}
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         """Return the draft, or a new one if the kind has changed."""
         chosen = self.cleaned_data["backend"]
-        return self.draft if chosen == self.draft.backend else Draft(self.draft.id, chosen)
+        return self.draft if chosen == self.draft.backend else WizardDraft(self.draft.id, chosen)
 
 
 class NameForm(StepForm):
@@ -97,7 +97,7 @@ class NameForm(StepForm):
     description = forms.CharField(max_length=255, required=False)
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         return {"name": draft.name, "slug": draft.slug, "description": draft.description}
 
     def clean_name(self) -> str:
@@ -118,7 +118,7 @@ class NameForm(StepForm):
             self.add_error("slug", error % {"slug": slug})
         return {**cleaned, "slug": slug}
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         answers = self.cleaned_data
         return replace(self.draft, name=answers["name"], slug=answers["slug"], description=answers["description"])
 
@@ -134,7 +134,7 @@ class SizeForm(StepForm):
     address = forms.CharField(max_length=64, required=False)
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         names = ("profile", "nodes", "machines", "node_names", "address")
         size: dict[str, Any] = {name: draft.options[name] for name in names if name in draft.options}
         return {"profile": "2025", "nodes": 4, "machines": 16, "time_zone": draft.time_zone or own_zone(), **size}
@@ -156,7 +156,7 @@ class SizeForm(StepForm):
             self.add_error("address", sentence(reason))
         return cleaned
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         # Stored, so that a restart creates the same cluster again.
         began = datetime.now(UTC).replace(microsecond=0).isoformat()
         size = {name: self.cleaned_data[name] for name in ("profile", "nodes", "machines")}
@@ -173,7 +173,7 @@ class NodesForm(StepForm):
     user = AccountField()
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         lines = [f"{name} {host_addresses.format_address(node)}" for name, node in draft.nodes().items()]
         return {"nodes": "\n".join(lines), "user": draft.options.get("user", "")}
 
@@ -181,7 +181,7 @@ class NodesForm(StepForm):
         """Return the address of each node by name; an empty one is the console's own machine."""
         return host_addresses.parse_nodes(self.cleaned_data["nodes"])
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         return self.draft.with_nodes(self.cleaned_data["nodes"]).with_options(user=self.cleaned_data["user"])
 
 
@@ -195,7 +195,7 @@ class KeyForm(StepForm):
     key: PrivateKey | None = None
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         if draft.options.get("agent"):
             return {"how": "agent"}
         return {"how": "keep" if has_key(draft) else "generate"}
@@ -213,7 +213,7 @@ class KeyForm(StepForm):
             self.key = keys.generate()
         return {**cleaned, "private_key": "", "passphrase": ""}
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         how = self.cleaned_data["how"]
         if how == "agent":
             return self.draft.with_options(agent=True, credential=None, key_file=None)
@@ -239,7 +239,7 @@ class JumpForm(StepForm):
     key: PrivateKey | None = None
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         jump = draft.options.get("jump") or {}
         return {
             "way": "jump" if jump else "direct",
@@ -265,7 +265,7 @@ class JumpForm(StepForm):
                 self.key = _read_key(self, "private_key", cleaned)
         return {**cleaned, "private_key": "", "passphrase": ""}
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         answers = self.cleaned_data
         before = self.draft.options.get("jump") or {}
         if answers["way"] == "direct":
@@ -287,7 +287,7 @@ class FinishForm(StepForm):
     anyway = forms.BooleanField(required=False)
 
     @staticmethod
-    def answers(draft: Draft) -> dict[str, Any]:
+    def answers(draft: WizardDraft) -> dict[str, Any]:
         return {"acts": "yes" if draft.options.get("acts") else "no"}
 
     def clean(self) -> dict[str, Any]:
@@ -297,11 +297,11 @@ class FinishForm(StepForm):
             self.add_error("anyway", _("Some tests have not passed. Select this check box to continue anyway."))
         return cleaned
 
-    def apply(self) -> Draft:
+    def apply(self) -> WizardDraft:
         return replace(self.draft.with_options(acts=self.cleaned_data["acts"] == "yes"), found=self.draft.found)
 
 
-def has_key(draft: Draft) -> bool:
+def has_key(draft: WizardDraft) -> bool:
     """Whether the console has a key for the nodes: from the wizard, stored, or in a file on its machine."""
     return credentials.KEY in draft.public or bool(draft.options.get("key_file"))
 
@@ -314,7 +314,7 @@ def _read_key(form: StepForm, field: str, answers: Mapping[str, Any]) -> Private
         return None
 
 
-def missing_nodes(draft: Draft) -> dict[str, dict[str, Any]]:
+def missing_nodes(draft: WizardDraft) -> dict[str, dict[str, Any]]:
     """Return the nodes that the tests found in the cluster and that the draft lacks, with their addresses.
 
     If one of them has no valid address, the result is empty, and the user has to add the nodes himself.

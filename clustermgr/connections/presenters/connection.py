@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clusters.contract.access_checks import JUMP, Finding, Verdict
+from clusters.contract.access_checks import JUMP, AccessFinding, AccessVerdict
 from clusters.contract.backend import MAIN_SOURCE
 from clusters.contract.ssh import keys
 from clusters.domain import codec
@@ -37,10 +37,10 @@ CHECKS = {
     "check-disks": (lazy("Disks of new virtual machines"), ""),
 }
 MARKS = {
-    Verdict.WELL: ("good", "good", lazy("Passed")),
-    Verdict.WARNING: ("warn", "warn", lazy("Warning")),
-    Verdict.FAILED: ("crit", "crit", lazy("Failed")),
-    Verdict.SKIPPED: ("off", "calm", lazy("Not tested")),
+    AccessVerdict.WELL: ("good", "good", lazy("Passed")),
+    AccessVerdict.WARNING: ("warn", "warn", lazy("Warning")),
+    AccessVerdict.FAILED: ("crit", "crit", lazy("Failed")),
+    AccessVerdict.SKIPPED: ("off", "calm", lazy("Not tested")),
 }
 
 
@@ -84,7 +84,7 @@ class Host:
         return bool(self.confirmed and self.received and self.confirmed != self.received)
 
 
-def checked_machines(findings_by_name: Mapping[str, tuple[Finding, ...]]) -> tuple[Machine, ...]:
+def checked_machines(findings_by_name: Mapping[str, tuple[AccessFinding, ...]]) -> tuple[Machine, ...]:
     """Return the results of the tests by host."""
     return tuple(_machine(name, findings) for name, findings in findings_by_name.items())
 
@@ -184,19 +184,19 @@ def removal_refusal(count: int, enabled: bool) -> str:
     return (enabled_text if enabled else disabled_text) % {"count": count} if count else ""
 
 
-def _machine(name: str, findings: tuple[Finding, ...]) -> Machine:
+def _machine(name: str, findings: tuple[AccessFinding, ...]) -> Machine:
     worst = max((finding.verdict for finding in findings), key=_SEVERITY.index)
     shape, tone, word = MARKS[worst]
     return Machine(host_name(name), str(word), shape, tone, tuple(_row(finding) for finding in findings))
 
 
-_SEVERITY = (Verdict.SKIPPED, Verdict.WELL, Verdict.WARNING, Verdict.FAILED)
+_SEVERITY = (AccessVerdict.SKIPPED, AccessVerdict.WELL, AccessVerdict.WARNING, AccessVerdict.FAILED)
 
 
-def _row(finding: Finding) -> HostRow:
+def _row(finding: AccessFinding) -> HostRow:
     title, passed_text = CHECKS[finding.check]
     shape, tone, word = MARKS[finding.verdict]
-    text = sentence(finding.message) or (str(passed_text) if finding.verdict is Verdict.WELL else "")
+    text = sentence(finding.message) or (str(passed_text) if finding.verdict is AccessVerdict.WELL else "")
     return HostRow(str(title), shape, tone, str(word), text)
 
 

@@ -8,8 +8,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.connections.presenters.connection import MARKS, HostRow
-from clusters.contract.access_checks import Finding, Verdict
-from clusters.contract.self_tests import Section
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
+from clusters.contract.self_tests import SelfTestSection
 from clusters.domain.values.legible import legible
 from clusters.presenters.words.sentences import sentence
 
@@ -41,7 +41,7 @@ TITLES = {
     "log-hyper-v": lazy("Hyper-V VMMS log"),
     "counters": lazy("Completeness of the counters"),
 }
-WORST_FIRST = (Verdict.FAILED, Verdict.WARNING, Verdict.WELL, Verdict.SKIPPED)
+WORST_FIRST = (AccessVerdict.FAILED, AccessVerdict.WARNING, AccessVerdict.WELL, AccessVerdict.SKIPPED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,17 +56,17 @@ class ResultGroup:
     rows: tuple[HostRow, ...]
 
 
-def result_groups(sections: Iterable[Section]) -> tuple[ResultGroup, ...]:
+def result_groups(sections: Iterable[SelfTestSection]) -> tuple[ResultGroup, ...]:
     return tuple(_group(section) for section in sections if section.findings)
 
 
-def summary(sections: Sequence[Section]) -> ResultGroup | None:
+def summary(sections: Sequence[SelfTestSection]) -> ResultGroup | None:
     """Return all results as one group; None without results."""
     findings = tuple(finding for section in sections for finding in section.findings)
-    return _group(Section("", findings)) if findings else None
+    return _group(SelfTestSection("", findings)) if findings else None
 
 
-def result_lines(sections: Sequence[Section]) -> Iterator[str]:
+def result_lines(sections: Sequence[SelfTestSection]) -> Iterator[str]:
     """Yield the results as lines of text."""
     for group in result_groups(sections):
         yield group.name
@@ -76,7 +76,7 @@ def result_lines(sections: Sequence[Section]) -> Iterator[str]:
         yield total.counts
 
 
-def _group(section: Section) -> ResultGroup:
+def _group(section: SelfTestSection) -> ResultGroup:
     counts = Counter(finding.verdict for finding in section.findings)
     present = [verdict for verdict in WORST_FIRST if counts[verdict]]
     shape, tone, _word = MARKS[present[0]]
@@ -85,11 +85,11 @@ def _group(section: Section) -> ResultGroup:
         shape=shape,
         tone=tone,
         counts=" · ".join(f"{MARKS[verdict][2]}: {counts[verdict]}" for verdict in present),
-        is_open=not section.node or present[0] is not Verdict.WELL,
+        is_open=not section.node or present[0] is not AccessVerdict.WELL,
         rows=tuple(map(_row, section.findings)),
     )
 
 
-def _row(finding: Finding) -> HostRow:
+def _row(finding: AccessFinding) -> HostRow:
     shape, tone, word = MARKS[finding.verdict]
     return HostRow(str(TITLES.get(finding.check, finding.check)), shape, tone, str(word), sentence(finding.message))

@@ -9,9 +9,9 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from clustermgr.connections.presenters import windows_findings
-from clustermgr.connections.presenters.windows_findings import Problem
-from clusters.contract.access_checks import Finding
-from clusters.contract.member_checks import HTTP, KERBEROS, Certificate, Contact, Member, Membership
+from clustermgr.connections.presenters.windows_findings import WindowsProblem
+from clusters.contract.access_checks import AccessFinding
+from clusters.contract.member_checks import HTTP, KERBEROS, Certificate, Member, Membership, NodeContact
 from clusters.domain.items import ClusterInfo
 from clusters.domain.states import NodeState
 from clusters.domain.values.traits import Trait
@@ -32,7 +32,7 @@ class MemberRow:
     state: StateMark
     connection: StateMark
     is_gap: bool = False
-    problem: Problem | None = None
+    problem: WindowsProblem | None = None
     certificate: Certificate | None = None
     is_changed: bool = False
 
@@ -41,7 +41,7 @@ class MemberRow:
         return grouped(self.certificate.thumbprint) if self.certificate else ""
 
 
-def member_row(member: Member, node: Mapping[str, Any] | None, contact: Contact | None) -> MemberRow:
+def member_row(member: Member, node: Mapping[str, Any] | None, contact: NodeContact | None) -> MemberRow:
     """Return a member with what it responded. `node` has its options, or is None if it has no address."""
     state = states.mark(states.NODE, member.state)
     if node is None or contact is None:
@@ -90,7 +90,9 @@ def needed_rights(options: Mapping[str, Any]) -> str:
     )
 
 
-def summary(options: Mapping[str, Any], found: Membership | None, tested: Mapping[str, tuple[Finding, ...]]) -> Facts:
+def summary(
+    options: Mapping[str, Any], found: Membership | None, tested: Mapping[str, tuple[AccessFinding, ...]]
+) -> Facts:
     """Return what the last step of the wizard shows."""
     cluster = [(_("Cluster"), description(found))] if found and found.answered_by else []
     nodes = (_("Nodes"), ", ".join(options.get("nodes", ())))
@@ -98,7 +100,7 @@ def summary(options: Mapping[str, Any], found: Membership | None, tested: Mappin
     return [*cluster, nodes, *settings(options), *_rights(tested), tests]
 
 
-def _rights(tested: Mapping[str, tuple[Finding, ...]]) -> Facts:
+def _rights(tested: Mapping[str, tuple[AccessFinding, ...]]) -> Facts:
     found = (finding for findings in tested.values() for finding in findings if finding.check == "check-role")
     texts = dict.fromkeys(capfirst(sentence(finding.message)) for finding in found if finding.message)
     return [(_("Rights for actions"), "; ".join(texts))] if texts else []

@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
 from clustermgr.connections.presenters.connection import MARKS
-from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import Message
 from clusters.presenters.words.sentences import sentence
 
@@ -37,12 +37,12 @@ COMMANDS = {
 }
 """By message: the command that corrects the fault, in PowerShell on the node."""
 QUOTES = str.maketrans({quote: quote * 2 for quote in "'‘’‚‛"})  # PowerShell ends a text at each of them
-WORST_FIRST = (Verdict.FAILED, Verdict.WARNING, Verdict.WELL, Verdict.SKIPPED)
+WORST_FIRST = (AccessVerdict.FAILED, AccessVerdict.WARNING, AccessVerdict.WELL, AccessVerdict.SKIPPED)
 MAX_OPEN = 3  # problems of one test that are shown without a click
 
 
 @dataclass(frozen=True, slots=True)
-class Problem:
+class WindowsProblem:
     """Cause and remedy. `command` is "" if no single command helps."""
 
     text: str
@@ -54,24 +54,24 @@ class Problem:
 class Result:
     """One test on all nodes."""
 
-    verdict: Verdict
+    verdict: AccessVerdict
     title: str
     shape: str
     tone: str
     word: str
     figure: str
-    problems: tuple[Problem, ...]
-    more: tuple[Problem, ...]
+    problems: tuple[WindowsProblem, ...]
+    more: tuple[WindowsProblem, ...]
 
 
-def problem(message: Message) -> Problem:
+def problem(message: Message) -> WindowsProblem:
     """Return the sentence of a message, with the command that helps."""
     params = dict(message.params)
     user = f"'{params.get('user', '').translate(QUOTES)}'"
-    return Problem(sentence(message), params.get("node", ""), COMMANDS.get(message.code, "").format(user=user))
+    return WindowsProblem(sentence(message), params.get("node", ""), COMMANDS.get(message.code, "").format(user=user))
 
 
-def results(by_node: Mapping[str, tuple[Finding, ...]]) -> tuple[Result, ...]:
+def results(by_node: Mapping[str, tuple[AccessFinding, ...]]) -> tuple[Result, ...]:
     """Return a row for each test."""
     findings = [finding for of_node in by_node.values() for finding in of_node]
     by_check = {check: [finding for finding in findings if finding.check == check] for check in CHECKS}
@@ -85,15 +85,15 @@ def tally(rows: Iterable[Result]) -> str:
     return ", ".join(f"{word}: {words.count(word)}" for word in dict.fromkeys(words)) or _("Not tested")
 
 
-def _result(check: str, findings: list[Finding], nodes: int) -> Result:
+def _result(check: str, findings: list[AccessFinding], nodes: int) -> Result:
     findings = sorted(findings, key=lambda finding: WORST_FIRST.index(finding.verdict))
     verdict = findings[0].verdict
-    bad = (Verdict.FAILED, Verdict.WARNING)
+    bad = (AccessVerdict.FAILED, AccessVerdict.WARNING)
     problems = tuple(dict.fromkeys(problem(finding.message) for finding in findings if finding.verdict in bad))
     remarks = dict.fromkeys(sentence(finding.message) for finding in findings if finding.verdict not in bad)
-    passed = sum(finding.verdict is Verdict.WELL for finding in findings)
+    passed = sum(finding.verdict is AccessVerdict.WELL for finding in findings)
     count = ngettext("passed on %(passed)s of %(count)s node", "passed on %(passed)s of %(count)s nodes", nodes)
-    figures = (*remarks, count % {"passed": passed, "count": nodes} if verdict is not Verdict.SKIPPED else "")
+    figures = (*remarks, count % {"passed": passed, "count": nodes} if verdict is not AccessVerdict.SKIPPED else "")
     shape, tone, word = MARKS[verdict]
     figure = ", ".join(filter(None, figures))
     return Result(

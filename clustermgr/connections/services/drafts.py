@@ -15,7 +15,7 @@ from django.views.decorators.debug import sensitive_variables
 
 from clustermgr.connections.services import registration
 from clustermgr.connections.services.registration import Registration
-from clusters.contract.access_checks import JUMP, Finding, HostKey, Verdict
+from clusters.contract.access_checks import JUMP, AccessFinding, AccessVerdict, HostKey
 from clusters.contract.ssh.keys import PrivateKey
 from clusters.credentials import keyring
 from clusters.credentials.keyring import Encrypted
@@ -28,7 +28,7 @@ SLOT = "cluster-draft"
 
 
 @dataclass(frozen=True, slots=True)
-class Draft:
+class WizardDraft:
     """The answers so far, as plain data for the session."""
 
     id: str
@@ -45,12 +45,12 @@ class Draft:
     unseen: dict[str, Any] = field(default_factory=dict)  # by machine: why its host key could not be read
     found: dict[str, list[list[Any]]] = field(default_factory=dict)  # by machine: check, verdict, message
     changes: str = ""  # the cluster whose connection is changed; "" for a new one
-    contacts: dict[str, Any] = field(default_factory=dict)  # by Windows node: its `Contact`
+    contacts: dict[str, Any] = field(default_factory=dict)  # by Windows node: its `NodeContact`
     membership: dict[str, Any] = field(default_factory=dict)  # the `Membership` of a Windows cluster
 
     @sensitive_variables()
     def keys(self) -> dict[str, Secret]:
-        """Return the keys and passwords that were entered in the wizard, decrypted. Raises keyring.Unreadable."""
+        """Return the keys and passwords that were entered in the wizard, decrypted. Raises keyring.UnreadableSecret."""
         opened: dict[str, Secret] = {}
         for name, (key_id, text) in self.sealed.items():
             secret = keyring.decrypt(Encrypted(key_id, base64.b64decode(text)), "draft", self.id, name)
@@ -58,7 +58,7 @@ class Draft:
         return opened
 
     def with_key(self, name: str, key: Secret) -> Self:
-        """Return the draft with one more key or password. Raises keyring.Unreadable."""
+        """Return the draft with one more key or password. Raises keyring.UnreadableSecret."""
         encrypted = keyring.encrypt(key.text, "draft", self.id, name)
         sealed = {**self.sealed, name: [encrypted.key_id, base64.b64encode(encrypted.ciphertext).decode()]}
         return replace(self, sealed=sealed, public={**self.public, name: [key.public, key.fingerprint]}, found={})
@@ -123,7 +123,7 @@ class Draft:
         """Return the nodes whose host key could not be read."""
         return tuple(name for name in self.unconfirmed() if name in self.unseen and name != JUMP)
 
-    def with_findings(self, found: Mapping[str, tuple[Finding, ...]]) -> Self:
+    def with_findings(self, found: Mapping[str, tuple[AccessFinding, ...]]) -> Self:
         """Return the draft with the results of the tests."""
         plain = {
             name: [[finding.check, finding.verdict.value, codec.encode(finding.message)] for finding in findings]
@@ -131,10 +131,13 @@ class Draft:
         }
         return replace(self, found=plain)
 
-    def findings(self) -> dict[str, tuple[Finding, ...]]:
+    def findings(self) -> dict[str, tuple[AccessFinding, ...]]:
         """Return the results of the tests by machine."""
         return {
-            name: tuple(Finding(check, Verdict(verdict), codec.decode(message)) for check, verdict, message in findings)
+            name: tuple(
+                AccessFinding(check, AccessVerdict(verdict), codec.decode(message))
+                for check, verdict, message in findings
+            )
             for name, findings in self.found.items()
         }
 
@@ -150,7 +153,7 @@ class Draft:
         return Cluster.objects.filter(slug=self.changes).first() if self.changes else None
 
     def to_registration(self) -> Registration:
-        """Return the data to store. Raises keyring.Unreadable."""
+        """Return the data to store. Raises keyring.UnreadableSecret."""
         wanted = registration.credential_names(self.options)
         keys = {name: key for name, key in self.keys().items() if name in wanted}
         fields = {"description": self.description}
@@ -163,30 +166,30 @@ class Draft:
         return Registration(self.slug, self.name, self.backend, options, keys, fields)
 
 
-def create(session: SessionBase) -> Draft:
+def create(session: SessionBase) -> WizardDraft:
     """Start a new draft in place of the session's former one."""
-    return save(session, Draft(uuid4().hex))
+    return save(session, WizardDraft(uuid4().hex))
 
 
-def of_cluster(cluster: Cluster) -> Draft:
+def of_cluster(cluster: Cluster) -> WizardDraft:
     """Return a draft with the stored connection of a cluster."""
     public = {credential.name: [credential.public, credential.fingerprint] for credential in cluster.credentials.all()}
-    return Draft(
+    return WizardDraft(
         uuid4().hex, cluster.backend, cluster.slug, cluster.name, cluster.description,
         options={**cluster.options, "acts": registration.allows_actions(cluster)},
         public=public, changes=cluster.slug,
     )  # fmt: skip
 
 
-def current(session: SessionBase) -> Draft | None:
+def current(session: SessionBase) -> WizardDraft | None:
     """Return the session's draft. None if there is none, or if another version of the console wrote it."""
     try:
-        return Draft(**session[SLOT]) if session.get(SLOT) else None
+        return WizardDraft(**session[SLOT]) if session.get(SLOT) else None
     except TypeError:
         return None
 
 
-def save(session: SessionBase, draft: Draft) -> Draft:
+def save(session: SessionBase, draft: WizardDraft) -> WizardDraft:
     """Store the draft in the session."""
     # One draft for each session: two tabs continue the same wizard.
     session[SLOT] = asdict(draft)

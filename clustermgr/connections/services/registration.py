@@ -17,7 +17,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from clusters.audit.changes import record_change
-from clusters.contract.access_checks import ConnectionTests, Finding, HostKey, Secrets, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict, ConnectionTests, HostKey, Secrets
 from clusters.contract.backend import Refused
 from clusters.credentials import of_clusters as credentials
 from clusters.credentials.of_clusters import Secret
@@ -51,7 +51,7 @@ class Registration:
 
 def add(plan: Registration, by: User | None = None) -> Cluster:
     """Add the cluster, by default in the time zone of the console. A controller starts within a second. Raises
-    IntegrityError (slug in use), services.Refused (name in use), keyring.Unreadable."""
+    IntegrityError (slug in use), services.Refused (name in use), keyring.UnreadableSecret."""
     fields = {"time_zone": own_zone(), **plan.fields}
     with transaction.atomic():
         cluster = services.add_cluster(plan.slug, plan.name, plan.backend, dict(plan.options), **fields)
@@ -64,7 +64,7 @@ def add(plan: Registration, by: User | None = None) -> Cluster:
 
 
 def change(cluster: Cluster, options: Mapping[str, Any], keys: Mapping[str, Secret], by: User | None = None) -> None:
-    """Change the connection, and delete keys that the options no longer name. Raises keyring.Unreadable."""
+    """Change the connection, and delete keys that the options no longer name. Raises keyring.UnreadableSecret."""
     names = {name for name in {*cluster.options, *options} if cluster.options.get(name) != options.get(name)}
     with transaction.atomic():
         cluster.options = dict(options)
@@ -191,7 +191,7 @@ async def host_keys(backend: str, options: Mapping[str, Any], find_key: Secrets)
         raise Refused(say("tests-too-slow", seconds=MAX_SECONDS)) from error
 
 
-async def tests(backend: str, options: Mapping[str, Any], find_key: Secrets) -> Mapping[str, tuple[Finding, ...]]:
+async def tests(backend: str, options: Mapping[str, Any], find_key: Secrets) -> Mapping[str, tuple[AccessFinding, ...]]:
     """Test the connection, see `ConnectionTests`. Raises Refused."""
     try:
         async with asyncio.timeout(MAX_SECONDS):
@@ -200,10 +200,10 @@ async def tests(backend: str, options: Mapping[str, Any], find_key: Secrets) -> 
         raise Refused(say("tests-too-slow", seconds=MAX_SECONDS)) from error
 
 
-def passed(found: Mapping[str, tuple[Finding, ...]]) -> bool:
+def passed(found: Mapping[str, tuple[AccessFinding, ...]]) -> bool:
     """Whether there was at least one test and none failed."""
     verdicts = [finding.verdict for findings in found.values() for finding in findings]
-    return bool(verdicts) and Verdict.FAILED not in verdicts
+    return bool(verdicts) and AccessVerdict.FAILED not in verdicts
 
 
 async def _connection_tests(backend: str) -> ConnectionTests:

@@ -14,7 +14,7 @@ from django.utils.module_loading import import_string
 from clustermgr.connections.models import SelfTestRun
 from clusters.access.permissions import User
 from clusters.contract.backend import Refused
-from clusters.contract.self_tests import Progress, Report, Section, SelfTest
+from clusters.contract.self_tests import Progress, SelfTest, SelfTestReport, SelfTestSection
 from clusters.credentials import of_clusters as credentials
 from clusters.domain import codec
 from clusters.domain.messages import NOTHING, Message, say
@@ -25,7 +25,7 @@ def has_self_test(cluster: Cluster) -> bool:
     return cluster.backend in _self_tests()
 
 
-async def run(cluster: Cluster, progress: Progress, listen_s: float) -> Report:
+async def run(cluster: Cluster, progress: Progress, listen_s: float) -> SelfTestReport:
     """Run the self-test with the stored connection, without storing its result. Raises Refused."""
     if not await asyncio.to_thread(has_self_test, cluster):  # the first call loads the backends
         raise Refused(say("self-test-unavailable"))
@@ -51,10 +51,12 @@ def latest(cluster: Cluster) -> SelfTestRun | None:
     return SelfTestRun.objects.filter(cluster=cluster).defer("recording").first()
 
 
-def results(row: SelfTestRun) -> tuple[tuple[Section, ...], Message]:
+def results(row: SelfTestRun) -> tuple[tuple[SelfTestSection, ...], Message]:
     """Return the results of a test, and why there are none."""
     try:
-        return codec.decode_as(tuple[Section, ...], row.sections), codec.decode(row.error) if row.error else NOTHING
+        return codec.decode_as(tuple[SelfTestSection, ...], row.sections), codec.decode(
+            row.error
+        ) if row.error else NOTHING
     except (KeyError, TypeError, ValueError):
         return (), say("self-test-unreadable")
 

@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods
 from clustermgr.connections.forms import wizard as forms
 from clustermgr.connections.presenters import connection, windows_findings
 from clustermgr.connections.services import drafts, registration
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.views import windows_connection
 from clustermgr.connections.views.wizard_steps import (
     KIND,
@@ -31,7 +31,7 @@ from clustermgr.connections.views.wizard_steps import (
 )
 from clusters.contract.access_checks import JUMP
 from clusters.contract.backend import BackendError
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 from clusters.operations import services
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import UserRequest
@@ -80,7 +80,7 @@ def step(request: UserRequest, step: str) -> HttpResponse:
     return _show_form(request, draft, at)
 
 
-def _show_form(request: UserRequest, draft: Draft, at: WizardStep) -> HttpResponse:
+def _show_form(request: UserRequest, draft: WizardDraft, at: WizardStep) -> HttpResponse:
     """Show the form of a step, or accept its answers."""
     assert at.form
     if request.method != "POST":
@@ -94,7 +94,7 @@ def _show_form(request: UserRequest, draft: Draft, at: WizardStep) -> HttpRespon
                 return _finish(request, changed)
             drafts.save(request.session, changed)
             return redirect(address(at if form.stays else step_after(changed, at)))
-    except (BackendError, Unreadable) as problem:
+    except (BackendError, UnreadableSecret) as problem:
         form.add_error(None, sentence(problem.message))
         extra["remedy"] = windows_findings.problem(problem.message)
     except ValidationError as error:
@@ -110,8 +110,8 @@ def _show_form(request: UserRequest, draft: Draft, at: WizardStep) -> HttpRespon
     return render_step(request, drafts.save(request.session, form.draft), at, form, 422, extra)
 
 
-def _finish(request: UserRequest, draft: Draft) -> HttpResponseRedirect:
-    """Store the cluster. Raises Unreadable, IntegrityError, Refused."""
+def _finish(request: UserRequest, draft: WizardDraft) -> HttpResponseRedirect:
+    """Store the cluster. Raises UnreadableSecret, IntegrityError, Refused."""
     plan = draft.to_registration()
     changed = draft.cluster()
     if changed:
@@ -124,7 +124,7 @@ def _finish(request: UserRequest, draft: Draft) -> HttpResponseRedirect:
     return redirect("connection-self-test" if opens_self_test else "cluster", added.slug)
 
 
-def _host_keys(request: UserRequest, draft: Draft, at: WizardStep) -> HttpResponse:
+def _host_keys(request: UserRequest, draft: WizardDraft, at: WizardStep) -> HttpResponse:
     """Read the host keys and confirm them. Behind a jump host, this needs the confirmed key of the jump host."""
     error = ""
     status = 200
@@ -150,16 +150,16 @@ def _host_keys(request: UserRequest, draft: Draft, at: WizardStep) -> HttpRespon
     return render_step(request, draft, at, status=status, extra=context)
 
 
-def _read_host_keys(request: UserRequest, draft: Draft) -> tuple[Draft, str]:
+def _read_host_keys(request: UserRequest, draft: WizardDraft) -> tuple[WizardDraft, str]:
     try:
         secrets = registration.secrets(draft.keys(), draft.cluster())
         seen = async_to_sync(registration.host_keys)(draft.backend, draft.options, secrets)
-    except (BackendError, Unreadable) as problem:
+    except (BackendError, UnreadableSecret) as problem:
         return draft, sentence(problem.message)
     return drafts.save(request.session, draft.with_host_keys(seen)), ""
 
 
-def _ssh_hosts(draft: Draft) -> tuple[connection.Host, ...]:
+def _ssh_hosts(draft: WizardDraft) -> tuple[connection.Host, ...]:
     """Return all hosts that need a host key, or only the jump host until its key is confirmed."""
     names = tuple(name for name, node in draft.nodes().items() if "host" in node)
     if draft.options.get("jump"):
@@ -167,7 +167,7 @@ def _ssh_hosts(draft: Draft) -> tuple[connection.Host, ...]:
     return connection.hosts(draft.options, draft.shown, draft.unseen, names)
 
 
-def _tests(request: UserRequest, draft: Draft, at: WizardStep) -> HttpResponse:
+def _tests(request: UserRequest, draft: WizardDraft, at: WizardStep) -> HttpResponse:
     """Run the tests (POST), or show their results. Nodes that the tests found can be added to the draft."""
     error = ""
     if "add" in request.POST and (missing := forms.missing_nodes(draft)):
@@ -178,7 +178,7 @@ def _tests(request: UserRequest, draft: Draft, at: WizardStep) -> HttpResponse:
             secrets = registration.secrets(draft.keys(), draft.cluster())
             results = async_to_sync(registration.tests)(draft.backend, draft.options, secrets)
             draft = drafts.save(request.session, draft.with_findings(results))
-        except (BackendError, Unreadable) as problem:
+        except (BackendError, UnreadableSecret) as problem:
             error = sentence(problem.message)
     results = draft.findings()
     context = {"machines": connection.checked_machines(results), "error": error, "passed": registration.passed(results)}

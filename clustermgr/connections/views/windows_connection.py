@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from clustermgr.connections.forms import windows_probes
 from clustermgr.connections.presenters import windows_connection, windows_findings
 from clustermgr.connections.services import drafts, registration
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import authorities, entries, members
 from clustermgr.connections.views.wizard_steps import CERTIFICATE, MEMBERS, WizardStep, address, render_step, step_after
 from clusters.contract.backend import BackendError
@@ -24,13 +24,13 @@ from clusters.views.frame import UserRequest
 FINDINGS = "connections/windows/_findings.html"
 
 
-def draft_of(cluster: Cluster) -> Draft:
+def draft_of(cluster: Cluster) -> WizardDraft:
     """Return a draft with the stored connection, and with the members that the console has seen."""
     seen = tuple(Member(node.name, node.state) for node in state_of(cluster).nodes())
     return replace(drafts.of_cluster(cluster), membership=codec.encode(Membership(cluster.name, seen)))
 
 
-def prepared(request: UserRequest, draft: Draft, at: WizardStep) -> Draft:
+def prepared(request: UserRequest, draft: WizardDraft, at: WizardStep) -> WizardDraft:
     """Return the draft with the responses of its nodes, if this step shows them."""
     if at in (CERTIFICATE, MEMBERS) and not draft.contacts:
         with suppress(BackendError):  # invalid stored options: the form reports them when it is sent
@@ -38,7 +38,7 @@ def prepared(request: UserRequest, draft: Draft, at: WizardStep) -> Draft:
     return draft
 
 
-def tests_step(request: UserRequest, draft: Draft, at: WizardStep) -> HttpResponse:
+def tests_step(request: UserRequest, draft: WizardDraft, at: WizardStep) -> HttpResponse:
     """Run the tests (POST), or show their results."""
     error = ""
     if request.method == "POST":
@@ -82,13 +82,13 @@ def details(cluster: Cluster) -> dict[str, object]:
     }
 
 
-def _tested(draft: Draft) -> tuple[Draft, str]:
+def _tested(draft: WizardDraft) -> tuple[WizardDraft, str]:
     try:
         return windows_probes.with_findings(draft), ""
     except BackendError as problem:
         return draft.with_findings({}), sentence(problem.message)
 
 
-def _results(draft: Draft, error: str) -> dict[str, object]:
+def _results(draft: WizardDraft, error: str) -> dict[str, object]:
     findings = draft.findings()
     return {"results": windows_findings.results(findings), "passed": registration.passed(findings), "error": error}

@@ -15,7 +15,7 @@ from clustermgr.connections.forms import windows_members
 from clustermgr.connections.forms import wizard as forms
 from clustermgr.connections.presenters import connection
 from clustermgr.connections.services import registration
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import members, passwords
 from clusters.credentials import of_clusters as credentials
 from clusters.views.frame import Crumb, UserRequest, themes
@@ -33,23 +33,23 @@ class WizardStep:
     name: str
     title: "_StrPromise"
     form: type[forms.StepForm] | None
-    is_done: Callable[[Draft], object] = lambda draft: True
+    is_done: Callable[[WizardDraft], object] = lambda draft: True
 
 
-def _has_login(draft: Draft) -> bool:
+def _has_login(draft: WizardDraft) -> bool:
     return any(draft.options.get(name) for name in ("credential", "agent", "key_file"))
 
 
-def _has_responded(draft: Draft) -> bool:
+def _has_responded(draft: WizardDraft) -> bool:
     contact = members.contacts(draft).get(members.first_name(draft))
     return bool(draft.membership or (contact and not contact.error))
 
 
-def _is_trusted(draft: Draft) -> bool:
+def _is_trusted(draft: WizardDraft) -> bool:
     return bool(draft.membership) or not members.unconfirmed(draft)
 
 
-def _has_logged_on(draft: Draft) -> bool:
+def _has_logged_on(draft: WizardDraft) -> bool:
     return bool(draft.membership) and not passwords.password_error(draft)
 
 
@@ -57,7 +57,7 @@ KIND = WizardStep("kind", lazy("Type"), forms.KindForm, lambda draft: draft.back
 NAME = WizardStep("name", lazy("Name"), forms.NameForm, lambda draft: draft.slug)
 TESTS = WizardStep("tests", lazy("Tests"), None)  # without them, the last step asks for a confirmation
 SSH = (
-    WizardStep("nodes", lazy("Nodes"), forms.NodesForm, Draft.nodes),
+    WizardStep("nodes", lazy("Nodes"), forms.NodesForm, WizardDraft.nodes),
     WizardStep("key", lazy("Credentials"), forms.KeyForm, _has_login),
     WizardStep("way", lazy("Connection"), forms.JumpForm),
     WizardStep("host-keys", lazy("Host keys"), None, lambda draft: not draft.hosts_to_confirm()),
@@ -90,7 +90,7 @@ CHANGING_STEPS = {
 """By backend: the steps that change the connection of a cluster."""
 
 
-def steps(draft: Draft) -> tuple[WizardStep, ...]:
+def steps(draft: WizardDraft) -> tuple[WizardStep, ...]:
     """Return the steps of this draft in order."""
     return (CHANGING_STEPS if draft.changes else STEPS).get(draft.backend or forms.PACEMAKER, ())
 
@@ -100,20 +100,20 @@ def address(step: WizardStep) -> str:
     return reverse("add") if step is KIND else reverse("add-step", args=[step.name])
 
 
-def missing_step(draft: Draft, at: WizardStep) -> WizardStep | None:
+def missing_step(draft: WizardDraft, at: WizardStep) -> WizardStep | None:
     """Return the first step that has to be completed before this one."""
     order = steps(draft)
     return next((earlier for earlier in order[: order.index(at)] if not earlier.is_done(draft)), None)
 
 
-def step_after(draft: Draft, at: WizardStep) -> WizardStep:
+def step_after(draft: WizardDraft, at: WizardStep) -> WizardStep:
     order = steps(draft)
     return order[order.index(at) + 1]
 
 
 def render_step(
     request: UserRequest,
-    draft: Draft,
+    draft: WizardDraft,
     at: WizardStep,
     form: forms.StepForm | None = None,
     status: int = 200,
@@ -147,7 +147,7 @@ def render_step(
     return render(request, f"{folder}/{at.name.replace('-', '')}.html", context, status=status)
 
 
-def _ssh_keys(draft: Draft) -> dict[str, Any]:
+def _ssh_keys(draft: WizardDraft) -> dict[str, Any]:
     return {
         "public": draft.public.get(credentials.KEY, ("", "")) if draft.options.get("credential") else ("", ""),
         "has_key": forms.has_key(draft),

@@ -33,7 +33,7 @@ def moment(request: UserRequest, visit: Visit) -> HttpResponse:
         text = _("Copy the whole link and try again.")
         return render_denial(request, _("The address contains no valid moment"), text, status=400)
     find = record_moments.of_wall_time if is_wall else record_moments.of_cluster_time
-    found = find(cluster, time) or record_moments.Found(time)
+    found = find(cluster, time) or record_moments.RecordMoment(time)
     kind = found.subject.kind if found.subject else ""
     address = reverse(LISTS.get(kind, "roles"), args=[cluster.slug])
     if found.subject and kind in LISTS and found.subject in visit.state:

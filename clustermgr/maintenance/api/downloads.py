@@ -14,7 +14,7 @@ from clustermgr.maintenance.presenters.validation.windows_reports import report_
 from clustermgr.maintenance.services.logs import downloads
 from clustermgr.maintenance.services.logs.responses import zip_file
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.lists import Page, list_response
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response
@@ -112,7 +112,7 @@ def download_windows_report(request: ApiRequest, cluster: str, report: str) -> H
 def _latest(cluster: Cluster) -> LogDownload:
     download = downloads.latest(cluster, timezone.now())
     if download is None:
-        raise Problem(404, say("logs-never-downloaded"))
+        raise ApiProblem(404, say("logs-never-downloaded"))
     return download
 
 

@@ -11,7 +11,7 @@ from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.models import PatchingRun as Row
 from clustermgr.maintenance.services import patching as runs
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import find
 from clusters.api.reading.lists import Page, Paging, list_response
 from clusters.api.routes import route
@@ -85,9 +85,9 @@ def decide_patching_run(
     changed = not choices.is_in_effect(stored, decision, work)
     if changed:
         if row.ended_at or snapshot.at is None:
-            raise Problem(409, say("patching-has-ended"))
+            raise ApiProblem(409, say("patching-has-ended"))
         if decision not in (choices.for_node(stored, work) if work else (*choices.for_run(stored), "end")):
-            raise Problem(409, say("patching-decision-not-possible", decision=decision))
+            raise ApiProblem(409, say("patching-decision-not-possible", decision=decision))
         now = clocks.present_time(found.pk, snapshot, timezone.now())
         runs.decide(row, decision, work.node if work else "", request.caller.user, now)
         row.refresh_from_db()
@@ -100,15 +100,15 @@ def _stages(row: Row) -> tuple[str, ...]:
 
 
 def _work(run: Run, state: State, decision: str, name: str | None) -> NodeWork | None:
-    """Return the node that the decision is about; None if it is about the run. Raises Problem."""
+    """Return the node that the decision is about; None if it is about the run. Raises ApiProblem."""
     if decision not in choices.ABOUT_NODES:
         if name:
-            raise Problem(422, say("patching-decision-without-node", decision=decision), field="node")
+            raise ApiProblem(422, say("patching-decision-without-node", decision=decision), field="node")
         return None
     if not name:
-        raise Problem(422, say("patching-decision-needs-node", decision=decision), field="node")
+        raise ApiProblem(422, say("patching-decision-needs-node", decision=decision), field="node")
     by_id = {work.node: work for work in run.nodes}
     node = name if name in by_id else find(state, "node", name, field="node").id  # it may have been evicted
     if node not in by_id:
-        raise Problem(422, say("patching-node-not-in-run", name=name), field="node")
+        raise ApiProblem(422, say("patching-node-not-in-run", name=name), field="node")
     return by_id[node]

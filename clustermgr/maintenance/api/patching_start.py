@@ -19,7 +19,7 @@ from clustermgr.maintenance.services import patching as runs
 from clustermgr.maintenance.services import requesters
 from clusters.api.acting.risk_values import RiskName, name_of_risk
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import Finder
 from clusters.api.routes import route
 from clusters.api.schemas import Input, MessageOut, Output, json_response
@@ -103,7 +103,7 @@ def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, chec
         row = runs.start(found, run, request.caller.user, body.reason.strip(), now)
         return json_response(describe_run(found.slug, row, names_of(snapshot.state)), 202)
     if reason := runs.start_refusal(found, run, now):
-        raise Problem(409, reason, names=names_of(snapshot.state))
+        raise ApiProblem(409, reason, names=names_of(snapshot.state))
     plan = PatchingPlan(
         begins_at=run.begins_at,
         method=body.method,
@@ -116,17 +116,17 @@ def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, chec
 
 
 def _run(cluster: Cluster, snapshot: Snapshot, body: NewPatchingRun, now: datetime) -> Run:
-    """Return the requested run. Raises Problem."""
+    """Return the requested run. Raises ApiProblem."""
     state = snapshot.state
     if snapshot.at is None or not state.nodes():
-        raise Problem(409, say("found-never-observed"))
+        raise ApiProblem(409, say("found-never-observed"))
     if body.method == "restart" and not can_restart(state):
-        raise Problem(409, say("patching-cannot-restart"), field="method")
+        raise ApiProblem(409, say("patching-cannot-restart"), field="method")
     begins_at = clocks.present_time(cluster.pk, snapshot, now)
     try:
         begins_at = begins_at if body.at is None else runs.beginning(cluster, body.at, begins_at)
     except Refused as refused:
-        raise Problem(422, refused.message, field="at") from None
+        raise ApiProblem(422, refused.message, field="at") from None
     return Run(
         tuple(map(NodeWork, _nodes(state, body.nodes))),
         begins_at,

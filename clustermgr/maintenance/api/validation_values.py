@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from clustermgr.maintenance.domain.validation.definition import Finding, Result
+from clustermgr.maintenance.domain.validation.definition import CheckFinding, ValidationVerdict
 from clustermgr.maintenance.domain.validation.run import Tested
 from clustermgr.maintenance.models import ValidationRun
 from clustermgr.maintenance.presenters.validation.lines import advice_for
@@ -69,7 +69,7 @@ class Validation(Output):
 def describe_validation(slug: str, row: ValidationRun) -> Validation:
     run = run_of(row)
     has_ended = row.ended_at is not None
-    worst = next((result for result in Result if run.count(result)), Result.NOT_RUN)
+    worst = next((result for result in ValidationVerdict if run.count(result)), ValidationVerdict.NOT_RUN)
     return {
         "id": str(row.pk),
         "cluster": slug,
@@ -78,10 +78,10 @@ def describe_validation(slug: str, row: ValidationRun) -> Validation:
         "result": worst.value if has_ended else None,
         "progress": 100 if has_ended else 100 * len(run.tested) // (run.total or 1),
         "counts": {
-            "failed": run.count(Result.FAILED),
-            "warning": run.count(Result.WARNING),
-            "not_run": run.count(Result.NOT_RUN),
-            "passed": run.count(Result.PASSED),
+            "failed": run.count(ValidationVerdict.FAILED),
+            "warning": run.count(ValidationVerdict.WARNING),
+            "not_run": run.count(ValidationVerdict.NOT_RUN),
+            "passed": run.count(ValidationVerdict.PASSED),
         },
         "requested_by": row.requested_by_name,
         "requested_at": row.requested_at,
@@ -101,7 +101,7 @@ def _test(tested: Tested) -> ValidationResult:
     }
 
 
-def _finding(finding: Finding) -> ValidationFinding:
+def _finding(finding: CheckFinding) -> ValidationFinding:
     effect, remedy = advice_for(finding)
     return {
         "result": finding.result.value,

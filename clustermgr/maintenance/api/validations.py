@@ -16,7 +16,7 @@ from clustermgr.maintenance.models import ValidationRun
 from clustermgr.maintenance.services import validation as runs
 from clustermgr.maintenance.words.test_names import name_of_test
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import find
 from clusters.api.reading.lists import Page, Paging, list_response
 from clusters.api.routes import route
@@ -112,23 +112,23 @@ def cancel_validation(request: ApiRequest, cluster: str, validation: str) -> Htt
 
 
 def _tests(state: State, body: NewValidation) -> frozenset[str]:
-    """Return the names of the chosen tests. Raises Problem."""
+    """Return the names of the chosen tests. Raises ApiProblem."""
     offered = applicable(state)
     if body.tests is None:
         return frozenset(test.name for test in offered)
     named = {name.strip().lower() for name in body.tests}
     if failover.NAME in named and not body.disk:
-        raise Problem(422, say("validation-needs-disk"), field="disk")
+        raise ApiProblem(422, say("validation-needs-disk"), field="disk")
     if unknown := named - {failover.NAME, *(name for test in offered for name in (test.name, test.category))}:
-        raise Problem(422, say("validation-test-unknown", name=min(unknown)), field="tests")
+        raise ApiProblem(422, say("validation-test-unknown", name=min(unknown)), field="tests")
     return frozenset(test.name for test in offered if {test.name, test.category} & named)
 
 
 def _disk(state: State, name: str | None) -> str:
-    """Return the id of the disk for the failover, or "". Raises Problem."""
+    """Return the id of the disk for the failover, or "". Raises ApiProblem."""
     if not name:
         return ""
     disk = find(state, "disk", name, field="disk")
     if disk not in failover.movable_disks(state):
-        raise Problem(409, say("validation-disk-cannot-move", name=disk.name), field="disk")
+        raise ApiProblem(409, say("validation-disk-cannot-move", name=disk.name), field="disk")
     return disk.id

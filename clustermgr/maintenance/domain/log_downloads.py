@@ -15,7 +15,7 @@ MAX_NAME = 100
 DEVICES = re.compile(r"(con|prn|aux|nul|com\d|lpt\d)(\.|$)", re.IGNORECASE)  # Windows has no files with these names
 
 
-class Stage(StrEnum):
+class DownloadStage(StrEnum):
     """How far the logs of one node are."""
 
     WAITING = "waiting"
@@ -27,7 +27,7 @@ class Stage(StrEnum):
     MISSING = "missing"
 
 
-ENDED = frozenset({Stage.WHOLE, Stage.INCOMPLETE, Stage.MISSING})
+ENDED = frozenset({DownloadStage.WHOLE, DownloadStage.INCOMPLETE, DownloadStage.MISSING})
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +35,7 @@ class NodeLogs:
     """`sent` and `size` are bytes before compression. `reason` says why the logs are incomplete or missing."""
 
     node: str
-    stage: Stage = Stage.WAITING
+    stage: DownloadStage = DownloadStage.WAITING
     sent: int = 0
     size: int | None = None
     reason: Message = NOTHING

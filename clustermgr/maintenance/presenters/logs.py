@@ -6,7 +6,7 @@ from zlib import crc32
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
-from clustermgr.maintenance.domain.log_downloads import ENDED, LogDownload, NodeLogs, Stage
+from clustermgr.maintenance.domain.log_downloads import ENDED, DownloadStage, LogDownload, NodeLogs
 from clustermgr.maintenance.words import log_notes
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
@@ -15,10 +15,14 @@ HOUR = 60
 DAY = 24 * 60
 PERIODS = (15, HOUR, 4 * HOUR, 12 * HOUR, DAY, 3 * DAY, 7 * DAY, 30 * DAY)  # in minutes
 MARKS = {
-    Stage.WAITING: ("queued", "calm"), Stage.PREPARING: ("moving", "work"), Stage.READY: ("queued", "calm"),
-    Stage.SENDING: ("moving", "work"), Stage.WHOLE: ("good", "calm"), Stage.INCOMPLETE: ("warn", "warn"),
-    Stage.MISSING: ("crit", "crit"),
-}  # fmt: skip
+    DownloadStage.WAITING: ("queued", "calm"),
+    DownloadStage.PREPARING: ("moving", "work"),
+    DownloadStage.READY: ("queued", "calm"),
+    DownloadStage.SENDING: ("moving", "work"),
+    DownloadStage.WHOLE: ("good", "calm"),
+    DownloadStage.INCOMPLETE: ("warn", "warn"),
+    DownloadStage.MISSING: ("crit", "crit"),
+}
 
 
 @dataclass(frozen=True, slots=True)

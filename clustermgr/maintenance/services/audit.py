@@ -3,7 +3,7 @@
 from typing import Any
 
 from clustermgr.maintenance.domain.patching.run import NodeWork, Run
-from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import PatchingRun
 from clusters.audit.operations import record_as_requester
@@ -63,7 +63,7 @@ def _result(work: NodeWork) -> str:
 
 
 def _validated(run: Validation) -> dict[str, object]:
-    counts = {result.name.lower().replace("_", " "): run.count(result) for result in Result}
+    counts = {result.name.lower().replace("_", " "): run.count(result) for result in ValidationVerdict}
     worst = next((name for name in ("failed", "warning", "not run", "passed") if counts.get(name)), "unknown")
     return {
         "result": "cancelled" if run.cancelled else worst,

@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
 from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, Run
-from clustermgr.maintenance.domain.patching.steps import Result, continue_run, continue_unseen, requests
+from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, continue_unseen, requests
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import requesters
@@ -25,7 +25,7 @@ from clusters.domain import codec
 from clusters.domain.actions.definition import Risk
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import StartUpdating
-from clusters.domain.incidents.incident import Problem
+from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
@@ -114,7 +114,7 @@ def against_updating(cluster: Cluster) -> Message:
     return say("updating-during-patching") if is_patching else NOTHING
 
 
-def waiting_runs(cluster_id: int) -> Iterator[Problem]:
+def waiting_runs(cluster_id: int) -> Iterator[ObjectProblem]:
     """Return the problem of the open run, if it waits for a person."""
     for row in PatchingRun.objects.filter(cluster_id=cluster_id, ended_at=None).select_related("cluster"):
         yield from waiting_run(run_of(row), row.pk, row.cluster.name)
@@ -215,7 +215,7 @@ def _correct_beginning(row: PatchingRun, snapshot: snapshots.Snapshot, now: date
     row.save(update_fields=["requested_at"])
 
 
-def _request(row: PatchingRun, run: Run, results: Mapping[str, Result]) -> None:
+def _request(row: PatchingRun, run: Run, results: Mapping[str, RequestResult]) -> None:
     """Request the operations that the run needs now."""
     for request in requests(run):
         if request.token in results:
@@ -236,10 +236,10 @@ def _with_message(run: Run, node: str, message: Message) -> Run:
     return replace(run, nodes=tuple(changed))
 
 
-def _results(row: PatchingRun) -> Mapping[str, Result]:
+def _results(row: PatchingRun) -> Mapping[str, RequestResult]:
     """Return the results of the operations of this run, by the token of their request."""
     return {
-        token: Result(
+        token: RequestResult(
             operation.status in OPEN,
             operation.status == Status.SUCCEEDED,
             codec.decode(operation.message) if operation.message else NOTHING,

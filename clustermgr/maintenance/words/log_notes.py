@@ -7,19 +7,19 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
-from clustermgr.maintenance.domain.log_downloads import LogDownload, NodeLogs, Stage
+from clustermgr.maintenance.domain.log_downloads import DownloadStage, LogDownload, NodeLogs
 from clusters.domain.messages import Message
 from clusters.domain.values.legible import legible
 from clusters.presenters.words.sentences import sentence
 
 STAGES = {
-    Stage.WAITING: pgettext_lazy("logs", "Waiting"),
-    Stage.PREPARING: lazy("Preparing logs"),
-    Stage.READY: lazy("Ready to send"),
-    Stage.SENDING: pgettext_lazy("logs", "Sending"),
-    Stage.WHOLE: pgettext_lazy("logs", "Complete"),
-    Stage.INCOMPLETE: pgettext_lazy("logs", "Incomplete"),
-    Stage.MISSING: pgettext_lazy("logs", "Missing"),
+    DownloadStage.WAITING: pgettext_lazy("logs", "Waiting"),
+    DownloadStage.PREPARING: lazy("Preparing logs"),
+    DownloadStage.READY: lazy("Ready to send"),
+    DownloadStage.SENDING: pgettext_lazy("logs", "Sending"),
+    DownloadStage.WHOLE: pgettext_lazy("logs", "Complete"),
+    DownloadStage.INCOMPLETE: pgettext_lazy("logs", "Incomplete"),
+    DownloadStage.MISSING: pgettext_lazy("logs", "Missing"),
 }
 KB = 1024
 MB = 1024 * 1024
@@ -62,7 +62,7 @@ def last_line(reason: Message) -> str:
 
 def sent(logs: NodeLogs) -> str:
     """Return how much the node has sent; "" before it has begun."""
-    if logs.stage not in (Stage.SENDING, Stage.WHOLE, Stage.INCOMPLETE):
+    if logs.stage not in (DownloadStage.SENDING, DownloadStage.WHOLE, DownloadStage.INCOMPLETE):
         return ""
     if logs.size and logs.sent < logs.size:
         return _("%(sent)s of %(size)s") % {"sent": _size(logs.sent), "size": _size(logs.size)}

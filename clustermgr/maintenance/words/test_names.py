@@ -3,7 +3,7 @@
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.maintenance.domain.validation.definition import Category, Finding
+from clustermgr.maintenance.domain.validation.definition import Category, CheckFinding
 from clusters.domain.values.tables import Table
 from clusters.presenters.words.sentences import sentence
 
@@ -78,7 +78,7 @@ TESTS: Table[str, Promise] = Table(
 """By the name of the test."""
 
 
-def finding_text(finding: Finding) -> str:
+def finding_text(finding: CheckFinding) -> str:
     """Return what was found. A list of names that was cut off ends the sentence."""
     return sentence(finding.message).replace("….", "…")
 

@@ -8,7 +8,7 @@ from pydantic import BaseModel, Field
 
 from clustermgr.rehearsals.services import copies
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.clusters import ClusterData, describe_cluster
 from clusters.api.reading.lists import refuse_unknown_parameters
 from clusters.api.routes import route
@@ -57,5 +57,5 @@ def create_copy(request: ApiRequest, cluster: str, body: NewCopy) -> HttpRespons
 
 def _moment(at: datetime | None) -> datetime | None:
     if at and at.year not in YEARS:
-        raise Problem(422, say("not-a-value", value=at.isoformat()), field="at")
+        raise ApiProblem(422, say("not-a-value", value=at.isoformat()), field="at")
     return at and whole_second(at if at.tzinfo else at.replace(tzinfo=UTC))

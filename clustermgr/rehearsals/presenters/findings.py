@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clustermgr.maintenance.presenters.validation.remedies import LABELS, Button
+from clustermgr.maintenance.presenters.validation.remedies import LABELS, RemedyButton
 from clustermgr.rehearsals.domain.cases import RehearsalKind
 from clustermgr.rehearsals.domain.comparison import by_key
 from clustermgr.rehearsals.domain.results import Change, Cure, Finding, Obstacle, Outcome, Report, Verdict
@@ -36,7 +36,7 @@ class ShownFinding:
     why: str
     change: str
     tried: str
-    button: Button | None
+    button: RemedyButton | None
     is_new: bool
 
 
@@ -155,14 +155,14 @@ def _tried(cure: Cure) -> str:
     return text % {"condition": condition(cure.after.case), "after": cure.after.lost, "before": cure.before.lost}
 
 
-def _button(finding: Finding, cure: Cure, slug: str) -> Button:
+def _button(finding: Finding, cure: Cure, slug: str) -> RemedyButton:
     if cure.change in (Change.WITNESS, Change.VOTES):
-        return Button(f"{action_label('set-witness')}…", reverse("quorum", args=[slug]))
+        return RemedyButton(f"{action_label('set-witness')}…", reverse("quorum", args=[slug]))
     if page := PAGE_OF.get(cure.change):
-        return Button(str(LABELS[page]), reverse(page, args=[slug]))
+        return RemedyButton(str(LABELS[page]), reverse(page, args=[slug]))
     roles = (cure.role,) if cure.role else finding.roles
     if action := ACTIONS.get(ACTION_OF.get(cure.change, "")):
         href = address(action, slug, [Key("role", role.id) for role in roles])
-        return Button(f"{action_label(action.name)}…", href, opens_dialog=True)
+        return RemedyButton(f"{action_label(action.name)}…", href, opens_dialog=True)
     selected = urlencode([("sel", role.id) for role in roles])
-    return Button(str(LABELS["roles"]), f"{reverse('roles', args=[slug])}?{selected}")
+    return RemedyButton(str(LABELS["roles"]), f"{reverse('roles', args=[slug])}?{selected}")

@@ -10,7 +10,7 @@ from ninja.security import HttpBearer
 
 from clusters.api.acting.actions import action_routes
 from clusters.api.caller import ApiRequest, Caller, identify
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.addresses import kind_routes
 from clusters.api.routes import Route, declared
 from clusters.domain.messages import say
@@ -45,11 +45,11 @@ class Token(HttpBearer):
 
 
 def _refuse_unknown_parameters(request: HttpRequest, route: Route) -> None:
-    """Raise Problem, so that nothing is changed if `check` is mistyped, or if the address cannot check."""
+    """Raise ApiProblem, so that nothing is changed if `check` is mistyped, or if the address cannot check."""
     for name in request.GET:
         if name != "check" or not route.can_check:
             field = legible(name[:100])
-            raise Problem(422, say("api-parameter-unknown", name=field), field=field)
+            raise ApiProblem(422, say("api-parameter-unknown", name=field), field=field)
 
 
 def _add(route: Route) -> None:

@@ -12,7 +12,7 @@ from django.utils.cache import patch_vary_headers
 from clustermgr.server.api import addresses
 from clustermgr.server.api.errors import as_problem
 from clustermgr.server.api.schema import schema_text
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.domain.messages import say
 from clusters.views.content_policy import allow_also
 
@@ -52,12 +52,12 @@ def _of_route(request: HttpRequest) -> HttpResponseBase:
         raise Http404
     for name, texts in request.GET.lists():
         if any("\0" in text for text in texts):
-            raise Problem(422, say("api-invalid-value", field=name, text="NUL"), field=name)
+            raise ApiProblem(422, say("api-invalid-value", field=name, text="NUL"), field=name)
     found = request.resolver_match = resolve(request.path_info, urlconf=addresses.__name__)
     found.tried = None  # 18 kB, which each open stream would keep
     response: HttpResponseBase = found.func(request, *found.args, **found.kwargs)
     if isinstance(response, HttpResponseNotAllowed):
         allowed = response["Allow"]
-        response = Problem(405, say("api-wrong-method", methods=allowed)).response()
+        response = ApiProblem(405, say("api-wrong-method", methods=allowed)).response()
         response["Allow"] = allowed
     return response

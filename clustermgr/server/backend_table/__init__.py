@@ -19,7 +19,7 @@ from clustermgr.backends.simulator.machines.addresses import GuestAddresses
 from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
 from clustermgr.backends.simulator.scenario.encoding import MAX_BYTES, decoded
 from clustermgr.backends.simulator.scenario.language import ScenarioError, parse
-from clustermgr.backends.simulator.scenario.runner import Result, run
+from clustermgr.backends.simulator.scenario.runner import ScenarioResult, run
 from clustermgr.server.backend_table import simulated_clusters
 from clustermgr.server.backend_table.copied_clusters import CopyStorage
 from clusters.contract.access_checks import Secrets
@@ -31,7 +31,7 @@ from clusters.domain.messages import say
 from clusters.ledger.simulator_store import SimulatorStore
 from clusters.models import Cluster
 
-__all__ = ["BACKENDS", "MAX_BYTES", "Result", "ScenarioError", "connect", "decoded", "run_scenario"]
+__all__ = ["BACKENDS", "MAX_BYTES", "ScenarioError", "ScenarioResult", "connect", "decoded", "run_scenario"]
 
 
 def connect(cluster: Cluster, secrets: Secrets | None = None) -> Backend:
@@ -92,11 +92,11 @@ class SimulatorStorage:
         self.record_arrivals = store.record_arrivals
 
     async def load(self) -> Saved:
-        """Return the stored checkpoint and the later commands. Raises checkpoint.Unreadable."""
+        """Return the stored checkpoint and the later commands. Raises checkpoint.UnreadableCheckpoint."""
         try:
             stored = await self._store.load()
         except codec.Unreadable as error:
-            raise checkpoint.Unreadable(say("checkpoint-damaged", reason=error)) from error
+            raise checkpoint.UnreadableCheckpoint(say("checkpoint-damaged", reason=error)) from error
         inputs = [Input(request.at, request.key, request.command) for request in stored.requests]
         return Saved(stored.checkpoint, stored.at, inputs)
 
@@ -114,6 +114,6 @@ BACKENDS: dict[str, Callable[[Cluster, Secrets], Backend]] = {
 }
 
 
-def run_scenario(text: str) -> Result:
+def run_scenario(text: str) -> ScenarioResult:
     """Run a scenario in the simulator, with virtual machines. Raises ScenarioError for a text that is no scenario."""
     return run(parse(text), VIRTUAL_MACHINES, VOCABULARY)

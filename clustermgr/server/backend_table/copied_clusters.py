@@ -28,13 +28,13 @@ class CopyStorage:
         return saved
 
     def build(self) -> Engine:
-        """Return the cluster in its first state. Raises checkpoint.Unreadable."""
+        """Return the cluster in its first state. Raises checkpoint.UnreadableCheckpoint."""
         setup = self._setup
         self._setup = ""
         try:
             engine = engine_from_setup(setup)
         except ScenarioError as error:
-            raise checkpoint.Unreadable(say("copy-unreadable", reason=error)) from error
+            raise checkpoint.UnreadableCheckpoint(say("copy-unreadable", reason=error)) from error
         # A file may name the cluster differently than the console.
         engine.facts.put(updated(engine.facts.cluster, name=self._cluster.name))
         return engine

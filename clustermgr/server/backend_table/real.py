@@ -32,7 +32,7 @@ from clustermgr.backends.windows.hyperv.screens.opening import HyperVScreens
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.remoting.account import Account, SharedLogons
 from clustermgr.backends.windows.selftest.run import run_self_test
-from clusters.contract.access_checks import ConnectionTests, Finding, HostKey, Options, Secrets
+from clusters.contract.access_checks import AccessFinding, ConnectionTests, HostKey, Options, Secrets
 from clusters.contract.backend import Backend
 from clusters.contract.log_sources import LogSource
 from clusters.contract.readonly import ReadOnly
@@ -94,7 +94,7 @@ class PacemakerAccess:
     async def host_keys(self, options: Options, secrets: Secrets) -> Mapping[str, HostKey | Message]:
         return await host_keys(options, secrets)
 
-    async def tests(self, options: Options, secrets: Secrets) -> Mapping[str, tuple[Finding, ...]]:
+    async def tests(self, options: Options, secrets: Secrets) -> Mapping[str, tuple[AccessFinding, ...]]:
         transport = migration_transport(options) or MigrationTransport.SSH
         migrations = partial(migrations_reach, nodes=list(options.get("nodes") or ()), transport=transport)
         further: list[FurtherTest] = [

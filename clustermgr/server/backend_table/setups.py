@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from datetime import datetime, tzinfo
 
-from clustermgr.backends.simulator.copies.differences import Difference, of_cluster
+from clustermgr.backends.simulator.copies.differences import CopyDifference, of_cluster
 from clustermgr.backends.simulator.copies.from_state import simulated_state
 from clustermgr.backends.simulator.copies.replacing import Replacements
 from clustermgr.backends.simulator.engine.engine import Engine
@@ -66,7 +66,7 @@ def engine_from_setup(text: str) -> Engine:
     return set_up(Progress(VIRTUAL_MACHINES, VOCABULARY), blocks[0].lines)
 
 
-def differences(state: State) -> tuple[Difference, ...]:
+def differences(state: State) -> tuple[CopyDifference, ...]:
     """Return what a copy of this state cannot have; first what matters in a rehearsal."""
     found = (*of_machines(state), *of_cluster(state, VIRTUAL_MACHINES))
     return tuple(sorted(found, key=lambda difference: not difference.matters))

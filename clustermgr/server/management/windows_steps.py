@@ -12,9 +12,9 @@ from django.utils.translation import gettext as _
 from clustermgr.connections.forms import windows_probes
 from clustermgr.connections.forms.wizard import WINDOWS
 from clustermgr.connections.presenters import windows_connection, windows_findings
-from clustermgr.connections.presenters.windows_findings import Problem
+from clustermgr.connections.presenters.windows_findings import WindowsProblem
 from clustermgr.connections.services import registration
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.registration import Registration
 from clustermgr.connections.services.windows import entries, logons, members, passwords
 from clustermgr.server.management import windows_options
@@ -39,10 +39,10 @@ class WindowsSteps:
             return self._tested_draft().to_registration()
         except ValidationError as error:
             raise CommandError(" ".join(error.messages)) from error
-        except (BackendError, keyring.Unreadable) as error:
+        except (BackendError, keyring.UnreadableSecret) as error:
             raise CommandError(_explained(error.message)) from error
 
-    def test(self, draft: Draft) -> None:
+    def test(self, draft: WizardDraft) -> None:
         """Run the tests and print their results."""
         try:
             findings = windows_probes.with_findings(draft).findings()
@@ -55,13 +55,13 @@ class WindowsSteps:
         if not registration.passed(findings) and (self._typed["check"] or not self._typed["unseen"]):
             raise CommandError(_("Some tests failed. Fix the cause, then test again."))
 
-    def _tested_draft(self) -> Draft:
+    def _tested_draft(self) -> WizardDraft:
         places = windows_options.places(self._typed)
         if not places or self._typed["user"] == "root" or not all(name for name, _place in places[1:]):
             raise CommandError(
                 _("A Windows cluster needs --user, and --node with one address. Further nodes have the form NAME=HOST.")
             )
-        draft = Draft(uuid4().hex, WINDOWS, self._typed["slug"], parse_name(self._typed["name"]))
+        draft = WizardDraft(uuid4().hex, WINDOWS, self._typed["slug"], parse_name(self._typed["name"]))
         draft = members.with_first_node(draft, places[0][1], windows_options.transport(self._typed), None)
         draft = self._confirmed(draft.with_options(**windows_options.access(self._typed)), may_wait=False)
         error = members.first_error(draft)
@@ -80,14 +80,14 @@ class WindowsSteps:
             raise Refused(refusal)
         return replace(draft, name=draft.name or found.name or draft.slug)
 
-    def _with_password(self, draft: Draft) -> Draft:
+    def _with_password(self, draft: WizardDraft) -> WizardDraft:
         account = draft.options["user"]
         password = windows_options.password(self._typed["password_file"], account)
         if self._typed["retry_password"]:
             logons.allow_again(account, password, logons.refusal(account, password))
         return draft.with_key(PASSWORD, password)
 
-    def _confirmed(self, draft: Draft, may_wait: bool) -> Draft:
+    def _confirmed(self, draft: WizardDraft, may_wait: bool) -> WizardDraft:
         """Return the draft with the certificates that the user compared. Print the others."""
         compared = {entries.parse_thumbprint(text) for text in self._typed["thumbprint"]}
         draft = members.with_confirmed(windows_probes.with_contacts(draft), compared)
@@ -107,7 +107,7 @@ class WindowsSteps:
             raise CommandError(text % {"words": words})
         return draft
 
-    def _unseen(self, draft: Draft, places: list[tuple[str, entries.Place]], error: Message) -> Draft:
+    def _unseen(self, draft: WizardDraft, places: list[tuple[str, entries.Place]], error: Message) -> WizardDraft:
         """Return the draft of a cluster that does not respond now. The user has to name its nodes."""
         self._err.write(_explained(error))
         if not places[0][0]:
@@ -118,7 +118,7 @@ class WindowsSteps:
         return replace(draft.with_options(nodes=nodes), name=draft.name or draft.slug)
 
 
-def _with_named(draft: Draft, places: list[tuple[str, entries.Place]]) -> Draft:
+def _with_named(draft: WizardDraft, places: list[tuple[str, entries.Place]]) -> WizardDraft:
     """Return the draft with the addresses that the user gave to members."""
     names = {member.name.casefold(): member.name for member in members.all_members(draft)}
     nodes = draft.nodes()
@@ -139,6 +139,6 @@ def _explained(message: Message) -> str:
     return "\n".join(filter(None, (_text(windows_findings.problem(message)), hints.get(message.code))))
 
 
-def _text(problem: Problem) -> str:
+def _text(problem: WindowsProblem) -> str:
     advice = _("Run this command in PowerShell on %(node)s, as an administrator:") % {"node": problem.node}
     return f"{problem.text} {advice} {problem.command}" if problem.command else problem.text

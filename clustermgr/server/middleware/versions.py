@@ -59,9 +59,9 @@ def _unavailable(request: HttpRequest) -> HttpResponse:
         else _("The database is older than this version. An administrator has to run “manage.py migrate”.")
     )
     if request.path_info.startswith("/api/"):
-        from clusters.api.problems import Problem  # the API is loaded with its first request
+        from clusters.api.problems import ApiProblem  # the API is loaded with its first request
 
-        return Problem(503, say("api-unavailable", text=reason), retry_seconds=RETRY_SECONDS).response()
+        return ApiProblem(503, say("api-unavailable", text=reason), retry_seconds=RETRY_SECONDS).response()
     page = render_to_string("503.html", {"reason": reason})
     return HttpResponse(page, status=503, headers={"Retry-After": str(RETRY_SECONDS)})
 

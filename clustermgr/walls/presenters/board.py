@@ -11,7 +11,7 @@ from clusters.domain.states import NodeState
 from clusters.models import Cluster
 from clusters.presenters.board.drawing import Drawing, draw
 from clusters.presenters.board.layout import LETTER_WIDTH, Column, TileSize, arrange
-from clusters.presenters.board.names import Names, short_labels
+from clusters.presenters.board.names import WallNames, short_labels
 from clusters.presenters.board.tiles import Tiles, tiles_by_node
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.summary import summarize
@@ -90,7 +90,7 @@ class _Block:
 def present_board(clusters: Sequence[Cluster], settings: WallSettings) -> Board:
     """Return the tiles of these clusters, in this order."""
     blocks = [_block(cluster, settings.masked) for cluster in clusters]
-    names_of_clusters = [Names(block.cluster, settings.masked).of_cluster for block in blocks]
+    names_of_clusters = [WallNames(block.cluster, settings.masked).of_cluster for block in blocks]
     width = round(min(max(WIDTH - LIST_WIDTH * settings.scale, MIN_WIDTH), MAX_WIDTH))
     height = round(max(HEIGHT - TEXT_HEIGHT * settings.scale, MIN_HEIGHT))
     counted = [
@@ -114,7 +114,7 @@ def _block(cluster: Cluster, masked: bool) -> _Block:
     by_node = tiles_by_node(cluster.pk, state).tiles
     node_ids = {node.id for node in nodes}
     homeless = [tiles for owner, tiles in by_node.items() if owner not in node_ids]
-    labels = Names(cluster, True).numbers("node", [node.id for node in nodes]) if masked else None
+    labels = WallNames(cluster, True).numbers("node", [node.id for node in nodes]) if masked else None
     listed = nodes
     tiles = tuple(by_node.get(node.id, Tiles()) for node in nodes)
     if homeless:

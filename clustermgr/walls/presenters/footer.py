@@ -10,7 +10,7 @@ from clustermgr.walls.presenters.clocks import clock_of
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.items import Disk, Role
 from clusters.models import Cluster
-from clusters.presenters.board.names import Names
+from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.last_moves import last_moves
@@ -57,7 +57,7 @@ def present_capacity(clusters: Sequence[Cluster], settings: WallSettings) -> tup
 @cached_until_change
 def _meters(cluster: Cluster, masked: bool) -> tuple[Meter | None, Meter | None]:
     state = state_of(cluster)
-    names = Names(cluster, masked)
+    names = WallNames(cluster, masked)
     is_old = summarize(cluster).contact.old
     loss = memory_after_loss(state.nodes())
     volumes = {disk: space.percent for disk in state.all(Disk) if (space := disk.space)}
@@ -88,7 +88,7 @@ def _moves(cluster: Cluster, masked: bool) -> tuple[WallMove, ...]:
 
 def _find_moves(cluster: Cluster, masked: bool) -> Iterator[WallMove]:
     state = state_of(cluster)
-    names = Names(cluster, masked)
+    names = WallNames(cluster, masked)
     is_old = summarize(cluster).contact.old
     nodes = {node.id: node.name for node in state.nodes()}
     for transition in last_moves(cluster, MAX_MOVES):

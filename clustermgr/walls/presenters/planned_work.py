@@ -14,7 +14,7 @@ from clustermgr.alerts.models import Silence
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.items import Node
 from clusters.models import Cluster
-from clusters.presenters.board.names import Names
+from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import state_of
 
 MAX_SILENCES = 5
@@ -36,7 +36,7 @@ def present_planned(clusters: Sequence[Cluster], settings: WallSettings) -> tupl
 
 
 def _planned(silence: Silence, cluster: Cluster, masked: bool) -> PlannedWork:
-    names = Names(cluster, masked)
+    names = WallNames(cluster, masked)
     node = state_of(cluster).find(Node, silence.node)
     reason = _("Maintenance") if masked or not silence.reason else silence.reason
     where = names.of_object("node", node.id, node.name) if node else names.of_cluster

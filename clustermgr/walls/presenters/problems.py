@@ -14,12 +14,12 @@ from django.utils.translation import ngettext
 from clustermgr.walls.presenters.clocks import Clock, clock_of
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.incidents.causes import by_cause, lost_paths
-from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, Outcome
+from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.rules import RuleCode
 from clusters.incidents.records import cause_of_row, incident_of
 from clusters.models import Cluster
 from clusters.models import Incident as Row
-from clusters.presenters.board.names import Names
+from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.incidents.texts import BY_SEVERITY, level_mark, role_outcome
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
@@ -141,7 +141,7 @@ def _incidents(cluster: Cluster, masked: bool) -> tuple[tuple[Problem, ...], ...
 
 def _lost_paths(cluster: Cluster, first: Incident, count: int, masked: bool) -> Iterator[Problem]:
     """Return one row for the nodes that lost their path to several volumes."""
-    names = Names(cluster, masked)
+    names = WallNames(cluster, masked)
     real_names = names_of(state_of(cluster))
     tone = level_mark(first.level).tone
     ids = lost_paths(first.rule, first.summary)
@@ -154,7 +154,7 @@ def _lost_paths(cluster: Cluster, first: Incident, count: int, masked: bool) -> 
 
 
 def _rows(cluster: Cluster, incident: Incident, masked: bool) -> Iterator[Problem]:
-    names = Names(cluster, masked)
+    names = WallNames(cluster, masked)
     clock = clock_of(cluster)
     real_names = names_of(state_of(cluster))
     kind = incident.subject.kind
@@ -175,7 +175,9 @@ def _rows(cluster: Cluster, incident: Incident, masked: bool) -> Iterator[Proble
         yield Problem(cluster.pk, "calm", "queued", text, "", None, clock, is_part=True, count=more)
 
 
-def _part(cluster: Cluster, role: AffectedRole, names: Names, real_names: Mapping[str, str], clock: Clock) -> Problem:
+def _part(
+    cluster: Cluster, role: AffectedRole, names: WallNames, real_names: Mapping[str, str], clock: Clock
+) -> Problem:
     mark = role_outcome(role, state_of(cluster))
     text = names.sentence(role.reason, real_names) or mark.word
     name = names.of_object("role", role.id, role.name)
@@ -194,7 +196,7 @@ def _restarts(incident: Incident) -> str:
     figures = {
         "word": _word(incident),
         "count": len(affected),
-        "running": sum(role.state is Outcome.RESTARTED for role in affected),
+        "running": sum(role.state is IncidentOutcome.RESTARTED for role in affected),
     }
     text = ngettext(
         "%(word)s. %(running)s of %(count)s role restarted",

@@ -16,10 +16,10 @@ from clusters.domain.items import ClusterInfo
 from clusters.domain.operations import OPEN
 from clusters.domain.states import DrainState
 from clusters.models import Cluster, Operation
-from clusters.presenters.board.names import Names
+from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
-from clusters.presenters.lists.summary import Summary, summarize
+from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.words import states
 
 MAX_OWN_STRIPS = 3
@@ -117,7 +117,7 @@ def _strip(cluster: Cluster, masked: bool) -> Strip:
     up = sum(node.state in ("up", "paused") for node in summary.nodes)
     return Strip(
         cluster=cluster.pk,
-        name=Names(cluster, masked).of_cluster,
+        name=WallNames(cluster, masked).of_cluster,
         severity=summary.severity,
         tone=mark.tone,
         shape=mark.shape,
@@ -144,13 +144,13 @@ def _quorum(info: ClusterInfo | None) -> tuple[str, int]:
     return text % {"count": info.survives}, 0
 
 
-def _work(cluster: Cluster, summary: Summary, masked: bool) -> str:
+def _work(cluster: Cluster, summary: ClusterSummary, masked: bool) -> str:
     """Return the most important of: a failed witness, a drain, operations in progress, roles that do not run."""
     if summary.quorum.witness_severity >= NEEDS_ATTENTION and not summary.contact.old:
         return summary.quorum.witness
     for node in summary.nodes:
         if node.drain == DrainState.DRAINING:
-            name = Names(cluster, masked).of_object("node", node.id, node.name)
+            name = WallNames(cluster, masked).of_object("node", node.id, node.name)
             return f"{name} {states.node_mark(node).word.lower()}"
     if operations := Operation.objects.filter(cluster=cluster, status__in=OPEN).count():
         return ngettext("%(count)s operation", "%(count)s operations", operations) % {"count": operations}

@@ -17,7 +17,7 @@ from django.db.models import Q
 from clustermgr.walls.models import PairingCode, Screen, Wall
 from clustermgr.walls.services import screens
 from clusters.access import throttle
-from clusters.access.throttle import Attempt, MustWait, network_of
+from clusters.access.throttle import MustWait, SignInAttempt, network_of
 from clusters.domain.times import pauses
 
 VALID_FOR = timedelta(minutes=10)
@@ -107,7 +107,7 @@ def find(text: str, address: str, now: datetime) -> PairingCode:
     """Return the code that an administrator entered. Raises UnknownCode, and MustWait after too many wrong codes."""
     code = digits_of(text)
     # Under the name of a browser, because wrong codes must not delay the sign-ins from this address.
-    attempt = Attempt("", address, f"pairing codes from {network_of(address)}")
+    attempt = SignInAttempt("", address, f"pairing codes from {network_of(address)}")
     throttle.count_attempt(attempt, now)
     valid = PairingCode.objects.filter(created_at__range=pauses.begun(VALID_FOR, now))
     found = valid.filter(code=code).first() if code else None

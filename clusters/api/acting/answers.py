@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from clusters.api.acting.bodies import ActionBody, is_required
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import Finder
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Answer, Question, Unanswered
+from clusters.domain.actions.definition import Action, AnswerKind, Question, Unanswered
 from clusters.domain.actions.json_answers import is_list
 from clusters.domain.commands import Command, setting_text
 from clusters.domain.items import Resource
@@ -20,7 +20,7 @@ from clusters.presenters.words.sentences import sentence
 
 MAX_LISTED = 20
 
-KINDS_BY_ANSWER = {Answer.NODE: "node", Answer.NODES: "node", Answer.DISK: "disk"}
+KINDS_BY_ANSWER = {AnswerKind.NODE: "node", AnswerKind.NODES: "node", AnswerKind.DISK: "disk"}
 KINDS_BY_QUESTION = {
     "assigned_role": "role", "free_disk": "disk", "role_disk": "disk", "volume": "disk", "networks": "network",
     "replacement": "unclustered-disk", "unclustered": "unclustered-disk",
@@ -39,14 +39,16 @@ class Answers:
         self._finder = finder
 
     def command(self, key: Key) -> Command:
-        """Return the command for the object. Raises Problem for an answer that is not valid."""
+        """Return the command for the object. Raises ApiProblem for an answer that is not valid."""
         answered = (question for question in self._action.questions if question.name in self._given)
         texts = {question.name: self._text(question, key) for question in answered}
         try:
             return registry.command(self._action, key, texts)
         except ValueError as wrong:
             field = wrong.name if isinstance(wrong, Unanswered) else None
-            raise Problem(422, say("answer-missing", text=expected_answer(self._action, wrong)), field=field) from None
+            raise ApiProblem(
+                422, say("answer-missing", text=expected_answer(self._action, wrong)), field=field
+            ) from None
 
     def _text(self, question: Question, key: Key) -> str:
         value = self._given[question.name]
@@ -54,7 +56,7 @@ class Answers:
             return self._identity(question, key, setting_text(value).strip())
         parts = [self._identity(question, key, part.strip()) for part in value or ()]
         if any("," in part for part in parts):  # commands separate the values by commas
-            raise Problem(422, say("comma-in-list", field=question.name), field=question.name)
+            raise ApiProblem(422, say("comma-in-list", field=question.name), field=question.name)
         return ",".join(dict.fromkeys(filter(None, parts)))
 
     def _identity(self, question: Question, key: Key, text: str) -> str:
@@ -64,20 +66,20 @@ class Answers:
         if kind := KINDS_BY_ANSWER.get(question.answer) or KINDS_BY_QUESTION.get(question.name):
             return self._find(kind, text, question.name)
         offered = self._offered(question, key)
-        return _choose(offered, text, question.name) if offered or question.answer is Answer.RESOURCES else text
+        return _choose(offered, text, question.name) if offered or question.answer is AnswerKind.RESOURCES else text
 
     def _find(self, kind: str, text: str, field: str) -> str:
         found = self._finder.lookup(kind, text)
         if not isinstance(found, Message):
             return found.id
         if kind != "node" or found.code != "object-not-found":
-            raise Problem(422, found, field=field)
+            raise ApiProblem(422, found, field=field)
         nodes = say("possible-values", values=_listed([node.name for node in self._state.nodes()]))
-        raise Problem(422, say("no-such-node", node=text), field=field, remedy=sentence(nodes))
+        raise ApiProblem(422, say("no-such-node", node=text), field=field, remedy=sentence(nodes))
 
     def _offered(self, question: Question, key: Key) -> Sequence[tuple[str, str]]:
         """Return the only possible answers with their names, or none if any text is possible."""
-        if question.answer is Answer.RESOURCES:
+        if question.answer is AnswerKind.RESOURCES:
             resource = self._state.find(Resource, key.id)
             return [(other.id, other.name) for other in self._state.resources_of(resource.role)] if resource else ()
         known = KNOWN.get((self._action.name, question.name))
@@ -91,9 +93,9 @@ def _choose(offered: Sequence[tuple[str, str]], text: str, field: str) -> str:
     if len(found) == 1:
         return found[0]
     if found:
-        raise Problem(422, say("name-not-unique", name=text, ids=_listed(found)), field=field)
+        raise ApiProblem(422, say("name-not-unique", name=text, ids=_listed(found)), field=field)
     possible = say("possible-values", values=_listed([value for value, _name in offered]))
-    raise Problem(422, say("answer-not-offered", field=field, value=text), field=field, remedy=sentence(possible))
+    raise ApiProblem(422, say("answer-not-offered", field=field, value=text), field=field, remedy=sentence(possible))
 
 
 def _listed(texts: Sequence[str]) -> str:

@@ -7,7 +7,7 @@ from django.utils import translation
 from pydantic import BeforeValidator, Field, create_model
 
 from clusters.api.schemas import Input
-from clusters.domain.actions.definition import Action, Answer, Question
+from clusters.domain.actions.definition import Action, AnswerKind, Question
 from clusters.domain.actions.json_answers import is_list
 from clusters.domain.commands import CLUSTER
 from clusters.presenters.words.actions import CHOICES, choice_label, question_label
@@ -81,13 +81,13 @@ def _value_type(question: Question) -> Any:
     if is_list(question):
         return Annotated[list[Name], Field(min_length=0 if question.accepts("") else 1, max_length=MAX_OBJECTS)]
     match question.answer:
-        case Answer.CHOICE:
+        case AnswerKind.CHOICE:
             return Literal[tuple(map(str, question.choices))]
-        case Answer.NUMBER:
+        case AnswerKind.NUMBER:
             return Annotated[int, Field(ge=question.least, le=question.most, strict=True)]
-        case Answer.HOUR:
+        case AnswerKind.HOUR:
             return Annotated[int, Field(ge=0, le=23, strict=True)]
-        case Answer.FLAG:
+        case AnswerKind.FLAG:
             return bool
         case _:
             most = LONG_TEXTS.get(question.name, MAX_TEXT)
@@ -96,9 +96,9 @@ def _value_type(question: Question) -> Any:
 
 def _as_typed(question: Question, value: object) -> object:
     """Accept what a dialog accepts, such as "8 GB", and a choice as a number or in other letter case."""
-    if question.answer is Answer.CHOICE and isinstance(value, str | int):
+    if question.answer is AnswerKind.CHOICE and isinstance(value, str | int):
         return str(value).strip().lower()
-    if question.answer not in (Answer.NUMBER, Answer.HOUR):
+    if question.answer not in (AnswerKind.NUMBER, AnswerKind.HOUR):
         return value
     if isinstance(value, float) and value.is_integer():
         return int(value)

@@ -16,7 +16,7 @@ from clusters.api.acting.requesting import confirmation, require_confirmation
 from clusters.api.acting.results import RefusedObject, UnchangedObject, refused_json, unchanged_json
 from clusters.api.acting.risk_values import RISK, RiskName, risk_name
 from clusters.api.caller import ApiRequest
-from clusters.api.reading.moments import Moment
+from clusters.api.reading.moments import LatestMoment
 from clusters.api.schemas import MessageOut, Output, message_json
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import content_effects
@@ -42,8 +42,8 @@ class ActionCheck(ForecastFields, CheckFields):
     """What would happen. Nothing was requested."""
 
 
-def check_action(request: ApiRequest, moment: Moment, action: Action, body: ActionBody) -> HttpResponseBase:
-    """Return the answer, as soon as the forecast is known. Raises Problem for a wrong answer."""
+def check_action(request: ApiRequest, moment: LatestMoment, action: Action, body: ActionBody) -> HttpResponseBase:
+    """Return the answer, as soon as the forecast is known. Raises ApiProblem for a wrong answer."""
     state = moment.state
     names = names_of(moment.state)
     steps = plans.plan(moment, action, body)
@@ -72,7 +72,7 @@ def check_action(request: ApiRequest, moment: Moment, action: Action, body: Acti
     )
 
 
-def _as_if_requested(moment: Moment, steps: Sequence[Step]) -> list[Step]:
+def _as_if_requested(moment: LatestMoment, steps: Sequence[Step]) -> list[Step]:
     return [
         replace(step, refusal=services.expected_refusal(moment.cluster, step.command, moment.state))
         if step.command and step.is_needed

@@ -11,7 +11,7 @@ from clusters.api.acting.operation_values import OperationValue, command_in
 from clusters.api.acting.operations import TAG, find_operations, operation_response
 from clusters.api.acting.risk_values import RISK, RiskName, risk_name
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.domain import codec
@@ -65,7 +65,7 @@ def undo_operation(request: ApiRequest, cluster: str, operation: str, check: boo
     try:
         opposite = services.request_undo(found, request.caller.user, undo_reason(found, names), timezone.now())
     except services.Refused as refused:
-        raise Problem(409, refused.message, names=names) from None
+        raise ApiProblem(409, refused.message, names=names) from None
     return operation_response(opposite, 202)
 
 
@@ -83,7 +83,7 @@ def repeat_operation(request: ApiRequest, cluster: str, operation: str, check: b
     try:
         repetition = services.repeat(found, request.caller.user)
     except services.Refused as refused:
-        raise Problem(409, refused.message, names=names_of(state_of(found.cluster))) from None
+        raise ApiProblem(409, refused.message, names=names_of(state_of(found.cluster))) from None
     return operation_response(repetition, 202)
 
 
@@ -92,17 +92,17 @@ def _find(request: ApiRequest, cluster: str, key: str) -> Operation:
 
 
 def _check(request: ApiRequest, operation: Operation, stored: codec.Json, refusal: Message) -> HttpResponse:
-    """Answer `?check=yes`. Raises Problem or Denied if the request would be refused."""
+    """Answer `?check=yes`. Raises ApiProblem or Denied if the request would be refused."""
     cluster = operation.cluster
     command = command_in(stored)
     state = state_of(cluster)
     names = names_of(state)
     if refusal or command is None:
-        raise Problem(409, refusal or say("cannot-be-undone"), names=names)
+        raise ApiProblem(409, refusal or say("cannot-be-undone"), names=names)
     if request.caller.is_limited(cluster):
         permissions.require_command(request.caller.user, cluster, command, state)
     if refusal := services.expected_refusal(cluster, command, state):
-        raise Problem(409, refusal, names=names)
+        raise ApiProblem(409, refusal, names=names)
     effects = [message_json(effect, names) for effect in effects_of([command], state)]
     needs_approval = approvals.is_needed_for(cluster, [command])
     return json_response(

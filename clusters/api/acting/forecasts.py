@@ -9,11 +9,11 @@ from pydantic import Field
 
 from clusters.access.permissions import Denied
 from clusters.api.caller import ApiRequest
-from clusters.api.reading.moments import Moment
+from clusters.api.reading.moments import LatestMoment
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.api.waiting import answer_when
 from clusters.domain.commands import Command
-from clusters.domain.forecast import MAX_OUTCOMES, Forecast, Outcome, RoleEffect
+from clusters.domain.forecast import MAX_OUTCOMES, Forecast, ForecastOutcome, RoleEffect
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.observing.move_methods import Method
 from clusters.models import Inquiry
@@ -54,7 +54,7 @@ class ForecastFields(Output):
 
 
 def answer_with_forecast(
-    request: ApiRequest, moment: Moment, commands: Sequence[Command], complete: Callable[[ForecastFields], Output]
+    request: ApiRequest, moment: LatestMoment, commands: Sequence[Command], complete: Callable[[ForecastFields], Output]
 ) -> HttpResponseBase:
     """Return the answer that `complete` makes with the forecast. Without commands, there is no forecast."""
 
@@ -99,7 +99,7 @@ def _read(number: int) -> _Reply:
 
 
 def _forecast_json(
-    moment: Moment, commands: Sequence[Command], forecast: Forecast | None, error: Message
+    moment: LatestMoment, commands: Sequence[Command], forecast: Forecast | None, error: Message
 ) -> ForecastFields:
     names = names_of(moment.state)
     subject = forecast_subject(commands)
@@ -118,7 +118,7 @@ def _forecast_json(
     }
 
 
-def _role_json(outcome: Outcome, names: Names) -> RoleForecast:
+def _role_json(outcome: ForecastOutcome, names: Names) -> RoleForecast:
     return {
         "id": outcome.role,
         "name": outcome.name,

@@ -9,7 +9,7 @@ from uuid import uuid4
 
 from clusters.api.acting.bodies import ActionBody
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.domain.actions.definition import Action
 from clusters.domain.messages import say
 from clusters.domain.operations import Status
@@ -41,19 +41,19 @@ def earlier_request(
 def earlier_operations(request: ApiRequest, cluster: Cluster, content: object) -> tuple[str, dict[int, Operation]]:
     """Return how the tokens of this request begin, and the operations that it has already, by position.
 
-    Raises Problem if the key belongs to another request.
+    Raises ApiProblem if the key belongs to another request.
     """
     key = request.headers.get(HEADER, "").strip()
     if not key:
         return uuid4().hex, {}
     if len(key) > MAX_KEY:
-        raise Problem(422, say("key-too-long", most=MAX_KEY), field=HEADER)
+        raise ApiProblem(422, say("key-too-long", most=MAX_KEY), field=HEADER)
     of_key = _digest([request.caller.user.pk, key])[:KEY_DIGITS]
     beginning = f"{of_key}0{_digest(content)[:REQUEST_DIGITS]}"
     # A range can use the index of tokens, which `startswith` cannot.
     stored = list(Operation.objects.filter(cluster=cluster, token__gte=f"{of_key}0", token__lt=f"{of_key}1"))
     if any(not operation.token.startswith(beginning) for operation in stored):
-        raise Problem(422, say("key-used"), field=HEADER)
+        raise ApiProblem(422, say("key-used"), field=HEADER)
     accepted = (operation for operation in stored if operation.status != Status.REFUSED)
     return beginning, {int(operation.token.rpartition("-")[2]): operation for operation in accepted}
 

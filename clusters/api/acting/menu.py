@@ -12,12 +12,12 @@ from clusters.api.acting.bodies import Name, is_required
 from clusters.api.acting.objects import find_key
 from clusters.api.acting.risk_values import RiskName, name_of_risk
 from clusters.api.caller import ApiRequest, Caller
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import Finder
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Answer, Question
+from clusters.domain.actions.definition import Action, AnswerKind, Question
 from clusters.domain.actions.json_answers import Value, is_list, to_json
 from clusters.domain.commands import CLUSTER, setting_text
 from clusters.domain.keys import Key
@@ -37,7 +37,11 @@ from clusters.presenters.words.names import names_of
 MAX_SELECTED = 100
 KINDS: Any = Literal[tuple(sorted({kind for action in registry.ACTIONS.values() for kind in action.kinds}))]
 JsonType = Literal["string", "integer", "boolean", "array"]
-TYPES: dict[Answer, JsonType] = {Answer.NUMBER: "integer", Answer.HOUR: "integer", Answer.FLAG: "boolean"}
+TYPES: dict[AnswerKind, JsonType] = {
+    AnswerKind.NUMBER: "integer",
+    AnswerKind.HOUR: "integer",
+    AnswerKind.FLAG: "boolean",
+}
 
 
 class MenuQuery(BaseModel):
@@ -91,7 +95,7 @@ def permission_refusal(caller: Caller, cluster: Cluster, action: Action, state: 
     try:
         caller.require(scope_of(action))
         permissions.require_action(caller.audience, cluster, action.name, state, keys or [CLUSTER])
-    except (Problem, permissions.Denied) as refused:
+    except (ApiProblem, permissions.Denied) as refused:
         return refused.message
     return NOTHING
 
@@ -122,13 +126,13 @@ def list_actions(request: ApiRequest, cluster: str, query: Query[MenuQuery]) -> 
 
 def _keys(cluster: Cluster, state: State, query: MenuQuery) -> list[Key]:
     if not query.object and query.kind != CLUSTER.kind:
-        raise Problem(422, say("object-missing"), field="object")
+        raise ApiProblem(422, say("object-missing"), field="object")
     finder = Finder(state)
     keys = list[Key]()
     for text in query.object or [CLUSTER.id]:
         found = find_key(finder, cluster, query.kind, text)
         if isinstance(found, Message):
-            raise Problem(404 if found.code == "object-not-found" else 409, found)
+            raise ApiProblem(404 if found.code == "object-not-found" else 409, found)
         keys.append(found)
     return list(dict.fromkeys(keys))
 
@@ -157,7 +161,11 @@ def _question_json(
         for option in field.options
         if option.value
     ]
-    text = str(int(present)) if question.answer is Answer.CHOICE and isinstance(present, int) else setting_text(present)
+    text = (
+        str(int(present))
+        if question.answer is AnswerKind.CHOICE and isinstance(present, int)
+        else setting_text(present)
+    )
     return {
         "name": question.name,
         "title": question_label(question.name),

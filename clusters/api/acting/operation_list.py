@@ -12,7 +12,7 @@ from clusters.api.acting.bodies import MAX_NAME
 from clusters.api.acting.operation_values import OperationValue, action_name, operations_json
 from clusters.api.acting.operations import TAG
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.lists import (
     MAX_LIMIT,
     ClusterPage,
@@ -21,7 +21,7 @@ from clusters.api.reading.lists import (
     page_of,
     refuse_unknown_parameters,
 )
-from clusters.api.reading.moments import Moment, moment_of
+from clusters.api.reading.moments import LatestMoment, moment_of
 from clusters.api.routes import route
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.limits import name_of
@@ -60,7 +60,7 @@ def list_operations(request: ApiRequest, cluster: str, query: Query[OperationFil
     return cluster_list_response(moment, operations_json(rows, moment.state), after)
 
 
-def _matching(moment: Moment, query: OperationFilters) -> Iterator[Operation]:
+def _matching(moment: LatestMoment, query: OperationFilters) -> Iterator[Operation]:
     """Yield the operations. Only the command is stored, so the database cannot tell actions apart that share one."""
     rows = moment.cluster.operations.filter(_conditions(query)).order_by("-pk")
     wanted = query.action.strip().lower()
@@ -72,12 +72,12 @@ def _matching(moment: Moment, query: OperationFilters) -> Iterator[Operation]:
         part = list(rows.filter(pk__lt=part[-1].pk)[:MAX_LIMIT])
 
 
-def _after(moment: Moment, rows: QuerySet[Operation], key: str) -> QuerySet[Operation]:
+def _after(moment: LatestMoment, rows: QuerySet[Operation], key: str) -> QuerySet[Operation]:
     if not key:
         return rows
     last = moment.cluster.operations.filter(key=key).values_list("pk", flat=True).first()
     if last is None:
-        raise Problem(422, say("operation-not-found", id=key[:100]), field="after")
+        raise ApiProblem(422, say("operation-not-found", id=key[:100]), field="after")
     return rows.filter(pk__lt=last)
 
 

@@ -10,7 +10,7 @@ from pydantic import BaseModel, Field
 from clusters.api.acting.bodies import MAX_OBJECTS, Name
 from clusters.api.acting.operation_values import OperationValue, operation_json, operations_json
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.waiting import MAX_WAIT_SECONDS, answer_when
@@ -40,10 +40,10 @@ class AwaitedOperations(Output):
 
 
 def find_operations(cluster: Cluster, keys: Sequence[str]) -> list[Operation]:
-    """Return the operations in this order. Raises Problem if one does not exist."""
+    """Return the operations in this order. Raises ApiProblem if one does not exist."""
     found = {operation.key: operation for operation in cluster.operations.filter(key__in=keys)}
     if missing := [key for key in keys if key not in found]:
-        raise Problem(404, say("operation-not-found", id=missing[0][:100]))
+        raise ApiProblem(404, say("operation-not-found", id=missing[0][:100]))
     return [found[key] for key in keys]
 
 

@@ -9,7 +9,7 @@ from clusters.api.acting.bodies import ActionBody
 from clusters.api.acting.objects import find_key
 from clusters.api.caller import Caller
 from clusters.api.reading.finding import Finder
-from clusters.api.reading.moments import Moment
+from clusters.api.reading.moments import LatestMoment
 from clusters.domain.actions import answer_checks, goals, registry
 from clusters.domain.actions.definition import Action, ActionContext
 from clusters.domain.commands import Command, MaintainCluster, MaintainNode, ManageRole
@@ -39,8 +39,8 @@ class Step:
         return not (self.refusal or self.is_reached)
 
 
-def plan(moment: Moment, action: Action, body: ActionBody, done: Container[int] = ()) -> list[Step]:
-    """Return a step for each object, except for those at the positions in `done`. Raises Problem for a wrong answer."""
+def plan(moment: LatestMoment, action: Action, body: ActionBody, done: Container[int] = ()) -> list[Step]:
+    """Return a step for each object, except at the positions in `done`. Raises ApiProblem for a wrong answer."""
     steps = _with_goals(moment, action, _found(moment, action, body, done))
     keys = [step.key for step in steps if step.key and step.is_needed]
     # `denials` checks the permission. This checks whether the cluster allows the action.
@@ -54,7 +54,7 @@ def plan(moment: Moment, action: Action, body: ActionBody, done: Container[int] 
     ]
 
 
-def denials(caller: Caller, moment: Moment, steps: Sequence[Step]) -> dict[int, Message]:
+def denials(caller: Caller, moment: LatestMoment, steps: Sequence[Step]) -> dict[int, Message]:
     """Return why limited permissions do not include some steps, by their position."""
     if not caller.is_limited(moment.cluster):
         return {}
@@ -79,7 +79,7 @@ def are_all_denied(steps: Sequence[Step], denied: Mapping[int, Message]) -> bool
     return bool(denied) and all(step.position in denied for step in steps if step.command)
 
 
-def _found(moment: Moment, action: Action, body: ActionBody, done: Container[int]) -> list[Step]:
+def _found(moment: LatestMoment, action: Action, body: ActionBody, done: Container[int]) -> list[Step]:
     """Return the steps with their commands. An object that is named twice has one."""
     finder = Finder(moment.state)
     seen = set[Key]()
@@ -98,7 +98,7 @@ def _found(moment: Moment, action: Action, body: ActionBody, done: Container[int
     return steps
 
 
-def _with_goals(moment: Moment, action: Action, steps: Sequence[Step]) -> list[Step]:
+def _with_goals(moment: LatestMoment, action: Action, steps: Sequence[Step]) -> list[Step]:
     """Mark the steps whose goal is reached. That counts only if the state is current, and is not about to change."""
     state = moment.state
     cluster = moment.cluster

@@ -13,8 +13,8 @@ from clusters.api.acting.operation_values import OperationValue, operations_json
 from clusters.api.acting.plans import Step
 from clusters.api.acting.results import RefusedObject, UnchangedObject, refused_json, unchanged_json
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
-from clusters.api.reading.moments import Moment
+from clusters.api.problems import ApiProblem
+from clusters.api.reading.moments import LatestMoment
 from clusters.api.schemas import Output, json_response
 from clusters.domain import codec
 from clusters.domain.actions.definition import Action
@@ -34,15 +34,15 @@ class ActionResult(Output):
     refused: list[RefusedObject]
 
 
-def request_action(request: ApiRequest, moment: Moment, action: Action, body: ActionBody) -> HttpResponse:
-    """Store an operation for each object that needs one, and return the answer. Raises Problem."""
+def request_action(request: ApiRequest, moment: LatestMoment, action: Action, body: ActionBody) -> HttpResponse:
+    """Store an operation for each object that needs one, and return the answer. Raises ApiProblem."""
     cluster = moment.cluster
     state = moment.state
     beginning, earlier = idempotency.earlier_request(request, cluster, action, body)
     steps = plans.plan(moment, action, body, earlier)
     denied = plans.denials(request.caller, moment, steps)
     if plans.are_all_denied(steps, denied) and not earlier:
-        raise Problem(403, denied[min(denied)])
+        raise ApiProblem(403, denied[min(denied)])
     steps = plans.without_denied(steps, denied)
     require_confirmation(moment, action, body, steps)
     tokens = [f"{beginning}-{position}" for position in range(len(body.objects))]
@@ -55,31 +55,36 @@ def request_action(request: ApiRequest, moment: Moment, action: Action, body: Ac
     unchanged = unchanged_json(steps, state)
     refused = refused_json(steps, state)
     if not operations and not unchanged:
-        raise Problem(409, steps[0].refusal, names=names_of(state), refused=refused)
+        raise ApiProblem(409, steps[0].refusal, names=names_of(state), refused=refused)
     described = operations_json(operations, state)
     result = ActionResult(changed=bool(operations), operations=described, unchanged=unchanged, refused=refused)
     return json_response(result, 202 if operations else 200)
 
 
-def confirmation(moment: Moment, action: Action, steps: Sequence[Step]) -> str:
+def confirmation(moment: LatestMoment, action: Action, steps: Sequence[Step]) -> str:
     """Return the text that the request must have as `confirm`, or "" if it needs none."""
     keys = [step.key for step in steps if step.key]
     return name_to_type(action, moment.cluster, moment.state, keys) if keys else ""
 
 
-def require_confirmation(moment: Moment, action: Action, body: ActionBody, steps: Sequence[Step]) -> None:
-    """Raise Problem unless an action that destroys something has the name of its object."""
+def require_confirmation(moment: LatestMoment, action: Action, body: ActionBody, steps: Sequence[Step]) -> None:
+    """Raise ApiProblem unless an action that destroys something has the name of its object."""
     name = confirmation(moment, action, steps)
     if name and getattr(body, "confirm", "").strip() != name.strip():
-        raise Problem(422, say("confirm-missing", name=name), field="confirm")
+        raise ApiProblem(422, say("confirm-missing", name=name), field="confirm")
 
 
 def _store(
-    request: ApiRequest, moment: Moment, body: ActionBody, steps: Sequence[Step], tokens: Sequence[str], batch: str
+    request: ApiRequest,
+    moment: LatestMoment,
+    body: ActionBody,
+    steps: Sequence[Step],
+    tokens: Sequence[str],
+    batch: str,
 ) -> list[Step]:
     """Request the commands. Return the steps, with the refusals that only the stored operations can decide."""
     wanted = [
-        batches.Request(tokens[step.position], step.command, step.refusal)
+        batches.CommandRequest(tokens[step.position], step.command, step.refusal)
         for step in steps
         if step.command and not step.is_reached
     ]

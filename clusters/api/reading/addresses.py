@@ -12,9 +12,9 @@ from clusters.api.caller import ApiRequest
 from clusters.api.reading import unchanged
 from clusters.api.reading.filters import Searching, query_class, tests_of
 from clusters.api.reading.finding import find
-from clusters.api.reading.kinds import Kind, shown_kinds
+from clusters.api.reading.kinds import ObjectKind, shown_kinds
 from clusters.api.reading.lists import Age, ClusterPage, age_of, joined_response, page_of, refuse_unknown_parameters
-from clusters.api.reading.moments import Moment, moment_of
+from clusters.api.reading.moments import LatestMoment, moment_of
 from clusters.api.reading.texts import texts_of
 from clusters.api.reading.unchanged import tag_of, unless_unchanged
 from clusters.api.routes import Route, route
@@ -29,7 +29,7 @@ def kind_routes() -> list[Route]:
     return [make(kind) for kind in shown_kinds().values() for make in (_list_route, _object_route)]
 
 
-def _list_route(kind: Kind) -> Route:
+def _list_route(kind: ObjectKind) -> Route:
     def view(request: ApiRequest, cluster: str, query: Searching) -> HttpResponse:
         moment = moment_of(request.caller.cluster(cluster))
         refuse_unknown_parameters(request, query)
@@ -43,7 +43,7 @@ def _list_route(kind: Kind) -> Route:
     )
 
 
-def _object_route(kind: Kind) -> Route:
+def _object_route(kind: ObjectKind) -> Route:
     def view(request: ApiRequest, cluster: str, key: str) -> HttpResponse:
         moment = moment_of(request.caller.cluster(cluster))
         item = find(moment.state, kind.item.kind, key)
@@ -64,11 +64,11 @@ def _answer_class(name: str, *bases: type, **fields: object) -> type:
     return new_class(name, bases, exec_body=lambda body: body.update(__annotations__=fields, __module__=__name__))
 
 
-def _stem(kind: Kind) -> str:
+def _stem(kind: ObjectKind) -> str:
     return kind.shape.__name__.removesuffix("Data")
 
 
-def _list(request: ApiRequest, moment: Moment, kind: Kind, query: Searching) -> HttpResponse:
+def _list(request: ApiRequest, moment: LatestMoment, kind: ObjectKind, query: Searching) -> HttpResponse:
     tests = tests_of(kind, query, moment.state)
 
     def respond() -> HttpResponse:

@@ -13,7 +13,7 @@ from clusters.api.caller import ApiRequest
 from clusters.api.reading import unchanged
 from clusters.api.reading.filters import Searching, Values, require_known, words_in
 from clusters.api.reading.lists import Age, Page, age_of, list_response, page_of, refuse_unknown_parameters
-from clusters.api.reading.moments import Moment, moment_of, moments_of
+from clusters.api.reading.moments import LatestMoment, moment_of, moments_of
 from clusters.api.reading.unchanged import digest, unless_unchanged
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, json_text, message_json
@@ -23,7 +23,7 @@ from clusters.domain.requests.scopes import Scope
 from clusters.domain.states import QuorumModel
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_state_once, load_states_once
-from clusters.presenters.lists.summary import Summary, summarize
+from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.copy_origin import origin_of
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.searching import has, words_of
@@ -118,7 +118,7 @@ def describe_cluster(cluster: Cluster, audience: Audience = NOBODY) -> ClusterDa
     return _describe(moment_of(cluster), audience)
 
 
-def _describe(moment: Moment, audience: Audience) -> ClusterData:
+def _describe(moment: LatestMoment, audience: Audience) -> ClusterData:
     cluster = moment.cluster
     source = moment.source
     info = moment.state.cluster
@@ -158,7 +158,7 @@ def _copy_of(cluster: Cluster, audience: Audience) -> CopyData | None:
     }
 
 
-def _quorum(moment: Moment, summary: Summary) -> QuorumData | None:
+def _quorum(moment: LatestMoment, summary: ClusterSummary) -> QuorumData | None:
     """Return the votes, if they are current. They also are while only nodes without quorum respond."""
     info = moment.state.cluster
     is_lost = summary.contact.without_quorum and info.has_quorum is False

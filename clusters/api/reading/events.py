@@ -9,13 +9,13 @@ from ninja import Query
 from pydantic import Field
 
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading import unchanged
 from clusters.api.reading.filters import Searching, Values, require_known, words_in
 from clusters.api.reading.finding import Finder
 from clusters.api.reading.kinds import shown_kinds
 from clusters.api.reading.lists import ClusterPage, cluster_list_response, page_of, refuse_unknown_parameters
-from clusters.api.reading.moments import Moment, moment_of
+from clusters.api.reading.moments import LatestMoment, moment_of
 from clusters.api.reading.texts import Texts, texts_of
 from clusters.api.reading.unchanged import tag_of, unless_unchanged
 from clusters.api.routes import route
@@ -27,7 +27,7 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Level
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
-from clusters.domain.times.periods import Period
+from clusters.domain.times.periods import TimePeriod
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.conditions import Conditions, problem
@@ -90,7 +90,7 @@ def get_event(request: ApiRequest, cluster: str, key: str) -> HttpResponse:
     """Show one event."""
     moment = moment_of(request.caller.cluster(cluster))
     if (row := _event(moment.cluster, key)) is None:
-        raise Problem(404, say("not-found"))
+        raise ApiProblem(404, say("not-found"))
     return json_response(describe_event(row, texts_of(moment.cluster.pk, moment.state)))
 
 
@@ -117,8 +117,8 @@ def _event(cluster: Cluster, identity: str) -> LogEntry | None:
     return next(iter(listing.rows(cluster, "event", [identity]).values()), None)
 
 
-def _matching(moment: Moment, query: EventQuery) -> QuerySet[LogEntry]:
-    """Return the events in their order. Raises Problem for a wrong condition."""
+def _matching(moment: LatestMoment, query: EventQuery) -> QuerySet[LogEntry]:
+    """Return the events in their order. Raises ApiProblem for a wrong condition."""
     levels = words_in(query.level)
     if query.level:
         require_known("level", levels, LEVELS.values())
@@ -127,21 +127,21 @@ def _matching(moment: Moment, query: EventQuery) -> QuerySet[LogEntry]:
     if not query.after:
         return rows
     if (last := _event(moment.cluster, query.after)) is None:
-        raise Problem(422, say("not-found"), field="after")
+        raise ApiProblem(422, say("not-found"), field="after")
     return rows.filter(Q(at__lt=last.at) | Q(pk__lt=last.pk), at__lte=last.at)
 
 
-def _conditions(moment: Moment, query: EventQuery) -> Conditions:
+def _conditions(moment: LatestMoment, query: EventQuery) -> Conditions:
     since = query.since.strip()
     until = query.until.strip()
     parts = {
         "event_ids": Conditions(ids=query.event_ids),
-        "since": Conditions(Period(since=since)),
-        "until": Conditions(Period(since=since, until=until)),
+        "since": Conditions(TimePeriod(since=since)),
+        "until": Conditions(TimePeriod(since=since, until=until)),
     }
     for field, part in parts.items():
         if text := problem(part):
-            raise Problem(422, say("api-invalid-value", field=field, text=text), field=field)
+            raise ApiProblem(422, say("api-invalid-value", field=field, text=text), field=field)
     finder = Finder(moment.state)
     nodes = tuple(finder.find("node", node, "node").id for node in query.node)
     return Conditions(parts["until"].period, query.event_ids, nodes, about=_about(finder, query.about))

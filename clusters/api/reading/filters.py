@@ -6,10 +6,10 @@ from typing import Annotated, Any
 
 from pydantic import Field, create_model
 
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.fields import Description
 from clusters.api.reading.finding import Finder
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.lists import Paging
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -51,14 +51,14 @@ class Searching(Paging):
     q: str = Field("", max_length=MAX_QUERY, description="Words that must all occur, as in the filter of a page.")
 
 
-def query_class(kind: Kind) -> type[Searching]:
+def query_class(kind: ObjectKind) -> type[Searching]:
     """Return the parameters of a list."""
     fields: dict[str, Any] = {name: (Values, Field([], description=FILTERS[name].description)) for name in kind.filters}
     return create_model(f"{kind.shape.__name__}Query", __base__=Searching, **fields)
 
 
-def tests_of(kind: Kind, query: Searching, state: State) -> list[Test]:
-    """Return a test for each filter that the request uses. Raises Problem for a value that cannot match anything."""
+def tests_of(kind: ObjectKind, query: Searching, state: State) -> list[Test]:
+    """Return a test for each filter that the request uses. Raises ApiProblem for a value that cannot match anything."""
     tests = [_test(name, kind, values, state) for name in kind.filters if (values := getattr(query, name))]
     return [*tests, _search(kind, query.q)] if query.q.strip() else tests
 
@@ -69,13 +69,13 @@ def words_in(values: Iterable[str]) -> set[str]:
 
 
 def require_known(field: str, words: Collection[str], known: Collection[str]) -> None:
-    """Raise Problem unless there are words, and all are known."""
+    """Raise ApiProblem unless there are words, and all are known."""
     if wrong := sorted(word for word in words or {""} if word not in known):
         message = say("unknown-filter-value", name=legible(wrong[0][:100]), known=", ".join(sorted(known)))
-        raise Problem(422, message, field=field)
+        raise ApiProblem(422, message, field=field)
 
 
-def _test(name: str, kind: Kind, values: Sequence[str], state: State) -> Test:
+def _test(name: str, kind: ObjectKind, values: Sequence[str], state: State) -> Test:
     used = FILTERS[name]
     if used.refers_to:
         finder = Finder(state)
@@ -87,7 +87,7 @@ def _test(name: str, kind: Kind, values: Sequence[str], state: State) -> Test:
     return lambda fields: any(text.casefold() in words for text in _texts(fields, used.fields))
 
 
-def _search(kind: Kind, query: str) -> Test:
+def _search(kind: ObjectKind, query: str) -> Test:
     words = words_of(query)
 
     def matches(fields: Description) -> bool:

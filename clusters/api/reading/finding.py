@@ -1,6 +1,6 @@
 """Finds an object of a cluster by its id, or by its name if no other object of the kind has it."""
 
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
@@ -34,13 +34,13 @@ class Finder:
         return say("name-not-unique", name=name, ids=", ".join(sorted(item.id for item in found)[:MAX_IDS]))
 
     def find(self, kind: str, text: str, field: str = "") -> Item:
-        """Return the object. Raises Problem: 422 for the value of a `field`, otherwise 404 or 409."""
+        """Return the object. Raises ApiProblem: 422 for the value of a `field`, otherwise 404 or 409."""
         found = self.lookup(kind, text)
         if not isinstance(found, Message):
             return found
         if field:
-            raise Problem(422, found, field=field)
-        raise Problem(404 if found.code == "object-not-found" else 409, found)
+            raise ApiProblem(422, found, field=field)
+        raise ApiProblem(404 if found.code == "object-not-found" else 409, found)
 
     def _index(self, kind: str) -> dict[str, list[Item]]:
         if kind not in self._indexes:

@@ -14,7 +14,7 @@ from clusters.domain.values.tables import Table
 
 
 @dataclass(frozen=True, slots=True)
-class Kind:
+class ObjectKind:
     """One kind of object, with its list.
 
     `filters` are names in `filters.FILTERS`; every list also has `q`. `states` are the values of the filter `state`.
@@ -35,6 +35,6 @@ class Kind:
 
 
 @cache
-def shown_kinds() -> Mapping[str, Kind]:
+def shown_kinds() -> Mapping[str, ObjectKind]:
     """Return the kinds of all apps by the kind of their keys, such as "node"."""
-    return Table({kind.item.kind: kind for kind in declared(Kind)})
+    return Table({kind.item.kind: kind for kind in declared(ObjectKind)})

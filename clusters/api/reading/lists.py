@@ -7,8 +7,8 @@ from typing import Annotated, TypeVar
 from django.http import HttpRequest, HttpResponse
 from pydantic import BaseModel, Field
 
-from clusters.api.problems import Problem
-from clusters.api.reading.moments import Moment
+from clusters.api.problems import ApiProblem
+from clusters.api.reading.moments import LatestMoment
 from clusters.api.schemas import Output, json_text
 from clusters.domain.messages import say
 from clusters.domain.values.legible import legible
@@ -45,7 +45,7 @@ class ClusterPage(Page, Age):
     """A part of a list of one cluster."""
 
 
-def age_of(moment: Moment) -> Age:
+def age_of(moment: LatestMoment) -> Age:
     return {"position": moment.position, "observed_at": moment.observed_at, "stale": moment.stale}
 
 
@@ -64,7 +64,7 @@ def list_response(values: Iterable[Output], after: str | None) -> HttpResponse:
     return joined_response(map(json_text, values), {"next": after})
 
 
-def cluster_list_response(moment: Moment, values: Iterable[Output], after: str | None) -> HttpResponse:
+def cluster_list_response(moment: LatestMoment, values: Iterable[Output], after: str | None) -> HttpResponse:
     """Return a `ClusterPage`."""
     return joined_response(map(json_text, values), ClusterPage(next=after, **age_of(moment)))
 
@@ -75,8 +75,8 @@ def joined_response(texts: Iterable[str], fields: Page) -> HttpResponse:
 
 
 def refuse_unknown_parameters(request: HttpRequest, query: BaseModel) -> None:
-    """Raise Problem for a parameter that the list does not have. Otherwise, a mistyped filter would select all."""
+    """Raise ApiProblem for a parameter that the list does not have. Otherwise, a mistyped filter would select all."""
     known = type(query).model_fields
     if (unknown := next((name for name in request.GET if name not in known), None)) is not None:
         name = legible(unknown[:100])
-        raise Problem(422, say("unknown-filter", name=name, known=", ".join(known)), field=name)
+        raise ApiProblem(422, say("unknown-filter", name=name, known=", ".join(known)), field=name)

@@ -15,7 +15,7 @@ from clusters.presenters.current_state import snapshot_of
 
 
 @dataclass(frozen=True, slots=True)
-class Moment:
+class LatestMoment:
     """A cluster as it was last observed. `source` says when that was; None if no process has tried yet."""
 
     cluster: Cluster
@@ -38,19 +38,19 @@ class Moment:
         return self.source.seen_at if self.source else None
 
 
-def moment_of(cluster: Cluster) -> Moment:
+def moment_of(cluster: Cluster) -> LatestMoment:
     """Return the present moment. Call this before reading rows, so that they are never older than the position."""
     sources = rows(Source, "cluster", cluster.pk)
     return _moment(cluster, next((source for source in sources if source.name == MAIN), None))
 
 
-def moments_of(clusters: Sequence[Cluster]) -> list[Moment]:
+def moments_of(clusters: Sequence[Cluster]) -> list[LatestMoment]:
     """Do the same for the result of `load_states_once`, with one query."""
     sources = Source.objects.filter(cluster__in=[cluster.pk for cluster in clusters], name=MAIN)
     by_cluster = {source.cluster_id: source for source in sources}
     return [_moment(cluster, by_cluster.get(cluster.pk)) for cluster in clusters]
 
 
-def _moment(cluster: Cluster, source: Source | None) -> Moment:
+def _moment(cluster: Cluster, source: Source | None) -> LatestMoment:
     is_current = source is not None and has_current_data(source, timezone.now())
-    return Moment(cluster, snapshot_of(cluster), source, stale=not is_current)
+    return LatestMoment(cluster, snapshot_of(cluster), source, stale=not is_current)

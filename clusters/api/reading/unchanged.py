@@ -10,12 +10,12 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse, HttpResponseNotModified
 from django.utils.http import parse_etags
 
-from clusters.api.reading.moments import Moment
+from clusters.api.reading.moments import LatestMoment
 
 IN_SCHEMA: dict[str, Any] = {"responses": {304: {"description": "The `ETag` in `If-None-Match` still applies"}}}
 
 
-def tag_of(moment: Moment) -> str:
+def tag_of(moment: LatestMoment) -> str:
     """Return the tag for data of one cluster. Data can become old without a new position."""
     return f"{moment.position}:stale" if moment.stale else moment.position
 

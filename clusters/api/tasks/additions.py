@@ -8,11 +8,11 @@ from django.http import HttpResponse
 from pydantic import Field
 
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import find
 from clusters.api.routes import route
 from clusters.api.schemas import Input
-from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_form
+from clusters.api.tasks.form_requests import FORM_ROUTE, ChangeLine, Wanted, request_form
 from clusters.domain.commands import CreateRole
 from clusters.domain.editing.new_nodes import findings
 from clusters.domain.messages import say
@@ -72,7 +72,7 @@ def new_node(request: ApiRequest, cluster: str, body: NewNode, check: bool = Fal
 
 def _role(body: NewRole, state: State) -> Wanted:
     if body.priority not in PRIORITIES:
-        raise Problem(422, say("not-a-value", value=body.priority), field="priority")
+        raise ApiProblem(422, say("not-a-value", value=body.priority), field="priority")
     command = CreateRole(
         new_role=body.name.strip(),
         role_type=RoleType(body.type),
@@ -92,4 +92,6 @@ def _node(cluster: Cluster, body: NewNode, state: State) -> Wanted:
     networks = tuple(find(state, "network", one, field="without_networks").id for one in body.without_networks)
     command = replace(proposed_node(cluster, state, name), server=name, without_networks=networks, **given)
     names = names_of(state)
-    return command, [Line(found.result.value, sentence(found.message, names)) for found in findings(state, command)]
+    return command, [
+        ChangeLine(found.result.value, sentence(found.message, names)) for found in findings(state, command)
+    ]

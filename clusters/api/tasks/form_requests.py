@@ -12,8 +12,8 @@ from clusters.api.acting import idempotency
 from clusters.api.acting.operation_values import OperationValue, operations_json
 from clusters.api.acting.risk_values import RISK, RiskName, risk_name
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
-from clusters.api.reading.moments import Moment, moment_of
+from clusters.api.problems import ApiProblem
+from clusters.api.reading.moments import LatestMoment, moment_of
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.domain.actions import admission
 from clusters.domain.actions.command_risks import content_effects
@@ -58,7 +58,7 @@ class RequestedChanges(ChangeFields, OnlyWithCheck):
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class ChangeLine:
     """The values of `RequestedChange`."""
 
     label: str
@@ -66,7 +66,7 @@ class Line:
     at_next_start: bool = False
 
 
-Wanted = tuple[Command | Key, Sequence[Line]]
+Wanted = tuple[Command | Key, Sequence[ChangeLine]]
 """The command with its summary. Instead of a command: the object, if it has these settings already."""
 
 FORM_ROUTE: dict[str, Any] = {
@@ -80,7 +80,7 @@ FORM_ROUTE: dict[str, Any] = {
 def request_form(
     request: ApiRequest, slug: str, content: object, reason: str, check: bool, wanted: Callable[[State], Wanted]
 ) -> HttpResponse:
-    """Store the command as an operation, unless `check` is set. Raises Problem.
+    """Store the command as an operation, unless `check` is set. Raises ApiProblem.
 
     `content` tells this request from others with the same Idempotency-Key. It must contain no secret.
     """
@@ -91,26 +91,26 @@ def request_form(
     if earlier:  # first, because the form would now find that the name is in use
         return _answer(state, list(earlier.values()), (), changed=True)
     if not state.nodes():
-        raise Problem(409, say("found-never-observed"))
+        raise ApiProblem(409, say("found-never-observed"))
     command, lines = wanted(state)
     if isinstance(command, Key):
         if doubt := _doubt(moment, command):
-            raise Problem(409, doubt, names=names_of(state))
+            raise ApiProblem(409, doubt, names=names_of(state))
         return _answer(state, [], (), changed=False, checked=_checked(moment, []) if check else None)
     if check:
         if request.caller.is_limited(cluster):
             permissions.require_command(request.caller.user, cluster, command, state)
         if refusal := services.unavailable_reason(cluster) or admission.refusal(command, ActionContext(state)):
-            raise Problem(409, refusal, names=names_of(state))
+            raise ApiProblem(409, refusal, names=names_of(state))
         return _answer(state, [], lines, changed=True, checked=_checked(moment, [command]))
     try:
         operation = services.request(cluster, command, request.caller.user, reason.strip(), f"{token}-0")
     except services.Refused as refused:
-        raise Problem(409, refused.message, names=names_of(state)) from None
+        raise ApiProblem(409, refused.message, names=names_of(state)) from None
     return _answer(state, [operation], lines, changed=True)
 
 
-def _doubt(moment: Moment, key: Key) -> Message:
+def _doubt(moment: LatestMoment, key: Key) -> Message:
     """Return why the known settings of the object do not count: they are outdated, or about to change. Or NOTHING."""
     if unavailable := services.unavailable_reason(moment.cluster):
         return unavailable
@@ -120,7 +120,7 @@ def _doubt(moment: Moment, key: Key) -> Message:
     return services.Busy(claim.operation, key).message if claim else NOTHING
 
 
-def _checked(moment: Moment, commands: Sequence[Command]) -> OnlyWithCheck:
+def _checked(moment: LatestMoment, commands: Sequence[Command]) -> OnlyWithCheck:
     names = names_of(moment.state)
     return {
         "risk": risk_name(commands, moment.state),
@@ -132,7 +132,7 @@ def _checked(moment: Moment, commands: Sequence[Command]) -> OnlyWithCheck:
 def _answer(
     state: State,
     operations: list[Operation],
-    lines: Sequence[Line],
+    lines: Sequence[ChangeLine],
     *,
     changed: bool,
     checked: OnlyWithCheck | None = None,

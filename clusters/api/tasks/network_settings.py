@@ -11,7 +11,7 @@ from clusters.api.caller import ApiRequest
 from clusters.api.reading.finding import find
 from clusters.api.routes import route
 from clusters.api.schemas import Input
-from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_form
+from clusters.api.tasks.form_requests import FORM_ROUTE, ChangeLine, Wanted, request_form
 from clusters.domain.items import Network
 from clusters.domain.keys import Key
 from clusters.domain.requests.scopes import Scope
@@ -43,5 +43,5 @@ def _wanted(name: str, body: ChangedNetwork, state: State) -> Wanted:
     given = body.model_dump(exclude={"reason"}, exclude_none=True)
     texts: dict[str, Any] = {field: str(value).strip() for field, value in given.items()}
     entered = replace(stored, **texts)
-    lines = [Line(network.name, text) for text in summarize(state, network, stored, entered).changes]
+    lines = [ChangeLine(network.name, text) for text in summarize(state, network, stored, entered).changes]
     return next(iter(commands(network, stored, entered)), Key(Network.kind, network.id)), lines

@@ -8,11 +8,11 @@ from django.http import HttpResponse
 from pydantic import Field
 
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import Finder, find
 from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
-from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_form
+from clusters.api.tasks.form_requests import FORM_ROUTE, ChangeLine, Wanted, request_form
 from clusters.domain.commands import SetWitness
 from clusters.domain.commands.quorum import present_settings
 from clusters.domain.editing.quorum_settings import can_configure, change_refusal, expected_votes, recommended_settings
@@ -61,7 +61,7 @@ def get_quorum_settings(request: ApiRequest, cluster: str) -> HttpResponse:
     """Show the quorum settings."""
     state = state_of(request.caller.cluster(cluster))
     if not state.nodes():
-        raise Problem(409, say("found-never-observed"))
+        raise ApiProblem(409, say("found-never-observed"))
     now = present_settings(state)
     settings = QuorumSettings(
         witness=now.type,
@@ -84,7 +84,7 @@ def change_quorum_settings(request: ApiRequest, cluster: str, body: ChangedQuoru
 
 def _wanted(body: ChangedQuorum, state: State) -> Wanted:
     if not can_configure(state):
-        raise Problem(409, say("quorum-cannot-be-configured"))
+        raise ApiProblem(409, say("quorum-cannot-be-configured"))
     now = present_settings(state)
     entered = _with_witness(state, recommended_settings(state) if body.recommended else now, body)
     entered = replace(entered, **body.model_dump(include={"dynamic", "disk_only"}, exclude_none=True))
@@ -95,16 +95,16 @@ def _wanted(body: ChangedQuorum, state: State) -> Wanted:
     if entered == now:
         return now.subject, ()
     if refusal := change_refusal(state, entered):
-        raise Problem(409, refusal, names=names_of(state))
+        raise ApiProblem(409, refusal, names=names_of(state))
     changes = changes_between(state, now, entered, ballot_of(state), expected_votes(state, entered))
-    return entered, [Line(one.label, f"{one.now} → {one.after}") for one in changes if one.is_changed]
+    return entered, [ChangeLine(one.label, f"{one.now} → {one.after}") for one in changes if one.is_changed]
 
 
 def _with_witness(state: State, settings: SetWitness, body: ChangedQuorum) -> SetWitness:
     named = [field for field in PLACES if getattr(body, field)]
     kind = body.witness or (PLACES[named[0]] if named else settings.type)
     if field := next((field for field in named if PLACES[field] != kind), ""):
-        raise Problem(422, say("fields-exclude", field=field, other=f"witness={kind}"), field=field)
+        raise ApiProblem(422, say("fields-exclude", field=field, other=f"witness={kind}"), field=field)
     if kind != settings.type:
         settings = SetWitness(kind, voters=settings.voters, dynamic=settings.dynamic)
     return replace(

@@ -4,10 +4,8 @@ from typing import TypeVar
 
 from django.db.models import Model, Q, QuerySet
 
-from clusters.api.problems import Problem
-from clusters.api.reading.lists import (
-    Paging,
-)
+from clusters.api.problems import ApiProblem
+from clusters.api.reading.lists import Paging
 from clusters.domain.messages import say
 from clusters.models import Cluster, Incident
 
@@ -16,24 +14,24 @@ MAX_DIGITS = 18  # databases have no larger numbers
 
 
 def row_of(rows: QuerySet[Row], text: str) -> Row:
-    """Return the row with this id. Raises Problem."""
+    """Return the row with this id. Raises ApiProblem."""
     row = rows.filter(pk=int(text)).first() if _is_number(text) else None
     if row is None:
-        raise Problem(404, say("not-found"))
+        raise ApiProblem(404, say("not-found"))
     return row
 
 
 def newest_first(rows: QuerySet[Row], paging: Paging) -> tuple[list[Row], str | None]:
-    """Return one page, and the value of `after` for the next one. Raises Problem."""
+    """Return one page, and the value of `after` for the next one. Raises ApiProblem."""
     if paging.after:
         if not _is_number(paging.after):
-            raise Problem(422, say("not-a-value", value=paging.after[:50]), field="after")
+            raise ApiProblem(422, say("not-a-value", value=paging.after[:50]), field="after")
         rows = rows.filter(pk__lt=int(paging.after))
     return _first_page(rows.order_by("-pk"), paging)
 
 
 def last_begun_first(rows: QuerySet[Incident], cluster: Cluster, paging: Paging) -> tuple[list[Incident], str | None]:
-    """Return the same for incidents, which keep their id when their problem returns. Raises Problem."""
+    """Return the same for incidents, which keep their id when their problem returns. Raises ApiProblem."""
     last = cluster.incidents.filter(pk=int(paging.after)).first() if _is_number(paging.after or "") else None
     if paging.after and last is None:
         return newest_first(rows, paging)  # it has been cleaned up

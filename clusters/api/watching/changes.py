@@ -9,7 +9,7 @@ from ninja import Query
 from pydantic import BaseModel, Field
 
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.routes import route
 from clusters.api.waiting import MAX_WAIT_SECONDS, answer_when
 from clusters.api.watching import objects, streams
@@ -17,7 +17,7 @@ from clusters.api.watching.updates import ChangesOut, Selection, Update, read_up
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
 from clusters.ledger import positions
-from clusters.ledger.positions import Mark
+from clusters.ledger.positions import LedgerMark
 from clusters.live import page_limit
 
 POSITION = re.compile(r'"?([A-Za-z0-9]{1,32}):([0-9]{1,18})"?')  # with quotes in an ETag
@@ -48,7 +48,7 @@ def watch_changes(request: ApiRequest, cluster: str, query: Query[ChangesQuery])
     since = _given_position(request, query, found.pk) or positions.now([found.pk])[0]
     is_stream = streams.CONTENT_TYPE in request.headers.get("Accept", "").lower()
     if (is_stream or query.wait) and page_limit.is_reached(request.caller.token.owner_id):
-        raise Problem(429, say("too-many-streams"), retry_seconds=RETRY_SECONDS)
+        raise ApiProblem(429, say("too-many-streams"), retry_seconds=RETRY_SECONDS)
     if is_stream:
         return streams.stream(request, since, selection)
     poll = _Poll(since, selection)
@@ -58,7 +58,7 @@ def watch_changes(request: ApiRequest, cluster: str, query: Query[ChangesQuery])
 class _Poll:
     """Moves past the changes that are not selected, so that each is read only once."""
 
-    def __init__(self, since: Mark, selection: Selection) -> None:
+    def __init__(self, since: LedgerMark, selection: Selection) -> None:
         self._last = without_changes(since, selection)
         self._selection = selection
 
@@ -76,14 +76,14 @@ def _json(update: Update) -> HttpResponse:
     return HttpResponse(update.text, "application/json")
 
 
-def _given_position(request: ApiRequest, query: ChangesQuery, cluster_id: int) -> Mark | None:
+def _given_position(request: ApiRequest, query: ChangesQuery, cluster_id: int) -> LedgerMark | None:
     # The header first: a client that reconnects repeats its old address.
     for field, text in (("Last-Event-ID", request.headers.get("Last-Event-ID", "")), ("since", query.since)):
         if text.strip():
             parts = POSITION.fullmatch(text.strip())
             if parts is None:
-                raise Problem(422, say("position-invalid"), field=field)
-            return Mark(cluster_id, parts[1], int(parts[2]))
+                raise ApiProblem(422, say("position-invalid"), field=field)
+            return LedgerMark(cluster_id, parts[1], int(parts[2]))
     return None
 
 
@@ -92,5 +92,5 @@ def _kinds(texts: list[str]) -> frozenset[str]:
     known = objects.kinds_by_name()
     names = {name for text in texts for name in text.lower().replace(",", " ").split()}
     if not names <= known.keys():
-        raise Problem(422, say("kind-of-change-unknown", kinds=", ".join(sorted({*known.values()}))), field="kind")
+        raise ApiProblem(422, say("kind-of-change-unknown", kinds=", ".join(sorted({*known.values()}))), field="kind")
     return frozenset(known[name] for name in names)

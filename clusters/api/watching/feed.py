@@ -19,7 +19,7 @@ from channels.db import database_sync_to_async
 from clusters.api import open_responses
 from clusters.api.permits import Permit
 from clusters.api.watching.updates import Selection, Wish, position_text, read_updates
-from clusters.ledger.positions import Mark
+from clusters.ledger.positions import LedgerMark
 from clusters.live.hub import local_hub
 from clusters.live.viewers import pause_after
 
@@ -34,7 +34,7 @@ class Follower:
 
     permit: Permit
     selection: Selection
-    position: Mark
+    position: LedgerMark
     write: Callable[[bytes], bool]
     is_new: bool = True  # its position is only what the client has said
 

@@ -11,14 +11,14 @@ from clusters.api.schemas import json_text, message_json
 from clusters.api.watching.feed import Follower, join_feed
 from clusters.api.watching.updates import Selection, without_changes
 from clusters.domain.messages import Message, say
-from clusters.ledger.positions import Mark
+from clusters.ledger.positions import LedgerMark
 from clusters.live import page_limit
 from clusters.live.consumers import WRITE_BODY_EXTENSION
 
 CONTENT_TYPE = "text/event-stream"
 
 
-def stream(request: ApiRequest, since: Mark, selection: Selection) -> OpenResponse:
+def stream(request: ApiRequest, since: LedgerMark, selection: Selection) -> OpenResponse:
     """Return the response that sends the changes after this position until the client leaves or loses its access."""
     extensions = getattr(request, "scope", {}).get("extensions", {})
     write = extensions.get(WRITE_BODY_EXTENSION, lambda text: False)

@@ -13,7 +13,7 @@ from clusters.api.schemas import Output, json_text
 from clusters.api.watching import objects
 from clusters.ledger import snapshots
 from clusters.ledger.changes_since import Changed, changes_since
-from clusters.ledger.positions import Mark
+from clusters.ledger.positions import LedgerMark
 from clusters.models import Ledger, LogEntry, Operation
 
 MAX_CHANGES = 5000  # with more, it is quicker to load the lists again
@@ -53,7 +53,7 @@ class Selection:
 class Update:
     """What brings a client to the position `upto`. `text` is a `ChangesOut`, and `event` its name; "" without news."""
 
-    upto: Mark
+    upto: LedgerMark
     event: str
     text: str
 
@@ -63,15 +63,15 @@ class Update:
         return f"event: {self.event}\nid: {position_text(self.upto)}\ndata: {self.text}\n\n".encode()
 
 
-Wish = tuple[Mark, Selection]
+Wish = tuple[LedgerMark, Selection]
 """The position of a client, and what it wants."""
 
 
-def position_text(mark: Mark) -> str:
+def position_text(mark: LedgerMark) -> str:
     return f"{mark.epoch}:{mark.seq}"
 
 
-def without_changes(upto: Mark, selection: Selection, event: str = "") -> Update:
+def without_changes(upto: LedgerMark, selection: Selection, event: str = "") -> Update:
     """Return an update that has only a position."""
     return _update(upto, event, {}, {} if selection.language else None)
 
@@ -82,7 +82,7 @@ def read_updates(cluster_id: int, wishes: Collection[Wish]) -> dict[Wish, Update
     return {(since, selection): _select(head, changes[since], selection) for since, selection in wishes}
 
 
-def _read(cluster_id: int, positions: set[Mark]) -> tuple[Ledger, dict[Mark, Changed | None]]:
+def _read(cluster_id: int, positions: set[LedgerMark]) -> tuple[Ledger, dict[LedgerMark, Changed | None]]:
     """Return the ledger, and the changes since each position; None if they cannot be told.
 
     If commits keep coming in between, the changes are newer than the ledger. These are then sent again next time.
@@ -101,7 +101,7 @@ def _read(cluster_id: int, positions: set[Mark]) -> tuple[Ledger, dict[Mark, Cha
     return head, {since: found if _is_reachable(latest, since) else None for since, found in changes.items()}
 
 
-def _changes(head: Ledger, since: Mark) -> Changed | None:
+def _changes(head: Ledger, since: LedgerMark) -> Changed | None:
     if not _is_reachable(head, since) or _has_missed_too_much(head, since):
         return None
     if since.seq == head.seq:
@@ -109,11 +109,11 @@ def _changes(head: Ledger, since: Mark) -> Changed | None:
     return objects.as_shown(changes_since(head.cluster_id, since.seq), head.cluster, snapshots.at_head(head).state)
 
 
-def _is_reachable(head: Ledger, since: Mark) -> bool:
+def _is_reachable(head: Ledger, since: LedgerMark) -> bool:
     return since.epoch == head.epoch and head.horizon <= since.seq <= head.seq
 
 
-def _has_missed_too_much(head: Ledger, since: Mark) -> bool:
+def _has_missed_too_much(head: Ledger, since: LedgerMark) -> bool:
     """Return whether the tables without an upper limit have so many new rows that they must not be read together."""
     tables: tuple[type[Model], ...] = (LogEntry, Operation) if head.seq - since.seq > FEW_COMMITS else ()
     newer = (table._default_manager.filter(cluster=head.cluster_id, seq__gt=since.seq) for table in tables)
@@ -121,7 +121,7 @@ def _has_missed_too_much(head: Ledger, since: Mark) -> bool:
 
 
 def _select(head: Ledger, changed: Changed | None, selection: Selection) -> Update:
-    upto = Mark(head.cluster_id, head.epoch, head.seq)
+    upto = LedgerMark(head.cluster_id, head.epoch, head.seq)
     chosen = {kind: keys for kind, keys in (changed or {}).items() if kind in selection.kinds or not selection.kinds}
     if changed is None or sum(map(len, chosen.values())) > MAX_CHANGES:
         return without_changes(upto, selection, "reset")
@@ -133,6 +133,6 @@ def _select(head: Ledger, changed: Changed | None, selection: Selection) -> Upda
         return _update(upto, "changes", chosen, objects.describe(chosen, head.cluster, snapshots.at_head(head).state))
 
 
-def _update(upto: Mark, event: str, changes: Changed, described: objects.Described | None) -> Update:
+def _update(upto: LedgerMark, event: str, changes: Changed, described: objects.Described | None) -> Update:
     fields = ChangesOut(position=position_text(upto), reset=event == "reset", changes=changes, objects=described)
     return Update(upto, event, json_text(fields))

@@ -4,7 +4,16 @@ from collections.abc import Mapping
 
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, ActionContext, Answer, Group, Question, Risk, Unanswered, kinds
+from clusters.domain.actions.definition import (
+    Action,
+    ActionContext,
+    AnswerKind,
+    Group,
+    Question,
+    Risk,
+    Unanswered,
+    kinds,
+)
 from clusters.domain.actions.submenus import ADD, MORE_SETTINGS, POWER, PROPERTIES
 from clusters.domain.commands import Command
 from clusters.domain.commands.quorum import is_share
@@ -12,7 +21,7 @@ from clusters.domain.editing import new_nodes, quorum_settings
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.placement.balancing import Level, Mode
+from clusters.domain.placement.balancing import BalancerLevel, Mode
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState, WitnessKind
 from clusters.domain.values.node_states import IN_SERVICE
@@ -79,8 +88,8 @@ ACTIONS = (
         make=add_node,
         check=when.has_quorum,
         questions=(
-            Question("server", Answer.TEXT),
-            *(Question(name, Answer.NUMBER, least=1) for name in ("cpus", "memory_mb")),
+            Question("server", AnswerKind.TEXT),
+            *(Question(name, AnswerKind.NUMBER, least=1) for name in ("cpus", "memory_mb")),
         ),
         refuses=new_nodes.refusal,
         submenu=ADD,
@@ -97,9 +106,9 @@ ACTIONS = (
         check=when.has_quorum,
         effects=lambda state, key: (say("quorum-changes-while-running"),),
         questions=(
-            Question("type", Answer.CHOICE, tuple(kind.value for kind in WitnessKind)),
-            Question("disk", Answer.DISK, optional=True),
-            Question("share", Answer.TEXT, optional=True),
+            Question("type", AnswerKind.CHOICE, tuple(kind.value for kind in WitnessKind)),
+            Question("disk", AnswerKind.DISK, optional=True),
+            Question("share", AnswerKind.TEXT, optional=True),
         ),
         refuses=impossible_quorum,
         submenu=MORE_SETTINGS,
@@ -118,8 +127,8 @@ ACTIONS = (
         check=when.has_quorum,
         effects=lambda state, key: (say("balancer-migrates-live"),),
         questions=(
-            Question("balancer_mode", Answer.CHOICE, tuple(str(int(mode)) for mode in Mode)),
-            Question("balancer_level", Answer.CHOICE, tuple(str(int(level)) for level in Level)),
+            Question("balancer_mode", AnswerKind.CHOICE, tuple(str(int(mode)) for mode in Mode)),
+            Question("balancer_level", AnswerKind.CHOICE, tuple(str(int(level)) for level in BalancerLevel)),
         ),
         applies=has_balancer,
         refuses=properties.refusal,
@@ -136,7 +145,7 @@ ACTIONS = (
         make=lambda key, answers: commands.SetCluster(((answers["property"], answers.get("value", "")),)),
         check=when.has_quorum,
         effects=lambda state, key: (say("property-holds-for-all-nodes"),),
-        questions=(Question("property", Answer.TEXT), Question("value", Answer.TEXT, clears=True)),
+        questions=(Question("property", AnswerKind.TEXT), Question("value", AnswerKind.TEXT, clears=True)),
         refuses=properties.refusal,
         submenu=PROPERTIES,
     ),
@@ -175,7 +184,7 @@ ACTIONS = (
         icon="clock",
         command=commands.SetClock,
         make=lambda key, answers: commands.SetClock(float(answers["speed"])),
-        questions=(Question("speed", Answer.CHOICE, ("0", "1", "10", "100")),),
+        questions=(Question("speed", AnswerKind.CHOICE, ("0", "1", "10", "100")),),
     ),
     Action(
         name="set-life",
@@ -186,6 +195,6 @@ ACTIONS = (
         icon="heartbeat",
         command=commands.SetLife,
         make=lambda key, answers: commands.SetLife(answers["on"] == "on"),
-        questions=(Question("on", Answer.FLAG),),
+        questions=(Question("on", AnswerKind.FLAG),),
     ),
 )

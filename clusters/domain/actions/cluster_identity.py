@@ -1,6 +1,6 @@
 """Actions for the cluster's own name and core resources."""
 
-from clusters.domain.actions.definition import Action, ActionContext, Answer, Group, Question, Risk, kinds
+from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, kinds
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.commands import Command, MoveCore, RenameCluster
 from clusters.domain.editing import cluster_changes
@@ -33,7 +33,7 @@ ACTIONS = (
         command=RenameCluster,
         make=lambda key, answers: RenameCluster(answers["cluster_name"].strip()),
         effects=lambda state, key: (say("cluster-keeps-its-address"),),
-        questions=(Question("cluster_name", Answer.TEXT),),
+        questions=(Question("cluster_name", AnswerKind.TEXT),),
         refuses=refuses,
         submenu=PROPERTIES,
     ),
@@ -48,7 +48,7 @@ ACTIONS = (
         make=lambda key, answers: MoveCore(answers.get("target", "")),
         check=core_can_move,
         effects=lambda state, key: (say("only-core-resources-move"),),
-        questions=(Question("target", Answer.NODE, optional=True),),
+        questions=(Question("target", AnswerKind.NODE, optional=True),),
         refuses=refuses,
         submenu=POWER,
     ),

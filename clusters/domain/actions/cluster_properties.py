@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from clusters.domain.actions.definition import Action, Answer, Question, no_effects
+from clusters.domain.actions.definition import Action, AnswerKind, Question, no_effects
 from clusters.domain.commands import Command, SetCluster
 from clusters.domain.keys import Key
 
@@ -13,7 +13,7 @@ PREFIX = "property-"
 
 def with_questions(action: Action, names: Iterable[str]) -> Action:
     """Return the action that changes any of these properties with one command."""
-    questions = tuple(Question(f"{PREFIX}{name}", Answer.TEXT, clears=True) for name in names)
+    questions = tuple(Question(f"{PREFIX}{name}", AnswerKind.TEXT, clears=True) for name in names)
     return replace(action, questions=questions, make=_command, effects=no_effects)
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from clusters.domain.actions import registry, side_effects
 from clusters.domain.actions.definition import Action, Risk
-from clusters.domain.actions.field_effects import Effect
+from clusters.domain.actions.field_effects import CommandEffect
 from clusters.domain.actions.origins import action_of
 from clusters.domain.commands import Command, values_in
 from clusters.domain.keys import Key
@@ -75,11 +75,11 @@ def effects_beyond(command: Command, state: State, risk: int, immediate: int) ->
     return _joined(effect for effect in effects if effect.risk > (risk if effect.is_later else immediate))
 
 
-def _immediate(commands: Sequence[Command], state: State) -> Iterator[Effect]:
+def _immediate(commands: Sequence[Command], state: State) -> Iterator[CommandEffect]:
     return (effect for one in commands for effect in side_effects.effects(one, state) if not effect.is_later)
 
 
-def _joined(effects: Iterable[Effect]) -> tuple[Message, ...]:
+def _joined(effects: Iterable[CommandEffect]) -> tuple[Message, ...]:
     """Return the messages, the worst first. Those that differ only in their roles become one."""
     names = defaultdict[Message, set[str]](set)
     for effect in sorted(effects, key=lambda effect: -effect.risk):

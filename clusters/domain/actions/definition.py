@@ -95,7 +95,7 @@ UNITS_OF = {"seconds": "s", "percent": "%"}
 """Units of the questions whose names do not end in theirs."""
 
 
-class Answer(StrEnum):
+class AnswerKind(StrEnum):
     """The kind of value that a question asks for."""
 
     NODE = "node"  # one node; placement.rank says which fit
@@ -110,7 +110,7 @@ class Answer(StrEnum):
     OBJECT = "object"  # one of the objects that the dialog lists
 
 
-LISTS = frozenset({Answer.NODES, Answer.RESOURCES})
+LISTS = frozenset({AnswerKind.NODES, AnswerKind.RESOURCES})
 """Answers with several values."""
 
 
@@ -130,7 +130,7 @@ class Question:
     """
 
     name: str
-    answer: Answer
+    answer: AnswerKind
     choices: tuple[str, ...] = ()
     optional: bool = False
     clears: bool = False
@@ -144,13 +144,13 @@ class Question:
             return self.clears or self.optional
         text = self.read(text)
         match self.answer:
-            case Answer.CHOICE:
+            case AnswerKind.CHOICE:
                 return text in self.choices
-            case Answer.NUMBER:
+            case AnswerKind.NUMBER:
                 return is_between(text, self.least, self.most)
-            case Answer.HOUR:
+            case AnswerKind.HOUR:
                 return is_between(text, 0, 23)
-            case Answer.FLAG:
+            case AnswerKind.FLAG:
                 return text in ("on", "off")
             case _:
                 # The cluster checks whether the node or disk exists.
@@ -158,7 +158,7 @@ class Question:
 
     def read(self, text: str) -> str:
         """Return the answer as commands need it: a number as digits, in the unit at the end of the question's name."""
-        if self.answer not in (Answer.NUMBER, Answer.HOUR) or not text:
+        if self.answer not in (AnswerKind.NUMBER, AnswerKind.HOUR) or not text:
             return text
         try:
             return str(amount(text, UNITS_OF.get(self.name, self.name.rpartition("_")[2])))

@@ -4,7 +4,17 @@ from collections.abc import Callable
 
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, ActionContext, Answer, Check, Group, Question, Risk, first, kinds
+from clusters.domain.actions.definition import (
+    Action,
+    ActionContext,
+    AnswerKind,
+    Check,
+    Group,
+    Question,
+    Risk,
+    first,
+    kinds,
+)
 from clusters.domain.actions.submenus import ADD, MAINTENANCE, MOVES
 from clusters.domain.commands import Command
 from clusters.domain.editing import disk_changes
@@ -99,7 +109,7 @@ ACTIONS = (
         make=lambda key, answers: commands.RepairDisk(key.id, answers["replacement"]),
         check=first(_disk_allows(lambda state, disk: disk_changes.repair_refusal(disk)), _disk_allows(has_replacement)),
         effects=repair_effects,
-        questions=(Question("replacement", Answer.OBJECT),),
+        questions=(Question("replacement", AnswerKind.OBJECT),),
         refuses=refuses,
         submenu=MAINTENANCE,
     ),
@@ -114,7 +124,7 @@ ACTIONS = (
         make=lambda key, answers: commands.AssignDisk(key.id, answers.get("assigned_role", "")),
         check=first(_disk_allows(disk_changes.assignment_refusal), _disk_allows(has_other_place)),
         effects=lambda state, key: (say("disk-follows-new-role"),),
-        questions=(Question("assigned_role", Answer.OBJECT, clears=True),),
+        questions=(Question("assigned_role", AnswerKind.OBJECT, clears=True),),
         refuses=refuses,
         submenu=MOVES,
     ),
@@ -141,7 +151,7 @@ ACTIONS = (
         command=commands.AddDisk,
         make=lambda key, answers: commands.AddDisk(answers["unclustered"]),
         check=when.has_quorum,
-        questions=(Question("unclustered", Answer.OBJECT),),
+        questions=(Question("unclustered", AnswerKind.OBJECT),),
         refuses=refuses,
         submenu=ADD,
     ),

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    Answer,
+    AnswerKind,
     Check,
     Effects,
     Group,
@@ -33,8 +33,8 @@ class FaultDefinition:
     questions: tuple[Question, ...] = ()
 
 
-NODES = Question("side", Answer.NODES)
-NUMBER = Answer.NUMBER
+NODES = Question("side", AnswerKind.NODES)
+NUMBER = AnswerKind.NUMBER
 MACHINE = kinds("role", "vm")
 
 REACTIONS = {
@@ -57,14 +57,20 @@ FAULT_DEFINITIONS = (
     FaultDefinition(FaultType.VOLUME, kinds("disk"), "database-off"),
     FaultDefinition(FaultType.GUEST_HANG, MACHINE, "snowflake"),
     FaultDefinition(FaultType.GUEST_CRASH, MACHINE, "bug"),
-    FaultDefinition(FaultType.GUEST_SERVICE, kinds("role", "vm", "guest-service"), "stethoscope",
-             (Question("service", Answer.TEXT, optional=True),)),
+    FaultDefinition(
+        FaultType.GUEST_SERVICE,
+        kinds("role", "vm", "guest-service"),
+        "stethoscope",
+        (Question("service", AnswerKind.TEXT, optional=True),),
+    ),
     FaultDefinition(FaultType.GUEST_DEAF, MACHINE, "ban"),
     FaultDefinition(FaultType.GUEST_SLOW, MACHINE, "hourglass", (Question("seconds", NUMBER),)),
     FaultDefinition(FaultType.MIGRATION_FAILS, MACHINE, "transfer", (Question("percent", NUMBER, most=100),)),
     FaultDefinition(FaultType.RESOURCE_FAILS, kinds("resource"), "flask"),
-    FaultDefinition(FaultType.START_FAILS, kinds("resource"), "ban", (Question("node", Answer.NODE, optional=True),)),
-)  # fmt: skip
+    FaultDefinition(
+        FaultType.START_FAILS, kinds("resource"), "ban", (Question("node", AnswerKind.NODE, optional=True),)
+    ),
+)
 """All types of faults, in the order of the page."""
 
 

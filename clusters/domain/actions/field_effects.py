@@ -13,7 +13,7 @@ from clusters.domain.state import State
 
 
 @dataclass(frozen=True, slots=True)
-class Effect:
+class CommandEffect:
     """What a command does because of its content and the present state.
 
     `is_later`: the command only stores a setting, with which another action does this.
@@ -24,7 +24,7 @@ class Effect:
     is_later: bool = False
 
 
-Finder = Callable[[Any, State], Iterable[Effect]]
+Finder = Callable[[Any, State], Iterable[CommandEffect]]
 """Return the effects of a command in this state."""
 
 Row = dict[str, Finder | None]

@@ -1,6 +1,6 @@
 """Answers to questions as programs give them: numbers, booleans and lists instead of the texts of a form."""
 
-from clusters.domain.actions.definition import LISTS, Answer, Question
+from clusters.domain.actions.definition import LISTS, AnswerKind, Question
 from clusters.domain.text.name_lists import split_names
 
 Value = str | int | bool | list[str] | None
@@ -20,7 +20,7 @@ def to_json(question: Question, text: str) -> Value:
         return list(split_names(text))
     if not text:
         return None
-    if question.answer is Answer.FLAG:
+    if question.answer is AnswerKind.FLAG:
         return text == "on"
-    is_number = question.answer in (Answer.NUMBER, Answer.HOUR) and question.accepts(text)
+    is_number = question.answer in (AnswerKind.NUMBER, AnswerKind.HOUR) and question.accepts(text)
     return int(question.read(text)) if is_number else text

@@ -1,7 +1,7 @@
 """Actions that change networks, and which of them carry live migrations."""
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, Answer, Group, Question, Risk, kinds
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, kinds
 from clusters.domain.actions.submenus import MORE_SETTINGS, PROPERTIES
 from clusters.domain.commands import SetMigrationNetworks, SetNetwork
 from clusters.domain.editing import networks
@@ -23,7 +23,7 @@ ACTIONS = (
         make=lambda key, answers: SetNetwork(key.id, (("use", answers["use"]),)),
         check=when.has_quorum,
         effects=lambda state, key: (say("unused-networks-without-traffic"),),
-        questions=(Question("use", Answer.CHOICE, USES),),
+        questions=(Question("use", AnswerKind.CHOICE, USES),),
         refuses=networks.refusal,
         submenu=PROPERTIES,
     ),
@@ -37,7 +37,7 @@ ACTIONS = (
         command=SetMigrationNetworks,
         make=lambda key, answers: SetMigrationNetworks(tuple(filter(None, answers["networks"].split(",")))),
         check=when.has_quorum,
-        questions=(Question("networks", Answer.TEXT),),
+        questions=(Question("networks", AnswerKind.TEXT),),
         refuses=networks.refusal,
         submenu=MORE_SETTINGS,
     ),

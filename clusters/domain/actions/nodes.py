@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, Answer, Group, Question, Risk, first, kinds
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first, kinds
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
@@ -16,7 +16,7 @@ from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, RoleState
 
 NODE = kinds("node")
-TARGET = Question("target", Answer.NODE, optional=True)
+TARGET = Question("target", AnswerKind.NODE, optional=True)
 
 
 def _owned(state: State, node: str) -> list[Role]:
@@ -216,7 +216,7 @@ ACTIONS = (
         make=lambda key, answers: commands.SetNode(key.id, (("assigned_vote", answers["assigned_vote"]),)),
         check=when.has_quorum,
         effects=vote_effects,
-        questions=(Question("assigned_vote", Answer.CHOICE, ("1", "0")),),
+        questions=(Question("assigned_vote", AnswerKind.CHOICE, ("1", "0")),),
         submenu=PROPERTIES,
     ),
     Action(

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.cluster import CLUSTER
-from clusters.domain.actions.definition import Action, Answer, Group, Make, Question, Risk, kinds
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Make, Question, Risk, kinds
 from clusters.domain.actions.nodes import NODE
 from clusters.domain.actions.roles import given
 from clusters.domain.actions.submenus import ADD, PROPERTIES
@@ -18,9 +18,9 @@ from clusters.domain.values.traits import Trait
 
 RULE = kinds("rule")
 SETTINGS = (
-    Question("rule_type", Answer.CHOICE, tuple(RuleType)),
-    Question("members", Answer.TEXT),
-    Question("strength", Answer.CHOICE, tuple(Strength)),
+    Question("rule_type", AnswerKind.CHOICE, tuple(RuleType)),
+    Question("members", AnswerKind.TEXT),
+    Question("strength", AnswerKind.CHOICE, tuple(Strength)),
 )
 
 
@@ -57,7 +57,7 @@ ACTIONS = (
         make=lambda key, answers: SetSite(key.id, answers["site"].strip()),
         check=when.has_quorum,
         effects=site_effects,
-        questions=(Question("site", Answer.TEXT, clears=True),),
+        questions=(Question("site", AnswerKind.TEXT, clears=True),),
         submenu=PROPERTIES,
     ),
     Action(
@@ -71,7 +71,7 @@ ACTIONS = (
         make=create(AddAffinityRule, "rule_type", "members", "strength"),
         check=when.has_quorum,
         effects=rule_effects,
-        questions=(Question("new_name", Answer.TEXT), *SETTINGS),
+        questions=(Question("new_name", AnswerKind.TEXT), *SETTINGS),
         refuses=affinity_changes.refusal,
         may_move_roles=True,
         submenu=ADD,

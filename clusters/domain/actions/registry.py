@@ -63,7 +63,7 @@ def commands() -> tuple[tuple[type, str], ...]:
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class OfferedAction:
     """A menu entry: the action, the objects on which it is possible, and why not on the others."""
 
     action: Action
@@ -80,19 +80,19 @@ OBSERVED = frozenset({"node", "role", "vm", "resource", "disk", "network", "rule
 """Kinds of objects that may disappear while a page still shows them."""
 
 
-def check_action(action: Action, state: State, keys: Sequence[Key], rights: Rights) -> Entry:
+def check_action(action: Action, state: State, keys: Sequence[Key], rights: Rights) -> OfferedAction:
     """Check one action for many objects. Much faster than one call for each object."""
     return _entry(action, ActionContext(state), keys, rights)
 
 
-def menu(state: State, keys: Sequence[Key], rights: Rights) -> tuple[Entry, ...]:
+def menu(state: State, keys: Sequence[Key], rights: Rights) -> tuple[OfferedAction, ...]:
     """Return the menu of the selected objects, in FCM's order. Impossible actions keep their place, with a reason."""
     context = ActionContext(state)
     rows = [row for row in shared_actions(state, keys) if row.group is not Group.BREAK]
     return tuple(_entry(row, context, keys, rights) for row in rows)
 
 
-def break_panel(state: State, keys: Sequence[Key], rights: Rights) -> tuple[Entry, ...]:
+def break_panel(state: State, keys: Sequence[Key], rights: Rights) -> tuple[OfferedAction, ...]:
     """Return the faults that can be simulated on these objects."""
     context = ActionContext(state)
     rows = [row for row in shared_actions(state, keys) if row.group is Group.BREAK]
@@ -165,8 +165,8 @@ def _against_protections(action: Action, state: State, key: Key) -> Message:
     return protections.refusal(state, unanswered)
 
 
-def _entry(action: Action, context: ActionContext, keys: Sequence[Key], rights: Rights) -> Entry:
+def _entry(action: Action, context: ActionContext, keys: Sequence[Key], rights: Rights) -> OfferedAction:
     shared = action.together(context.state, keys)
     checked = [(key, _check(action, context, key, rights) or shared) for key in keys]
     accepts = tuple(key for key, reason in checked if not reason)
-    return Entry(action, accepts, tuple((key, reason) for key, reason in checked if reason))
+    return OfferedAction(action, accepts, tuple((key, reason) for key, reason in checked if reason))

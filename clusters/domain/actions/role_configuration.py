@@ -6,7 +6,7 @@ from clusters.domain import commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
 from clusters.domain.actions.cluster import CLUSTER
-from clusters.domain.actions.definition import Action, ActionContext, Answer, Group, Question, Risk, first, kinds
+from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, first, kinds
 from clusters.domain.actions.roles import RESOURCE, given
 from clusters.domain.actions.submenus import ADD, PROPERTIES, REMOVE
 from clusters.domain.commands import Command
@@ -121,9 +121,12 @@ ACTIONS = (
         check=when.has_quorum,
         effects=lambda state, key: (say("role-starts"),),
         questions=(
-            Question("new_role", Answer.TEXT),
-            Question("role_type", Answer.CHOICE, new_roles.ROLE_TYPES),
-            *(Question(name, Answer.TEXT, optional=True) for name in ("runs", "access_name", "address", "free_disk")),
+            Question("new_role", AnswerKind.TEXT),
+            Question("role_type", AnswerKind.CHOICE, new_roles.ROLE_TYPES),
+            *(
+                Question(name, AnswerKind.TEXT, optional=True)
+                for name in ("runs", "access_name", "address", "free_disk")
+            ),
         ),
         refuses=new_roles.refusal,
     ),
@@ -138,7 +141,7 @@ ACTIONS = (
         make=lambda key, answers: commands.SetRole(key.id, (("name", answers["role_name"].strip()),)),
         check=when.has_quorum,
         effects=lambda state, key: (say("access-name-stays"),),
-        questions=(Question("role_name", Answer.TEXT),),
+        questions=(Question("role_name", AnswerKind.TEXT),),
         refuses=new_roles.rename_refusal,
         applies=is_renamable,
         submenu=PROPERTIES,
@@ -155,9 +158,9 @@ ACTIONS = (
         check=first(CHECK, has_disk, has_server_online),
         effects=share_effects,
         questions=(
-            Question("share_name", Answer.TEXT),
-            Question("role_disk", Answer.TEXT),
-            Question("folder", Answer.TEXT, optional=True),
+            Question("share_name", AnswerKind.TEXT),
+            Question("role_disk", AnswerKind.TEXT),
+            Question("folder", AnswerKind.TEXT, optional=True),
         ),
         refuses=share_changes.refusal,
         applies=is_file_server,
@@ -174,7 +177,7 @@ ACTIONS = (
         make=lambda key, answers: commands.RemoveShare(key.id, answers["shared"]),
         check=first(CHECK, has_shares, has_server_online),
         effects=lambda state, key: (say("share-files-stay"),),
-        questions=(Question("shared", Answer.TEXT),),
+        questions=(Question("shared", AnswerKind.TEXT),),
         refuses=share_changes.refusal,
         applies=is_file_server,
         submenu=REMOVE,
@@ -190,7 +193,7 @@ ACTIONS = (
         make=lambda key, answers: commands.AddResource(key.id, commands.NewResource.DISK, answers["free_disk"]),
         check=first(CHECK, has_free_disk),
         effects=lambda state, key: (say("added-resource-starts"),),
-        questions=(Question("free_disk", Answer.TEXT),),
+        questions=(Question("free_disk", AnswerKind.TEXT),),
         refuses=new_roles.refusal,
         applies=is_configurable,
         submenu=ADD,
@@ -207,9 +210,9 @@ ACTIONS = (
         check=CHECK,
         effects=lambda state, key: (say("added-resource-starts"),),
         questions=(
-            Question("resource_type", Answer.CHOICE, ADDED_BY_NAME),
-            Question("runs", Answer.TEXT),
-            Question("address", Answer.TEXT, optional=True),
+            Question("resource_type", AnswerKind.CHOICE, ADDED_BY_NAME),
+            Question("runs", AnswerKind.TEXT),
+            Question("address", AnswerKind.TEXT, optional=True),
         ),
         refuses=new_roles.refusal,
         applies=is_configurable,
@@ -242,7 +245,7 @@ ACTIONS = (
         make=lambda key, answers: commands.SetDependencies(key.id, given(answers, "depends_on", "depends_on_any")),
         check=first(when.has_quorum, has_read_dependencies),
         effects=lambda state, key: (say("dependencies-decide-order"),),
-        questions=tuple(Question(name, Answer.RESOURCES, clears=True) for name in ("depends_on", "depends_on_any")),
+        questions=tuple(Question(name, AnswerKind.RESOURCES, clears=True) for name in ("depends_on", "depends_on_any")),
         refuses=dependencies.refusal,
         submenu=PROPERTIES,
     ),

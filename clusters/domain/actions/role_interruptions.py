@@ -6,7 +6,7 @@ from ipaddress import ip_address, ip_network
 
 from clusters.domain import affinity, commands
 from clusters.domain.actions.definition import Risk
-from clusters.domain.actions.field_effects import Effect
+from clusters.domain.actions.field_effects import CommandEffect
 from clusters.domain.actions.upkeep import is_maintained
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.editing import affinity_changes, disk_changes
@@ -22,7 +22,7 @@ from clusters.domain.values.traits import Trait
 MOVES_LIVE: Rows[Callable[[State, Role], bool]] = Rows()
 """Functions that return whether the cluster moves a running role without interrupting it. `vms` adds one."""
 
-TAKEN_OFFLINE: Rows[Callable[[State, str], Iterable[Effect]]] = Rows()
+TAKEN_OFFLINE: Rows[Callable[[State, str], Iterable[CommandEffect]]] = Rows()
 """Functions that return what else happens to the role with this id when it is taken offline. `vms` adds one."""
 
 MACHINE_RESOURCE = "virtual-machine"
@@ -33,18 +33,18 @@ def may_run(role: Role) -> bool:
     return role.state not in (RoleState.OFFLINE, RoleState.FAILED) and role.type not in INTERNAL_ROLES
 
 
-def taken_offline(command: commands.StopRole | commands.MoveRole, state: State) -> Iterator[Effect]:
+def taken_offline(command: commands.StopRole | commands.MoveRole, state: State) -> Iterator[CommandEffect]:
     return _taken_offline(state, [command.role])
 
 
-def machine_taken_offline(command: commands.TakeOffline, state: State) -> Iterator[Effect]:
+def machine_taken_offline(command: commands.TakeOffline, state: State) -> Iterator[CommandEffect]:
     """A machine also goes offline with a resource that it depends on."""
     if resource := state.find(Resource, command.resource):
         stopping = (resource, *dependents(resource.id, state.resources_of(resource.role)))
         yield from _taken_offline(state, {one.role for one in stopping if one.type == MACHINE_RESOURCE})
 
 
-def offline_with_disk(command: commands.TakeDiskOffline | commands.SetDisk, state: State) -> Iterator[Effect]:
+def offline_with_disk(command: commands.TakeDiskOffline | commands.SetDisk, state: State) -> Iterator[CommandEffect]:
     """Roles go offline with their disk. For maintenance mode, only those on a shared volume do."""
     disk = state.find(Disk, command.disk)
     if isinstance(command, commands.TakeDiskOffline) or (
@@ -53,41 +53,41 @@ def offline_with_disk(command: commands.TakeDiskOffline | commands.SetDisk, stat
         yield from _taken_offline(state, (role.id for role in disk_changes.stopping_roles(state, command.disk)))
 
 
-def offline_with_node(command: commands.StopNode, state: State) -> Iterator[Effect]:
+def offline_with_node(command: commands.StopNode, state: State) -> Iterator[CommandEffect]:
     """Pacemaker drains the node first."""
     if Trait.ALWAYS_DRAINS not in state.cluster.traits:
         yield from _taken_offline(state, (role.id for role in state.roles_on(command.node)))
 
 
-def failed_machine(command: commands.SimulateFailure, state: State) -> Iterator[Effect]:
+def failed_machine(command: commands.SimulateFailure, state: State) -> Iterator[CommandEffect]:
     resource = state.find(Resource, command.resource)
     role = state.find(Role, resource.role) if resource and resource.type == MACHINE_RESOURCE else None
     if role and may_run(role):
-        yield Effect(Risk.DESTROYS, say("failure-turns-off", names=role.name))
+        yield CommandEffect(Risk.DESTROYS, say("failure-turns-off", names=role.name))
 
 
-def drained_anyway(command: commands.PauseNode, state: State) -> Iterator[Effect]:
+def drained_anyway(command: commands.PauseNode, state: State) -> Iterator[CommandEffect]:
     """The undo of *Resume* is a pause without a drain, which Pacemaker does not have."""
     if not command.drain and Trait.ALWAYS_DRAINS in state.cluster.traits:
         yield from _moved(state, state.roles_on(command.node))
 
 
-def failed_back(command: commands.ResumeNode, state: State) -> Iterator[Effect]:
+def failed_back(command: commands.ResumeNode, state: State) -> Iterator[CommandEffect]:
     if command.failback is not commands.Failback.NONE:
         yield from _moved(state, (role for role in state.all(Role) if role.home == command.node != role.owner))
 
 
-def moved_with_disk(command: commands.MoveDisk, state: State) -> Iterator[Effect]:
+def moved_with_disk(command: commands.MoveDisk, state: State) -> Iterator[CommandEffect]:
     if (role := _role_of_disk(state, command.disk)) and may_run(role):
-        yield Effect(Risk.INTERRUPTS, say("roles-restart-elsewhere", names=role.name))
+        yield CommandEffect(Risk.INTERRUPTS, say("roles-restart-elsewhere", names=role.name))
 
 
-def disk_taken_away(command: commands.AssignDisk, state: State) -> Iterator[Effect]:
+def disk_taken_away(command: commands.AssignDisk, state: State) -> Iterator[CommandEffect]:
     if (role := _role_of_disk(state, command.disk)) and may_run(role) and role.id != command.assigned_role:
-        yield Effect(Risk.INTERRUPTS, say("running-role-loses-disk", names=role.name))
+        yield CommandEffect(Risk.INTERRUPTS, say("running-role-loses-disk", names=role.name))
 
 
-def addresses_lost(command: commands.SetNetwork, state: State) -> Iterator[Effect]:
+def addresses_lost(command: commands.SetNetwork, state: State) -> Iterator[CommandEffect]:
     """Roles can have addresses only on a network for clients."""
     network = state.find(Network, command.network)
     for_clients = NetworkUse.CLUSTER_AND_CLIENT
@@ -95,23 +95,23 @@ def addresses_lost(command: commands.SetNetwork, state: State) -> Iterator[Effec
         addresses = (one for one in state.all(Resource) if one.type == "ip-address")
         used = (one for one in addresses if one.state is not ResourceState.OFFLINE and _may_be_in(one.setting, network))
         for role in _running(state, (address.role for address in used)):
-            yield Effect(Risk.INTERRUPTS, say("roles-lose-address", names=role.name))
+            yield CommandEffect(Risk.INTERRUPTS, say("roles-lose-address", names=role.name))
 
 
-def owner_excluded(command: commands.SetResource, state: State) -> Iterator[Effect]:
+def owner_excluded(command: commands.SetResource, state: State) -> Iterator[CommandEffect]:
     resource = state.find(Resource, command.resource)
     allowed = split_names(dict(command.values)["possible_owners"])
     if resource and _places_continuously(state) and allowed != ("all",):
         yield from _forced_away(role for role in _running(state, [resource.role]) if role.owner not in allowed)
 
 
-def other_owner_preferred(command: commands.SetRole, state: State) -> Iterator[Effect]:
+def other_owner_preferred(command: commands.SetRole, state: State) -> Iterator[CommandEffect]:
     first = split_names(dict(command.values)["preferred_owners"])[:1]
     if first and _places_continuously(state):
         yield from _moved(state, (role for role in _running(state, [command.role]) if role.owner != first[0]))
 
 
-def separated(command: commands.SetRole, state: State) -> Iterator[Effect]:
+def separated(command: commands.SetRole, state: State) -> Iterator[CommandEffect]:
     """Roles that get the same name of anti-affinity leave their common node."""
     role = state.find(Role, command.role)
     if role and _places_continuously(state):
@@ -121,12 +121,14 @@ def separated(command: commands.SetRole, state: State) -> Iterator[Effect]:
             yield from _moved_by_rule(state, AffinityRule(name, name, RuleType.DIFFERENT_NODES, members=members))
 
 
-def moved_by_rule(command: commands.AddAffinityRule | commands.SetAffinityRule, state: State) -> Iterator[Effect]:
+def moved_by_rule(
+    command: commands.AddAffinityRule | commands.SetAffinityRule, state: State
+) -> Iterator[CommandEffect]:
     if _places_continuously(state):
         yield from _moved_by_rule(state, affinity_changes.rule_of(command, state))
 
 
-def moved_by_site(command: commands.SetSite, state: State) -> Iterator[Effect]:
+def moved_by_site(command: commands.SetSite, state: State) -> Iterator[CommandEffect]:
     node = state.find(Node, command.node)
     if node and node.site != command.site and _places_continuously(state):
         after = state.with_changes([(key_of(node), replace(node, site=command.site))])
@@ -135,23 +137,23 @@ def moved_by_site(command: commands.SetSite, state: State) -> Iterator[Effect]:
                 yield from _moved_by_rule(after, rule)
 
 
-def cluster_managed_again(command: commands.MaintainCluster, state: State) -> Iterator[Effect]:
+def cluster_managed_again(command: commands.MaintainCluster, state: State) -> Iterator[CommandEffect]:
     return _overdue(state, () if command.on else state.all(Role))
 
 
-def node_managed_again(command: commands.MaintainNode, state: State) -> Iterator[Effect]:
+def node_managed_again(command: commands.MaintainNode, state: State) -> Iterator[CommandEffect]:
     return _overdue(state, () if command.on else state.roles_on(command.node))
 
 
-def role_managed_again(command: commands.ManageRole, state: State) -> Iterator[Effect]:
+def role_managed_again(command: commands.ManageRole, state: State) -> Iterator[CommandEffect]:
     return _overdue(state, _running(state, [command.role]) if command.on else ())
 
 
-def tried_again(command: commands.CleanUp, state: State) -> Iterator[Effect]:
+def tried_again(command: commands.CleanUp, state: State) -> Iterator[CommandEffect]:
     return _overdue(state, _running(state, [command.role]))
 
 
-def _overdue(state: State, roles: Iterable[Role]) -> Iterator[Effect]:
+def _overdue(state: State, roles: Iterable[Role]) -> Iterator[CommandEffect]:
     """The cluster does what it was kept from: it stops roles that should be offline, and empties paused nodes."""
     drained = {node.id for node in state.all(Node) if node.paused and not is_maintained(state, key_of(node))}
     return _forced_away(role for role in filter(may_run, roles) if not role.persistent_online or role.owner in drained)
@@ -178,22 +180,22 @@ def _may_be_in(address: str, network: Network) -> bool:
         return True
 
 
-def _taken_offline(state: State, roles: Iterable[str]) -> Iterator[Effect]:
+def _taken_offline(state: State, roles: Iterable[str]) -> Iterator[CommandEffect]:
     return (effect for role in roles for find in TAKEN_OFFLINE for effect in find(state, role))
 
 
-def _moved(state: State, roles: Iterable[Role]) -> Iterator[Effect]:
+def _moved(state: State, roles: Iterable[Role]) -> Iterator[CommandEffect]:
     for role in filter(may_run, roles):
         if not any(moves_live(state, role) for moves_live in MOVES_LIVE):
-            yield Effect(Risk.INTERRUPTS, say("roles-restart-elsewhere", names=role.name))
+            yield CommandEffect(Risk.INTERRUPTS, say("roles-restart-elsewhere", names=role.name))
 
 
-def _forced_away(roles: Iterable[Role]) -> Iterator[Effect]:
+def _forced_away(roles: Iterable[Role]) -> Iterator[CommandEffect]:
     """Even a machine that can migrate stops if no other node can take it."""
-    return (Effect(Risk.INTERRUPTS, say("roles-must-leave", names=role.name)) for role in roles)
+    return (CommandEffect(Risk.INTERRUPTS, say("roles-must-leave", names=role.name)) for role in roles)
 
 
-def _moved_by_rule(state: State, rule: AffinityRule) -> Iterator[Effect]:
+def _moved_by_rule(state: State, rule: AffinityRule) -> Iterator[CommandEffect]:
     if not affinity.is_kept(rule, affinity.places_of(rule, state)):
         roles = _running(state, rule.members)
         yield from _forced_away(roles) if rule.strength is Strength.ENFORCED else _moved(state, roles)

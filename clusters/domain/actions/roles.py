@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, Answer, Group, Make, Question, Risk, always, first, kinds
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Make, Question, Risk, always, first, kinds
 from clusters.domain.actions.submenus import MOVES, POWER, PROPERTIES
 from clusters.domain.commands import Values
 from clusters.domain.editing.dependencies import dependents
@@ -19,7 +19,7 @@ from clusters.domain.values.traits import Trait
 
 ROLE = kinds("role", "vm")
 RESOURCE = kinds("resource")
-TARGET = Question("target", Answer.NODE)
+TARGET = Question("target", AnswerKind.NODE)
 POLICIES = (
     "restart_action", "restart_threshold", "restart_period_s", "restart_delay_ms", "retry_period_s",
     "pending_timeout_s", "looks_alive_ms",
@@ -145,7 +145,7 @@ ACTIONS = (
         make=set_role("priority"),
         check=always,
         effects=lambda state, key: (say("priority-orders-starts"),),
-        questions=(Question("priority", Answer.CHOICE, PRIORITY_CHOICES),),
+        questions=(Question("priority", AnswerKind.CHOICE, PRIORITY_CHOICES),),
         submenu=PROPERTIES,
     ),
     Action(
@@ -159,7 +159,7 @@ ACTIONS = (
         make=set_role("preferred_owners"),
         check=always,
         effects=lambda state, key: (say("preferred-is-not-possible"),),
-        questions=(Question("preferred_owners", Answer.NODES, clears=True, ordered=True),),
+        questions=(Question("preferred_owners", AnswerKind.NODES, clears=True, ordered=True),),
         may_move_roles=True,
         submenu=PROPERTIES,
     ),
@@ -175,11 +175,11 @@ ACTIONS = (
         check=always,
         effects=lambda state, key: (say("failback-needs-preferred-owner"),),
         questions=(
-            Question("failover_threshold", Answer.NUMBER, clears=True),
-            Question("failover_period_h", Answer.NUMBER, most=MAX_FAILOVER_PERIOD_H),
-            Question("failback", Answer.FLAG, optional=True),
-            Question("failback_from_h", Answer.HOUR, clears=True),
-            Question("failback_to_h", Answer.HOUR, clears=True),
+            Question("failover_threshold", AnswerKind.NUMBER, clears=True),
+            Question("failover_period_h", AnswerKind.NUMBER, most=MAX_FAILOVER_PERIOD_H),
+            Question("failback", AnswerKind.FLAG, optional=True),
+            Question("failback_from_h", AnswerKind.HOUR, clears=True),
+            Question("failback_to_h", AnswerKind.HOUR, clears=True),
         ),
         applies=counts_failures_per_role,
         submenu=PROPERTIES,
@@ -195,7 +195,7 @@ ACTIONS = (
         make=set_role("anti_affinity"),
         check=always,
         effects=anti_affinity_effects,
-        questions=(Question("anti_affinity", Answer.TEXT, clears=True),),
+        questions=(Question("anti_affinity", AnswerKind.TEXT, clears=True),),
         may_move_roles=True,
         submenu=PROPERTIES,
     ),
@@ -235,7 +235,7 @@ ACTIONS = (
         make=lambda key, answers: commands.SetResource(key.id, given(answers, "possible_owners")),
         check=always,
         effects=lambda state, key: (say("possible-owners-restrict"),),
-        questions=(Question("possible_owners", Answer.NODES),),
+        questions=(Question("possible_owners", AnswerKind.NODES),),
         may_move_roles=True,
         submenu=PROPERTIES,
     ),
@@ -249,8 +249,11 @@ ACTIONS = (
         command=commands.SetResource,
         make=lambda key, answers: commands.SetResource(key.id, given(answers, *POLICIES)),
         questions=(
-            Question("restart_action", Answer.CHOICE, ("0", "1", "2")),
-            *(Question(name, Answer.NUMBER, optional=True, clears=name == "retry_period_s") for name in POLICIES[1:]),
+            Question("restart_action", AnswerKind.CHOICE, ("0", "1", "2")),
+            *(
+                Question(name, AnswerKind.NUMBER, optional=True, clears=name == "retry_period_s")
+                for name in POLICIES[1:]
+            ),
         ),
         applies=counts_failures_per_role,
         submenu=PROPERTIES,

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from clusters.domain import commands
 from clusters.domain.actions import role_interruptions as roles
-from clusters.domain.actions.field_effects import Effect, Row, row
+from clusters.domain.actions.field_effects import CommandEffect, Row, row
 from clusters.domain.actions.roles import POLICIES
 from clusters.domain.commands import Command, fields_in, values_in
 from clusters.domain.state import State
@@ -90,7 +90,7 @@ def has_finders(command: type) -> bool:
     return any(FIELDS.get(command, {}).values())
 
 
-def effects(command: Command, state: State) -> Iterator[Effect]:
+def effects(command: Command, state: State) -> Iterator[CommandEffect]:
     """Yield the effects of all fields. That of a setting counts only if the command changes the setting."""
     named = {*fields_in(command), *dict(values_in(command))}
     finders = FIELDS.get(type(command), {}).items()

@@ -2,7 +2,7 @@
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.cluster import CLUSTER
-from clusters.domain.actions.definition import Action, Answer, Group, Question, Risk, kinds
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, kinds
 from clusters.domain.actions.placement import create
 from clusters.domain.actions.roles import given
 from clusters.domain.actions.submenus import ADD
@@ -13,10 +13,10 @@ from clusters.domain.messages import say
 SET = kinds("set")
 FIELDS = ("members", "providers", "trigger", "startup_delay_s")
 SETTINGS = (
-    Question("members", Answer.TEXT),
-    Question("providers", Answer.TEXT, clears=True),
-    Question("trigger", Answer.CHOICE, start_sets.TRIGGERS),
-    Question("startup_delay_s", Answer.NUMBER, most=start_sets.MAX_DELAY_SECONDS),
+    Question("members", AnswerKind.TEXT),
+    Question("providers", AnswerKind.TEXT, clears=True),
+    Question("trigger", AnswerKind.CHOICE, start_sets.TRIGGERS),
+    Question("startup_delay_s", AnswerKind.NUMBER, most=start_sets.MAX_DELAY_SECONDS),
 )
 
 
@@ -32,7 +32,7 @@ ACTIONS = (
         make=create(AddStartSet, *FIELDS),
         check=when.has_quorum,
         effects=lambda state, key: (say("start-sets-wait"),),
-        questions=(Question("new_name", Answer.TEXT), *SETTINGS),
+        questions=(Question("new_name", AnswerKind.TEXT), *SETTINGS),
         refuses=start_sets.refusal,
         submenu=ADD,
     ),

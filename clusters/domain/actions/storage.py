@@ -2,7 +2,17 @@
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, ActionContext, Answer, Group, Make, Question, Risk, first, kinds
+from clusters.domain.actions.definition import (
+    Action,
+    ActionContext,
+    AnswerKind,
+    Group,
+    Make,
+    Question,
+    Risk,
+    first,
+    kinds,
+)
 from clusters.domain.actions.submenus import MAINTENANCE, MOVES, SHARED_VOLUME
 from clusters.domain.commands import MoveDisk, SetDisk
 from clusters.domain.items import Disk
@@ -98,7 +108,7 @@ ACTIONS = (
         check=MOVABLE,
         effects=move_effects,
         failing=risks.of_stopping,
-        questions=(Question("target", Answer.NODE),),
+        questions=(Question("target", AnswerKind.NODE),),
         letter="m",
     ),
     Action(

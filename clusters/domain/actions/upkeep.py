@@ -3,7 +3,7 @@
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.cluster import CLUSTER
-from clusters.domain.actions.definition import Action, Answer, Group, Make, Question, Risk, always, first
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Make, Question, Risk, always, first
 from clusters.domain.actions.nodes import NODE, stop_effects
 from clusters.domain.actions.roles import RESOURCE, ROLE, set_role
 from clusters.domain.actions.submenus import PACEMAKER, PROPERTIES
@@ -56,7 +56,10 @@ def strict_anti_affinity_effects(state: State, key: Key) -> tuple[Message, ...]:
     return say("anti-affinity-enforced"), say("roles-separated-immediately")
 
 
-LIMITS = (Question("leaves_after", Answer.NUMBER, clears=True), Question("forgets_after_s", Answer.NUMBER, clears=True))
+LIMITS = (
+    Question("leaves_after", AnswerKind.NUMBER, clears=True),
+    Question("forgets_after_s", AnswerKind.NUMBER, clears=True),
+)
 
 ACTIONS = (
     Action(
@@ -227,7 +230,7 @@ ACTIONS = (
         make=set_role("apart_always"),
         check=when.has_quorum,
         effects=strict_anti_affinity_effects,
-        questions=(Question("apart_always", Answer.TEXT, clears=True),),
+        questions=(Question("apart_always", AnswerKind.TEXT, clears=True),),
         applies=when.cluster_has(Trait.PLACES_CONTINUOUSLY),
         submenu=PROPERTIES,
     ),

@@ -15,7 +15,7 @@ CUT = "…"
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class AuditRecord:
     """The fields of `AuditEntry`. An entry without a number is not sealed yet."""
 
     key: str

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from clusters.domain.audit.entry import Entry, time_text
+from clusters.domain.audit.entry import AuditRecord, time_text
 
 Parts = Sequence[object]
 
@@ -24,7 +24,7 @@ class End(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Link:
+class ChainLink:
     """A place in the chain. Number 0 is before the first entry."""
 
     number: int = 0
@@ -52,12 +52,12 @@ class Keys:
         key = self._by_id.get(name)
         return key is not None and hmac.compare_digest(digest.encode(), _digest(key, parts).encode())
 
-    def verifies_end(self, proof: str, end: End, link: Link) -> bool:
+    def verifies_end(self, proof: str, end: End, link: ChainLink) -> bool:
         """Return whether the console has stored this end of the chain."""
-        return link == Link() or self.verifies(proof, end_parts(end, link))
+        return link == ChainLink() or self.verifies(proof, end_parts(end, link))
 
 
-def content_parts(entry: Entry) -> Parts:
+def content_parts(entry: AuditRecord) -> Parts:
     """Return what the signature covers."""
     who = (entry.person, entry.way, entry.token, entry.address)
     return ("entry", entry.key, time_text(entry.at), entry.event, *who, entry.cluster, entry.subject, entry.details)
@@ -68,7 +68,7 @@ def seal_parts(previous_seal: str, number: int, sealed_at: datetime | None, sign
     return ("seal", previous_seal, number, time_text(sealed_at), signature)
 
 
-def end_parts(end: End, link: Link) -> Parts:
+def end_parts(end: End, link: ChainLink) -> Parts:
     """Return what the proof of an end covers. It differs from the seal, so that no other entry can become the end."""
     return (end.value, link.number, link.seal)
 

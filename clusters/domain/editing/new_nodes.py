@@ -23,7 +23,7 @@ MAX_CPUS = 2_048
 MAX_MEMORY_MB = 64 * 1024 * 1024
 
 
-class Result(StrEnum):
+class NewNodeResult(StrEnum):
     PASSED = "passed"
     WARNING = "warning"  # the node can be added, but differs from the others
     FAILED = "failed"
@@ -33,7 +33,7 @@ class Result(StrEnum):
 class Finding:
     """The result of one check."""
 
-    result: Result
+    result: NewNodeResult
     message: Message
 
 
@@ -49,7 +49,7 @@ def findings(state: State, command: AddNode) -> tuple[Finding, ...]:
 def refusal(state: State, command: Command) -> Message:
     """Return the first failed check, or NOTHING."""
     checks = findings(state, command) if isinstance(command, AddNode) else ()
-    return next((finding.message for finding in checks if finding.result is Result.FAILED), NOTHING)
+    return next((finding.message for finding in checks if finding.result is NewNodeResult.FAILED), NOTHING)
 
 
 def usual_hardware(state: State) -> Node:
@@ -75,9 +75,9 @@ def _hardware(node: Node) -> tuple[str, int | None, int | None]:
 def _check_name(state: State, command: AddNode) -> Iterator[Finding]:
     names = {text.casefold() for node in state.all(Node) for text in (node.id, node.name)}
     if not NAME.fullmatch(command.server):
-        yield Finding(Result.FAILED, say("node-name-invalid"))
+        yield Finding(NewNodeResult.FAILED, say("node-name-invalid"))
     elif command.server.casefold() in names:
-        yield Finding(Result.FAILED, say("node-name-in-use", name=command.server))
+        yield Finding(NewNodeResult.FAILED, say("node-name-in-use", name=command.server))
 
 
 def _check_version(state: State, command: AddNode) -> Iterator[Finding]:
@@ -87,23 +87,23 @@ def _check_version(state: State, command: AddNode) -> Iterator[Finding]:
     if command.version not in ("", version.name):
         other = PROFILES.get(command.version)
         label = other.label if other else command.version
-        yield Finding(Result.FAILED, say("node-version-differs", version=label, expected=version.label))
+        yield Finding(NewNodeResult.FAILED, say("node-version-differs", version=label, expected=version.label))
     elif len(state.nodes()) >= version.max_nodes:
-        yield Finding(Result.FAILED, say("cluster-has-all-nodes", version=version.label, most=version.max_nodes))
+        yield Finding(NewNodeResult.FAILED, say("cluster-has-all-nodes", version=version.label, most=version.max_nodes))
     else:
-        yield Finding(Result.PASSED, say("node-version-equal", version=version.label))
+        yield Finding(NewNodeResult.PASSED, say("node-version-equal", version=version.label))
 
 
 def _check_hardware(state: State, command: AddNode) -> Iterator[Finding]:
     if not (0 < command.cpus <= MAX_CPUS and 0 < command.memory_mb <= MAX_MEMORY_MB):
-        yield Finding(Result.FAILED, say("node-size-invalid"))
+        yield Finding(NewNodeResult.FAILED, say("node-size-invalid"))
         return
     usual = usual_hardware(state)
     if _hardware(usual) == (command.hardware, command.cpus, command.memory_mb):
-        yield Finding(Result.PASSED, say("node-hardware-equal"))
+        yield Finding(NewNodeResult.PASSED, say("node-hardware-equal"))
         return
     figures = {"hardware": usual.hardware or "–", "cpus": usual.cpus, "memory_mb": usual.memory_mb}
-    yield Finding(Result.WARNING, say("node-hardware-differs", **figures))
+    yield Finding(NewNodeResult.WARNING, say("node-hardware-differs", **figures))
 
 
 def _check_networks(state: State, command: AddNode) -> Iterator[Finding]:
@@ -111,16 +111,16 @@ def _check_networks(state: State, command: AddNode) -> Iterator[Finding]:
     used = {network.id for network in networks if network.use is not NetworkUse.NONE}
     missing = [network for network in networks if network.id in command.without_networks]
     if used <= set(command.without_networks):
-        yield Finding(Result.FAILED, say("node-without-cluster-network"))
+        yield Finding(NewNodeResult.FAILED, say("node-without-cluster-network"))
     elif missing:
         names = ", ".join(network.name for network in missing)
-        yield Finding(Result.WARNING, say("node-misses-networks", networks=names))
+        yield Finding(NewNodeResult.WARNING, say("node-misses-networks", networks=names))
     else:
-        yield Finding(Result.PASSED, say("node-has-all-networks", count=len(networks)))
+        yield Finding(NewNodeResult.PASSED, say("node-has-all-networks", count=len(networks)))
 
 
 def _check_storage(state: State, command: AddNode) -> Iterator[Finding]:
     if command.has_storage:
-        yield Finding(Result.PASSED, say("node-reaches-storage"))
+        yield Finding(NewNodeResult.PASSED, say("node-reaches-storage"))
     else:
-        yield Finding(Result.WARNING, say("node-misses-storage"))
+        yield Finding(NewNodeResult.WARNING, say("node-misses-storage"))

@@ -14,7 +14,7 @@ from clusters.domain.items import ClusterInfo, Item, Network, Node, Resource, Ro
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason, Level, LogEntry, Transition, field_text
 from clusters.domain.messages import Message, say
-from clusters.domain.observing.changes import Change
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.operations import Operation
 from clusters.domain.requests.claims import claims
 from clusters.domain.state import State
@@ -54,7 +54,7 @@ SETTING_COMMANDS = (SetRole, SetResource)
 
 
 def transitions(
-    old: State, changes: Sequence[Change], operations: Iterable[Operation], at: datetime
+    old: State, changes: Sequence[ItemChange], operations: Iterable[Operation], at: datetime
 ) -> tuple[Transition, ...]:
     """Return the transitions with causes. `operations` are open, or ended since the last observation."""
     # Of several operations on an object, the latest one caused the present change.
@@ -74,7 +74,7 @@ class Failures:
     quorum: bool = True
 
 
-def _failures(changes: Sequence[Change]) -> Failures:
+def _failures(changes: Sequence[ItemChange]) -> Failures:
     """Return the failures among these changes. Computed once for all roles."""
     lost: dict[str, str] = {}
     failed: dict[str, str] = {}
@@ -92,7 +92,7 @@ def _failures(changes: Sequence[Change]) -> Failures:
 
 
 def _transitions(
-    change: Change, failures: Failures, claimed: dict[Key, Operation], at: datetime
+    change: ItemChange, failures: Failures, claimed: dict[Key, Operation], at: datetime
 ) -> Iterator[Transition]:
     # A new or deleted object has no changed fields.
     if change.before is None or change.after is None:
@@ -105,7 +105,7 @@ def _transitions(
             yield Transition(at, change.key, what, before, after, reason.cause, reason.evidence, reason.operation)
 
 
-def _reason(change: Change, what: str, failures: Failures, claimed: dict[Key, Operation]) -> ChangeReason:
+def _reason(change: ItemChange, what: str, failures: Failures, claimed: dict[Key, Operation]) -> ChangeReason:
     """Return the first cause with evidence: an operation, a person, a lost node, a failed resource."""
     operation = claimed.get(change.key) or claimed.get(Key("role", getattr(change.after, "role", "")))
     if operation is not None and not (_stops(change, what) and isinstance(operation.command, SETTING_COMMANDS)):
@@ -118,7 +118,7 @@ def _reason(change: Change, what: str, failures: Failures, claimed: dict[Key, Op
     return UNKNOWN
 
 
-def _stops(change: Change, what: str) -> bool:
+def _stops(change: ItemChange, what: str) -> bool:
     """Return whether this change of a field belongs to a role that has just stopped or failed."""
     before = change.before
     after = change.after
@@ -204,7 +204,7 @@ ROLE_EVENTS: dict[RoleState, tuple[int, Level]] = {
 }
 
 
-def entries(changes: Iterable[Change], at: datetime) -> tuple[LogEntry, ...]:
+def entries(changes: Iterable[ItemChange], at: datetime) -> tuple[LogEntry, ...]:
     """Return the cluster events for these changes, with the event ids of Windows."""
     return tuple(
         LogEntry(at, level, code, change.key, tuple(sorted(params.items())), params.get("node", ""))

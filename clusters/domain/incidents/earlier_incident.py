@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 
-from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.interruptions import QUORUM
 from clusters.domain.incidents.outcomes import as_in_state
 from clusters.domain.incidents.rules import RuleCode, family
@@ -56,8 +56,8 @@ def _unknown_roles(incident: Incident, state: State) -> Iterator[AffectedRole]:
     listed = {role.id for role in incident.roles}
     for role in roles:
         if role.id not in listed and role.persistent_online and role.type not in INTERNAL_ROLES:
-            affected = AffectedRole(role.id, role.name, Outcome.UNKNOWN, role.owner, incident.began_at)
-            if (found := as_in_state(affected, role, incident.began_at)).state is Outcome.UNKNOWN:
+            affected = AffectedRole(role.id, role.name, IncidentOutcome.UNKNOWN, role.owner, incident.began_at)
+            if (found := as_in_state(affected, role, incident.began_at)).state is IncidentOutcome.UNKNOWN:
                 yield found
 
 

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 
 from clusters.domain.incidents import maintenance, outcomes
 from clusters.domain.incidents.failures import beginning, continued, interrupted, new, returned, stopped_at
-from clusters.domain.incidents.incident import SETTLED, AffectedRole, Identity, Incident, Outcome, Problem
+from clusters.domain.incidents.incident import SETTLED, AffectedRole, Identity, Incident, IncidentOutcome, ObjectProblem
 from clusters.domain.incidents.interruptions import QUORUM, RoleChange, possible_causes, restart_problems, role_changes
 from clusters.domain.incidents.problems import Thresholds, find_causes, is_healthy, partners, role_problems
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
@@ -41,7 +41,7 @@ class ObservedStep:
     before: State | None
     after: State
     at: datetime  # cluster time
-    reported: tuple[Problem, ...] = ()
+    reported: tuple[ObjectProblem, ...] = ()
 
 
 def continue_incidents(
@@ -83,7 +83,7 @@ class _Evaluation:
             if role.state not in SETTLED
         }
 
-    def update_causes(self, problems: Iterable[Problem]) -> None:
+    def update_causes(self, problems: Iterable[ObjectProblem]) -> None:
         """Begin and continue the incidents of these problems, and note which causes are gone."""
         by_identity = {problem.identity: problem for problem in problems}
         causes = by_identity.values()
@@ -131,11 +131,11 @@ class _Evaluation:
                 roles = self._roles_of(identity)
                 for role in incident.roles:
                     if roles.get(role.id) == role and role.reason == outcomes.NEEDS_OPERATOR:
-                        roles[role.id] = replace(role, state=Outcome.STOPPED, reason=NOTHING, since=self._at)
+                        roles[role.id] = replace(role, state=IncidentOutcome.STOPPED, reason=NOTHING, since=self._at)
 
     # --- one problem ---
 
-    def _record(self, problem: Problem, last: maintenance.Last, losing: Collection[str] = ()) -> None:
+    def _record(self, problem: ObjectProblem, last: maintenance.Last, losing: Collection[str] = ()) -> None:
         """Begin or continue the incident of a problem, unless maintenance explains it."""
         former = self.incidents.get(problem.identity)
         if self._begins(problem) or self._returns(problem):
@@ -154,12 +154,12 @@ class _Evaluation:
         self.incidents[problem.identity] = continued(former, problem)
         self._roles_of(problem.identity)
 
-    def _begins(self, problem: Problem) -> bool:
+    def _begins(self, problem: ObjectProblem) -> bool:
         """Return whether the problem is new, or the loss of a quorum that was only at risk."""
         former = self.incidents.get(problem.identity)
         return former is None or not former.is_open or _is_quorum_lost(problem, former)
 
-    def _returns(self, problem: Problem) -> bool:
+    def _returns(self, problem: ObjectProblem) -> bool:
         """Return whether the cause was gone, although the incident is still open because of its roles."""
         former = self.incidents.get(problem.identity)
         return former is not None and former.is_open and former.cause_ended_at is not None
@@ -217,7 +217,7 @@ class _Evaluation:
             began_at = self._beginnings.get(identity, self.incidents[identity].began_at)
             if identity[1] == change.key and role.status == outcomes.MOVE_BLOCKED:
                 began_at = self._at  # its own incident began with a failed live migration, which did not stop it
-            unknown = AffectedRole(role.id, role.name, Outcome.UNKNOWN, role.owner, self._at)
+            unknown = AffectedRole(role.id, role.name, IncidentOutcome.UNKNOWN, role.owner, self._at)
             roles = self._roles_of(identity)
             roles[role.id] = interrupted(roles.get(role.id, unknown), stopped_at(began_at, self._at))
 
@@ -242,7 +242,7 @@ def _runs_on(change: RoleChange) -> bool:
     return not change.is_interrupted and change.after is not None and outcomes.is_running(change.after)
 
 
-def _is_quorum_lost(problem: Problem, former: Incident) -> bool:
+def _is_quorum_lost(problem: ObjectProblem, former: Incident) -> bool:
     """Return whether the quorum is lost that was only at risk until now."""
     return problem.identity == QUORUM and problem.level > former.highest_level
 
@@ -253,6 +253,8 @@ def _is_long_over(incident: Incident, now: datetime) -> bool:
 
 def _level(role: AffectedRole) -> IncidentLevel:
     """Return how bad it is that the role does not run."""
-    if role.state is Outcome.FAILED or (role.state is Outcome.WAITING and role.reason != outcomes.NEEDS_OPERATOR):
+    if role.state is IncidentOutcome.FAILED or (
+        role.state is IncidentOutcome.WAITING and role.reason != outcomes.NEEDS_OPERATOR
+    ):
         return IncidentLevel.CRITICAL
     return IncidentLevel.WARNING

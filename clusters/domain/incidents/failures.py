@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, Incident, Outcome, Problem
+from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, Incident, IncidentOutcome, ObjectProblem
 from clusters.domain.incidents.interruptions import QUORUM
 from clusters.domain.incidents.rules import STATE_RULES, RuleCode
 from clusters.domain.log import Transition
@@ -21,7 +21,7 @@ SILENT = "silent_s"
 """The parameter of evidence that says how long the cluster had heard nothing of a node when it removed it."""
 
 
-def beginning(problem: Problem, last: Transition | None, state: State, at: datetime) -> datetime:
+def beginning(problem: ObjectProblem, last: Transition | None, state: State, at: datetime) -> datetime:
     """Return when the problem began. `last` is the last change of the object's state, if known."""
     if problem.since:
         return problem.since
@@ -30,13 +30,13 @@ def beginning(problem: Problem, last: Transition | None, state: State, at: datet
     return last.at - _silence(last) if last and has_changed and last.at <= at else at
 
 
-def new(problem: Problem, began_at: datetime) -> Incident:
+def new(problem: ObjectProblem, began_at: datetime) -> Incident:
     """Return a new incident."""
     level = problem.level
     return Incident(problem.rule, problem.subject, problem.name, level, level, began_at, problem.summary)
 
 
-def returned(incident: Incident, problem: Problem, began_at: datetime) -> Incident:
+def returned(incident: Incident, problem: ObjectProblem, began_at: datetime) -> Incident:
     """Return an incident that was over and whose problem has returned, with nothing of the former failure."""
     assert incident.ended_at
     former = EarlierFailure(
@@ -44,7 +44,7 @@ def returned(incident: Incident, problem: Problem, began_at: datetime) -> Incide
         incident.ended_at,
         incident.summary,
         len(incident.roles),
-        sum(role.state is Outcome.RESTARTED for role in incident.roles),
+        sum(role.state is IncidentOutcome.RESTARTED for role in incident.roles),
         incident.roles,
         incident.cause_ended_at,
     )
@@ -62,7 +62,7 @@ def _with_few_roles(failures: tuple[EarlierFailure, ...]) -> tuple[EarlierFailur
     return tuple(reversed(kept))
 
 
-def continued(incident: Incident, problem: Problem) -> Incident:
+def continued(incident: Incident, problem: ObjectProblem) -> Incident:
     """Return the incident with the present stage of its problem."""
     has_returned = incident.cause_ended_at is not None
     if not has_returned and incident.rule == RuleCode.NODE_DOWN and problem.rule == RuleCode.NODE_ISOLATED:
@@ -86,7 +86,7 @@ def stopped_at(began_at: datetime, noticed_at: datetime) -> datetime:
 
 def interrupted(role: AffectedRole, at: datetime) -> AffectedRole:
     """Return the role as interrupted at this time. If it had been restarted in this incident, that is kept."""
-    restarts = (replace(role, former=()),) if role.state is Outcome.RESTARTED else ()
+    restarts = (replace(role, former=()),) if role.state is IncidentOutcome.RESTARTED else ()
     return replace(role, stopped_at=at, former=(*role.former, *restarts)[-MAX_FORMER_RESTARTS:])
 
 

@@ -16,7 +16,7 @@ UNOBSERVED = "incident-node-unobserved"
 """The summary of a failure that the console found in the records of the cluster."""
 
 
-class Outcome(StrEnum):
+class IncidentOutcome(StrEnum):
     """The outcome for an affected role."""
 
     RESTARTED = "restarted"  # it runs again; later changes of the role are not recorded here
@@ -27,7 +27,7 @@ class Outcome(StrEnum):
     STOPPED = "stopped"  # it need not run again: a user stopped or removed it, or nobody started it for a day
 
 
-SETTLED = frozenset({Outcome.RESTARTED, Outcome.STOPPED})
+SETTLED = frozenset({IncidentOutcome.RESTARTED, IncidentOutcome.STOPPED})
 """The incident does not wait for roles with these outcomes."""
 
 
@@ -41,7 +41,7 @@ class AffectedRole:
 
     id: str
     name: str
-    state: Outcome
+    state: IncidentOutcome
     node: str
     since: datetime
     reason: Message = NOTHING
@@ -67,7 +67,7 @@ class EarlierFailure:
 
 
 @dataclass(frozen=True, slots=True)
-class Problem:
+class ObjectProblem:
     """A problem of one object. `summary` says what is wrong."""
 
     rule: str

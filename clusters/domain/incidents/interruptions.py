@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
 from clusters.domain.incidents import outcomes
-from clusters.domain.incidents.incident import Identity, Problem
+from clusters.domain.incidents.incident import Identity, ObjectProblem
 from clusters.domain.incidents.maintenance import is_planned
 from clusters.domain.incidents.rules import RULES, RuleCode, family
 from clusters.domain.items import Disk, Node, Role
@@ -63,8 +63,8 @@ def possible_causes(change: RoleChange, state: State) -> Iterator[Identity]:
                 yield RuleCode.VOLUME_FAILED.value, Key(Disk.kind, disk.id)
 
 
-def restart_problems(role: Role | None, last: Transition | None) -> Iterator[Problem]:
+def restart_problems(role: Role | None, last: Transition | None) -> Iterator[ObjectProblem]:
     """Return the failure of a role that the cluster restarts immediately; nothing if a user or the cluster moves it."""
     if role and last and not is_planned(last) and last.cause in (Cause.FAILOVER, Cause.RESTART):
         rule = RULES[RuleCode.ROLE_FAILED]
-        yield Problem(rule.code.value, Key(Role.kind, role.id), role.name, rule.level, last.evidence)
+        yield ObjectProblem(rule.code.value, Key(Role.kind, role.id), role.name, rule.level, last.evidence)

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from clusters.domain import quorum
-from clusters.domain.incidents.incident import Problem
+from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
@@ -25,7 +25,7 @@ Last = Mapping[Key, Transition]
 """The last change of state of each object, if it is known."""
 
 
-def explains(problem: Problem, state: State, last: Last, losing: Collection[str] = ()) -> bool:
+def explains(problem: ObjectProblem, state: State, last: Last, losing: Collection[str] = ()) -> bool:
     """Return whether a user caused the problem on purpose. `losing` are the nodes that just lost running roles."""
     item = state.get(problem.subject)
     change = last.get(problem.subject)

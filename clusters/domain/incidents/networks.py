@@ -5,7 +5,7 @@ A node that has lost all its networks is a problem of that node, because the oth
 
 from collections.abc import Iterator
 
-from clusters.domain.incidents.incident import Problem
+from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.items import Interface, Network, Node, key_of
 from clusters.domain.messages import Message, say
@@ -18,7 +18,7 @@ NOT_CONNECTED = FAILED | {NetworkState.UNREACHABLE}
 """The states of adapters that reach no other node."""
 
 
-def network_problems(state: State) -> Iterator[Problem]:
+def network_problems(state: State) -> Iterator[ObjectProblem]:
     """Return the problems of the networks that the cluster uses."""
     networks = [network for network in state.all(Network) if network.use is not NetworkUse.NONE]
     for network in networks:
@@ -39,8 +39,8 @@ def is_network_healthy(network: Network) -> bool:
     return network.state is NetworkState.UP or network.use is NetworkUse.NONE
 
 
-def _problem(network: Network, summary: Message, level: IncidentLevel) -> Problem:
-    return Problem(RULES[RuleCode.NETWORK_FAILED].code.value, key_of(network), network.name, level, summary)
+def _problem(network: Network, summary: Message, level: IncidentLevel) -> ObjectProblem:
+    return ObjectProblem(RULES[RuleCode.NETWORK_FAILED].code.value, key_of(network), network.name, level, summary)
 
 
 def _is_certain(network: Network, state: State) -> bool:

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime
 
-from clusters.domain.incidents.incident import AffectedRole, Outcome
+from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
 from clusters.domain.incidents.maintenance import is_held, is_planned
 from clusters.domain.items import Role
 from clusters.domain.log import Transition
@@ -42,45 +42,49 @@ def follow(affected: AffectedRole, role: Role | None, last: Transition | None, n
     """
     at = last.at if last else now
     if role is None or (role.state is RoleState.OFFLINE and not role.persistent_online and is_planned(last)):
-        return _update(affected, Outcome.STOPPED, affected.node, NOTHING, at)
+        return _update(affected, IncidentOutcome.STOPPED, affected.node, NOTHING, at)
     outcome = _outcome(role)
-    if outcome is Outcome.RESTARTED and affected.state is Outcome.UNKNOWN and role.owner == affected.node:
+    if (
+        outcome is IncidentOutcome.RESTARTED
+        and affected.state is IncidentOutcome.UNKNOWN
+        and role.owner == affected.node
+    ):
         return None
-    reason = NOTHING if outcome in (Outcome.RESTARTED, Outcome.STOPPED) else _reason(role, outcome)
+    reason = NOTHING if outcome in (IncidentOutcome.RESTARTED, IncidentOutcome.STOPPED) else _reason(role, outcome)
     return _update(affected, outcome, role.target or role.owner, reason, at)
 
 
 def as_in_state(affected: AffectedRole, role: Role, since: datetime) -> AffectedRole:
     """Return the outcome that this state of the role means."""
     outcome = _outcome(role)
-    reason = NOTHING if outcome in (Outcome.RESTARTED, Outcome.STOPPED) else _reason(role, outcome)
+    reason = NOTHING if outcome in (IncidentOutcome.RESTARTED, IncidentOutcome.STOPPED) else _reason(role, outcome)
     return replace(affected, state=outcome, node=role.target or role.owner, since=since, reason=reason)
 
 
 def is_running(role: Role) -> bool:
     """Return whether the role runs and is monitored."""
-    return _outcome(role) is Outcome.RESTARTED
+    return _outcome(role) is IncidentOutcome.RESTARTED
 
 
-def _outcome(role: Role) -> Outcome:
+def _outcome(role: Role) -> IncidentOutcome:
     if role.status == UNMONITORED:
-        return Outcome.UNKNOWN
+        return IncidentOutcome.UNKNOWN
     if role_severity(role.status) == CRITICAL:
-        return Outcome.FAILED
+        return IncidentOutcome.FAILED
     # Some clusters report a machine as pending during a live migration, and as failed after one, but it runs.
     if role.status in (MIGRATING, MOVE_BLOCKED):
-        return Outcome.RESTARTED
+        return IncidentOutcome.RESTARTED
     match role.state:
         case RoleState.ONLINE:
-            return Outcome.RESTARTED
+            return IncidentOutcome.RESTARTED
         case RoleState.FAILED:
-            return Outcome.FAILED
+            return IncidentOutcome.FAILED
         case RoleState.UNKNOWN:
-            return Outcome.UNKNOWN
+            return IncidentOutcome.UNKNOWN
         case RoleState.OFFLINE:
-            return Outcome.STOPPED if _is_stopped_by_user(role) else Outcome.WAITING
+            return IncidentOutcome.STOPPED if _is_stopped_by_user(role) else IncidentOutcome.WAITING
         case _:
-            return Outcome.STARTING
+            return IncidentOutcome.STARTING
 
 
 def _is_stopped_by_user(role: Role) -> bool:
@@ -88,16 +92,16 @@ def _is_stopped_by_user(role: Role) -> bool:
     return is_held(role) or (not role.persistent_online and role.priority > Priority.NO_AUTO_START)
 
 
-def _reason(role: Role, outcome: Outcome) -> Message:
+def _reason(role: Role, outcome: IncidentOutcome) -> Message:
     """Return why the role does not run."""
     if role.information:
         return role.information
-    if outcome is Outcome.WAITING and role.priority == Priority.NO_AUTO_START:
+    if outcome is IncidentOutcome.WAITING and role.priority == Priority.NO_AUTO_START:
         return NEEDS_OPERATOR
     return role.placement_reasons[0] if role.placement_reasons else NOTHING
 
 
-def _update(affected: AffectedRole, outcome: Outcome, node: str, reason: Message, at: datetime) -> AffectedRole:
-    has_moved = outcome is Outcome.RESTARTED and node != affected.node
+def _update(affected: AffectedRole, outcome: IncidentOutcome, node: str, reason: Message, at: datetime) -> AffectedRole:
+    has_moved = outcome is IncidentOutcome.RESTARTED and node != affected.node
     since = affected.since if outcome is affected.state and not has_moved else at
     return replace(affected, state=outcome, node=node, since=since, reason=reason)

@@ -5,7 +5,7 @@ An object without a problem may still be unhealthy, because its state is unknown
 
 from collections.abc import Iterator, Mapping
 
-from clusters.domain.incidents.incident import Problem
+from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.networks import is_network_healthy, network_problems
 from clusters.domain.incidents.outcomes import MOVE_BLOCKED
@@ -41,14 +41,14 @@ FULL = 100  # percent
 BY_USER = "UserRequest"  # the reason for redirected access
 
 
-def find_problems(state: State, thresholds: Thresholds | None = None) -> tuple[Problem, ...]:
+def find_problems(state: State, thresholds: Thresholds | None = None) -> tuple[ObjectProblem, ...]:
     """Return all problems of the state. Without quorum, that is the only one: the others cannot be known."""
     limits = thresholds or {}
     of_roles = (problem for role in state.all(Role) for problem in role_problems(role, state))
     return (*find_causes(state, limits), *of_roles)
 
 
-def find_causes(state: State, thresholds: Thresholds) -> tuple[Problem, ...]:
+def find_causes(state: State, thresholds: Thresholds) -> tuple[ObjectProblem, ...]:
     """Return the problems that can affect several roles: of the cluster, its witness, nodes, networks and volumes."""
     problems = [*_quorum_problems(state, threshold(RuleCode.QUORUM, thresholds))]
     if state.cluster.has_quorum:
@@ -62,7 +62,7 @@ def find_causes(state: State, thresholds: Thresholds) -> tuple[Problem, ...]:
     return tuple(problems)
 
 
-def role_problems(role: Role | None, state: State) -> Iterator[Problem]:
+def role_problems(role: Role | None, state: State) -> Iterator[ObjectProblem]:
     """Return the problems of one role, if it still exists."""
     if role is None or not state.cluster.has_quorum or role.type in INTERNAL_ROLES:
         return
@@ -135,7 +135,7 @@ def threshold(rule: RuleCode, thresholds: Thresholds) -> int:
     return thresholds.get(rule, RULES[rule].threshold or 0)
 
 
-def _quorum_problems(state: State, wanted: int) -> Iterator[Problem]:
+def _quorum_problems(state: State, wanted: int) -> Iterator[ObjectProblem]:
     cluster = state.cluster
     present = cluster.votes_present
     votes = cluster.votes
@@ -148,13 +148,13 @@ def _quorum_problems(state: State, wanted: int) -> Iterator[Problem]:
         yield _problem(RuleCode.QUORUM, cluster, summary, IncidentLevel.WARNING)
 
 
-def _witness_problems(witness: Witness | None) -> Iterator[Problem]:
+def _witness_problems(witness: Witness | None) -> Iterator[ObjectProblem]:
     down = (WitnessState.OFFLINE, WitnessState.FAILED)
     if witness and witness.type is not WitnessKind.NONE and witness.state in down:
         yield _problem(RuleCode.WITNESS, witness, say("incident-witness"))
 
 
-def _node_problems(node: Node) -> Iterator[Problem]:
+def _node_problems(node: Node) -> Iterator[ObjectProblem]:
     if node.state is NodeState.DOWN:
         yield _problem(RuleCode.NODE_DOWN, node, node.information or say("incident-node-down"))
     elif node.state is NodeState.ISOLATED:
@@ -167,7 +167,7 @@ def _node_problems(node: Node) -> Iterator[Problem]:
         yield _problem(RuleCode.DRAIN_STUCK, node, node.information or say("incident-drain-failed"))
 
 
-def _volume_problems(disk: Disk, state: State, full: int) -> Iterator[Problem]:
+def _volume_problems(disk: Disk, state: State, full: int) -> Iterator[ObjectProblem]:
     if disk.state is DiskState.FAILED and not _is_unused(disk, state):
         yield _problem(RuleCode.VOLUME_FAILED, disk, disk.information or say("incident-volume-failed"))
     elif disk.state is DiskState.REDIRECTED and (nodes := _redirected_nodes(disk, state)):
@@ -195,5 +195,5 @@ def _redirected_nodes(disk: Disk, state: State) -> list[str]:
     )
 
 
-def _problem(rule: RuleCode, item: Item, summary: Message, level: IncidentLevel | None = None) -> Problem:
-    return Problem(rule.value, key_of(item), item.name, level or RULES[rule].level, summary)
+def _problem(rule: RuleCode, item: Item, summary: Message, level: IncidentLevel | None = None) -> ObjectProblem:
+    return ObjectProblem(rule.value, key_of(item), item.name, level or RULES[rule].level, summary)

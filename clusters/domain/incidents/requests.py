@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from clusters.domain.commands import PatchNode
-from clusters.domain.incidents.incident import Problem
+from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.problems import Thresholds, find_causes, role_problems
 from clusters.domain.incidents.rules import NO_FAILURES, RULES, RuleCode
 from clusters.domain.items import Role
@@ -47,7 +47,7 @@ def _has_failed(subject: Key, state: State) -> bool:
     return any(problem.rule not in NO_FAILURES for problem in role_problems(role, state))
 
 
-def failed_requests(failed: Iterable[FailedOperation]) -> Iterator[Problem]:
+def failed_requests(failed: Iterable[FailedOperation]) -> Iterator[ObjectProblem]:
     """Return one problem for each request with failed operations."""
     by_request: dict[str, list[FailedOperation]] = {}
     for operation in failed:
@@ -59,4 +59,4 @@ def failed_requests(failed: Iterable[FailedOperation]) -> Iterator[Problem]:
         if first.reason and len(operations) == 1:
             why = to_parameter((first.reason,))
             summary = say("incident-operation-failed-because", action=first.action, why=why)
-        yield Problem(rule.code.value, Key("operation", request), first.name, rule.level, summary, first.since)
+        yield ObjectProblem(rule.code.value, Key("operation", request), first.name, rule.level, summary, first.since)

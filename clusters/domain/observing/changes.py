@@ -16,7 +16,7 @@ Items = Mapping[Key, Item]
 
 
 @dataclass(frozen=True, slots=True)
-class Change:
+class ItemChange:
     """A changed object. `before` is None if it is new, `after` if it is gone."""
 
     key: Key
@@ -24,35 +24,35 @@ class Change:
     after: Item | None
 
 
-def diff(old: State, new: State) -> tuple[Change, ...]:
+def diff(old: State, new: State) -> tuple[ItemChange, ...]:
     """Return all changes from old to new, by kind. Objects that both states share are skipped, so that the time depends
     on the number of changes."""
     kinds = {**new.kinds, **old.kinds}
     return tuple(change for kind in kinds for change in between(old.kinds.get(kind, {}), new, kind))
 
 
-def apply(old: State, changes: Iterable[Change]) -> State:
+def apply(old: State, changes: Iterable[ItemChange]) -> State:
     """Return the state after the changes."""
     return old.with_changes((change.key, change.after) for change in changes)
 
 
-def between(old: Items, state: State, kind: str) -> Iterator[Change]:
+def between(old: Items, state: State, kind: str) -> Iterator[ItemChange]:
     """Return the changes from these objects of one kind to those of the state."""
     new = state.kinds.get(kind, {})
     if old is new:
         return
     if not old:
-        yield from map(Change, new, repeat(None), new.values())
+        yield from map(ItemChange, new, repeat(None), new.values())
         return
     before, after = _different(old, new, state.touched(kind, old))
     for key, item in after.items():
         former = old.get(key)
         # Compare fields only if it is not the same object.
         if former is not item and former != item:
-            yield Change(key, former, item)
+            yield ItemChange(key, former, item)
     for key, item in before.items():
         if key not in new:
-            yield Change(key, item, None)
+            yield ItemChange(key, item, None)
 
 
 def _different(old: Items, new: Items, touched: Iterable[Key] | None) -> tuple[Items, Items]:

@@ -11,7 +11,7 @@ from enum import Enum, auto
 from clusters.domain.commands import CreateRole
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.keys import Key
-from clusters.domain.observing.changes import Change
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.operations import Operation
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
@@ -25,7 +25,7 @@ DELETIONS: Members[str] = Members()
 """Names of the commands that create a role, and of those that delete its machine. `vms` adds its own."""
 
 
-class Verdict(Enum):
+class IdentityVerdict(Enum):
     """What an observation says about the role with an id."""
 
     SAME = auto()
@@ -61,7 +61,7 @@ def is_in_question(old: State, new: State, role: str) -> bool:
     return (key in old) != (key in new) or identity_of(old, role) != identity_of(new, role)
 
 
-def roles_in_question(old: State, new: State, changes: Iterable[Change]) -> set[str]:
+def roles_in_question(old: State, new: State, changes: Iterable[ItemChange]) -> set[str]:
     """Return the ids of those roles among the changes."""
     changed = {change.key.id for change in changes if change.key.kind == Role.kind or change.key.kind in IDENTITIES}
     return {role for role in changed if is_in_question(old, new, role)}
@@ -72,20 +72,20 @@ def created_by(operations: Iterable[Operation]) -> set[str]:
     return {operation.command.subject.id for operation in operations if operation.command.name in CREATIONS}
 
 
-def verdict(seen: LastSeen, old: State, new: State, role: str, created: Collection[str]) -> Verdict:
+def verdict(seen: LastSeen, old: State, new: State, role: str, created: Collection[str]) -> IdentityVerdict:
     """Return whether the role in the new state is the one that was seen. The console is creating those in `created`."""
     present = new.find(Role, role)
     identity = identity_of(new, role)
     if present is None:
-        return Verdict.UNREAD
+        return IdentityVerdict.UNREAD
     if identity and seen.identity:
-        return Verdict.SAME if identity == seen.identity else Verdict.ANOTHER
+        return IdentityVerdict.SAME if identity == seen.identity else IdentityVerdict.ANOTHER
     is_back = Key(Role.kind, role) not in old
     if not is_back and not seen.was_missing:
-        return Verdict.UNREAD if seen.identity else Verdict.SAME
+        return IdentityVerdict.UNREAD if seen.identity else IdentityVerdict.SAME
     if role in created or (seen.identity and present.type is not RoleType.VIRTUAL_MACHINE):
-        return Verdict.ANOTHER
-    return Verdict.DOUBTFUL if seen.identity else Verdict.UNPROVEN
+        return IdentityVerdict.ANOTHER
+    return IdentityVerdict.DOUBTFUL if seen.identity else IdentityVerdict.UNPROVEN
 
 
 def parts_of(role: str, *states: State) -> set[Key]:

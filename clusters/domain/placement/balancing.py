@@ -11,7 +11,7 @@ from math import ceil
 
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.messages import Message, say
-from clusters.domain.placement.choice import Candidate, Capacity, rank
+from clusters.domain.placement.choice import Capacity, NodeCandidate, rank
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 from clusters.domain.versions.profiles import number
@@ -28,7 +28,7 @@ class Mode(IntEnum):
     ALWAYS = 2
 
 
-class Level(IntEnum):
+class BalancerLevel(IntEnum):
     """The aggressiveness (`AutoBalancerLevel`), which decides when a node is overloaded."""
 
     LOW = 1
@@ -36,7 +36,7 @@ class Level(IntEnum):
     HIGH = 3
 
 
-LIMITS = {Level.LOW: 0.8, Level.MEDIUM: 0.7}
+LIMITS = {BalancerLevel.LOW: 0.8, BalancerLevel.MEDIUM: 0.7}
 ABOVE_AVERAGE = 0.05
 """With HIGH, a node is overloaded if it is this far above the average of all nodes (C11)."""
 
@@ -66,17 +66,22 @@ def mode(info: ClusterInfo) -> Mode:
     return Mode(value) if value in set(Mode) else Mode.NEVER
 
 
-def level(info: ClusterInfo) -> Level:
+def level(info: ClusterInfo) -> BalancerLevel:
     """Return the aggressiveness; LOW for clusters without this setting."""
-    value = number(info.properties, "AutoBalancerLevel", Level.LOW)
-    return Level(value) if value in set(Level) else Level.LOW
+    value = number(info.properties, "AutoBalancerLevel", BalancerLevel.LOW)
+    return BalancerLevel(value) if value in set(BalancerLevel) else BalancerLevel.LOW
 
 
 class _Load:
     """The use of one kind of capacity on each node. `amount` returns how much of it a role uses."""
 
     def __init__(
-        self, kind: str, total: dict[str, float], used: dict[str, float], amount: Callable[[Role], float], at: Level
+        self,
+        kind: str,
+        total: dict[str, float],
+        used: dict[str, float],
+        amount: Callable[[Role], float],
+        at: BalancerLevel,
     ) -> None:
         self.kind = kind
         self.amount = amount
@@ -178,7 +183,7 @@ class _Plan:
             load.move(role, target)
 
 
-def _loads(capacity: Capacity, processors: ProcessorUse, at: Level) -> tuple[_Load, _Load]:
+def _loads(capacity: Capacity, processors: ProcessorUse, at: BalancerLevel) -> tuple[_Load, _Load]:
     nodes = capacity.accepting_nodes
     cpus = {node.id: float(node.cpus or 0) for node in nodes}
     busy = {node: share * cpus[node] for node, share in processors.nodes.items() if node in cpus}
@@ -198,7 +203,7 @@ def _order(role: Role, load: _Load) -> tuple[bool, bool, float, str]:
     return role.owner in role.preferred_owners, not is_enough, amount if is_enough else -amount, role.id
 
 
-def _breaks_rule(candidate: Candidate) -> bool:
+def _breaks_rule(candidate: NodeCandidate) -> bool:
     return any(note.code in ("shares-anti-affinity", "breaks-affinity-rule") for note in candidate.notes)
 
 

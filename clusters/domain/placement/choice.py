@@ -22,7 +22,7 @@ NEEDED_VOLUMES: Rows[Callable[[State, str], Collection[str]]] = Rows()
 
 
 @dataclass(frozen=True, slots=True)
-class Candidate:
+class NodeCandidate:
     """A node that can take the role. `notes` are its advantages and disadvantages."""
 
     node: str
@@ -43,7 +43,7 @@ class Refusal:
 class Ranking:
     """The candidates, best node first, and the refused nodes by name."""
 
-    candidates: tuple[Candidate, ...]
+    candidates: tuple[NodeCandidate, ...]
     refusals: tuple[Refusal, ...]
 
     @property
@@ -326,7 +326,7 @@ def _is_other_site(role: Role, node: Node, capacity: Capacity) -> bool:
     return site is not None and capacity.sites.get(node.id) != site
 
 
-def _candidate(role: Role, node: Node, capacity: Capacity) -> Candidate:
+def _candidate(role: Role, node: Node, capacity: Capacity) -> NodeCandidate:
     notes = []
     if node.id in role.preferred_owners:
         notes.append(say("preferred-owner", rank=role.preferred_owners.index(node.id) + 1))
@@ -340,7 +340,7 @@ def _candidate(role: Role, node: Node, capacity: Capacity) -> Candidate:
         notes.append(say("memory-may-not-suffice"))
     else:
         free_after = capacity.free_for(role, node) - role.memory_mb
-    return Candidate(node.id, free_after, capacity.bookings.roles[node.id], tuple(notes))
+    return NodeCandidate(node.id, free_after, capacity.bookings.roles[node.id], tuple(notes))
 
 
 def _has_conflict(role: Role, node: Node, capacity: Capacity, names: Collection[str]) -> bool:

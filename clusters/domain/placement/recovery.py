@@ -31,7 +31,7 @@ class RestartAction:
 
 
 @dataclass(frozen=True, slots=True)
-class Decision:
+class RecoveryDecision:
     """The next step, its time and reason. `retry_at` is the time of the next series of restarts (P06)."""
 
     step: RecoveryStep
@@ -40,27 +40,33 @@ class Decision:
     retry_at: datetime | None = None
 
 
-def next_step(resource: Resource, role: Role, nodes: int, now: datetime) -> Decision:
+def next_step(resource: Resource, role: Role, nodes: int, now: datetime) -> RecoveryDecision:
     """Return the next step for a resource that has just failed (P01-P06, P08).
 
     `resource.restarts` and `role.failovers` are earlier attempts; `nodes` is the number of nodes in the cluster.
     """
     if resource.restart_action == RestartAction.DO_NOT_RESTART:
-        return Decision(RecoveryStep.STAY, now, say("restart-not-wanted"))
+        return RecoveryDecision(RecoveryStep.STAY, now, say("restart-not-wanted"))
     # Only failures within the period count (P01).
     tried = count_recent(resource.restarts, now, timedelta(seconds=resource.restart_period_s))
     if tried < resource.restart_threshold:
         at = now + timedelta(milliseconds=resource.restart_delay_ms)
-        return Decision(RecoveryStep.RESTART, at, say("restart", attempt=tried + 1, of=resource.restart_threshold))
+        return RecoveryDecision(
+            RecoveryStep.RESTART, at, say("restart", attempt=tried + 1, of=resource.restart_threshold)
+        )
     retry_at = None if resource.retry_period_s is None else now + timedelta(seconds=resource.retry_period_s)
     # After the retry period restarts begin again, on any node (P06).
     if resource.restart_action == RestartAction.RESTART_ONLY:
-        return Decision(RecoveryStep.STAY, now, say("restarts-used-up", of=resource.restart_threshold), retry_at)
+        return RecoveryDecision(
+            RecoveryStep.STAY, now, say("restarts-used-up", of=resource.restart_threshold), retry_at
+        )
     limit = failover_limit(role, nodes)
     if count_recent(role.failovers, now, timedelta(hours=role.failover_period_h)) >= limit:
         reason = say("failover-threshold-reached", limit=limit, hours=role.failover_period_h)
-        return Decision(RecoveryStep.GIVE_UP, now, reason, retry_at)
-    return Decision(RecoveryStep.FAIL_OVER, now, say("restarts-used-up", of=resource.restart_threshold), retry_at)
+        return RecoveryDecision(RecoveryStep.GIVE_UP, now, reason, retry_at)
+    return RecoveryDecision(
+        RecoveryStep.FAIL_OVER, now, say("restarts-used-up", of=resource.restart_threshold), retry_at
+    )
 
 
 def count_recent(moments: Iterable[datetime], now: datetime, period: timedelta) -> int:

@@ -29,7 +29,7 @@ WHOLE_CLUSTER = "(cluster)"
 
 
 @dataclass(frozen=True, slots=True)
-class Machine:
+class AnnouncedMachine:
     """A virtual machine. `role` is "" if it is none; `volumes` are the disks of the cluster that have its files."""
 
     uuid: str
@@ -40,19 +40,19 @@ class Machine:
     is_stopped: bool
 
 
-MACHINES: Rows[Callable[[State, Collection[str] | None], Iterable[Machine]]] = Rows()
+MACHINES: Rows[Callable[[State, Collection[str] | None], Iterable[AnnouncedMachine]]] = Rows()
 """Functions that return the machines of a state, on some nodes or all. Other apps add theirs."""
 
 
 @dataclass(frozen=True, slots=True)
-class Loss:
+class AnnouncedLoss:
     """What a command takes away on these nodes: the disks, or else the Cluster service. `host` also loses its power."""
 
     nodes: tuple[str, ...] = ()
     disks: frozenset[str] = frozenset()
     host: str = ""
 
-    def stops(self, machine: Machine) -> bool:
+    def stops(self, machine: AnnouncedMachine) -> bool:
         """Without its Cluster service, a node also loses the disks of the cluster."""
         if machine.is_stopped:
             return False
@@ -61,21 +61,21 @@ class Loss:
         return bool(machine.role or machine.volumes) or machine.node == self.host
 
 
-def machines_of(state: State, nodes: Collection[str] | None = None) -> list[Machine]:
+def machines_of(state: State, nodes: Collection[str] | None = None) -> list[AnnouncedMachine]:
     return [machine for find in MACHINES for machine in find(state, nodes)]
 
 
-def loss_by(state: State, command: Command) -> Loss:
+def loss_by(state: State, command: Command) -> AnnouncedLoss:
     """Return what the command takes away. It has no nodes if no machine can stop as a side effect."""
     serving = tuple(node.id for node in state.nodes() if is_serving(state, node.id))
     if isinstance(command, commands.EvictNode) and not (command.node in serving or _active(state, command.node)):
-        return Loss()  # the cluster runs nothing there, and a dead node could never answer
+        return AnnouncedLoss()  # the cluster runs nothing there, and a dead node could never answer
     if isinstance(command, (*LEAVING, commands.PatchNode)):
         nodes = serving if stops_cluster(state, command.node) else (command.node,)
-        return Loss(nodes, host=command.node if isinstance(command, SWITCHING_OFF) else "")
+        return AnnouncedLoss(nodes, host=command.node if isinstance(command, SWITCHING_OFF) else "")
     disks = [disk for disk in _disks_taken_away(state, command) if disk.state in disk_changes.WORKING]
     nodes = tuple(node for node in serving if any(d.use is DiskUse.SHARED_VOLUME or d.owner == node for d in disks))
-    return Loss(nodes, frozenset(disk.id for disk in disks))
+    return AnnouncedLoss(nodes, frozenset(disk.id for disk in disks))
 
 
 def announced_roles(state: State, command: Command) -> frozenset[str]:
@@ -121,7 +121,11 @@ def movable_roles(state: State, command: Command) -> frozenset[str]:
 
 
 def proof_of(
-    node: str, machines: Iterable[Machine] | None, asked_at: datetime, loss: Loss, announced: Collection[str]
+    node: str,
+    machines: Iterable[AnnouncedMachine] | None,
+    asked_at: datetime,
+    loss: AnnouncedLoss,
+    announced: Collection[str],
 ) -> harm_gate.Proof:
     """Return the proof for the answer of a hypervisor. Roles are compared by id, because names are not unique."""
     if machines is None:
@@ -130,7 +134,7 @@ def proof_of(
     return harm_gate.Proof(node, frozenset(harmed), asked_at)
 
 
-def refusal(loss: Loss, proofs: Iterable[harm_gate.Proof], now: datetime) -> Message:
+def refusal(loss: AnnouncedLoss, proofs: Iterable[harm_gate.Proof], now: datetime) -> Message:
     """Return why the gate is closed, or NOTHING."""
     by_node = {proof.node: proof for proof in proofs}
     for node in loss.nodes:

@@ -10,7 +10,7 @@ LIFETIME = timedelta(hours=4)
 CLOCK_TOLERANCE = timedelta(minutes=1)  # between the clocks of several computers
 
 
-class Level(StrEnum):
+class ApprovalLevel(StrEnum):
     """Which actions of a cluster need approval."""
 
     OFF = "off"
@@ -19,16 +19,16 @@ class Level(StrEnum):
 
     def covers(self, risk: Risk) -> bool:
         """Return whether something of this risk needs approval."""
-        return self is not Level.OFF and risk >= Risk[self.name]
+        return self is not ApprovalLevel.OFF and risk >= Risk[self.name]
 
-    def is_lower_than(self, other: "Level") -> bool:
+    def is_lower_than(self, other: "ApprovalLevel") -> bool:
         """Return whether fewer actions need approval."""
-        return list(Level).index(self) < list(Level).index(other)
+        return list(ApprovalLevel).index(self) < list(ApprovalLevel).index(other)
 
 
-def highest(levels: Iterable[str]) -> Level:
+def highest(levels: Iterable[str]) -> ApprovalLevel:
     """Return the level with which the most actions need approval; without any, OFF."""
-    return max(map(Level, levels), key=list(Level).index, default=Level.OFF)
+    return max(map(ApprovalLevel, levels), key=list(ApprovalLevel).index, default=ApprovalLevel.OFF)
 
 
 class Topic(StrEnum):

@@ -27,7 +27,7 @@ class Match(IntEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Request:
+class TypedRequest:
     """An action and the name of its object. `node` is the target node; None if the text names none."""
 
     action: str
@@ -57,7 +57,7 @@ def match(name: str, text: str) -> Match:
     return Match.PARTS if all(word in name for word in text.split()) else Match.NONE
 
 
-def requests(text: str) -> Iterator[Request]:
+def requests(text: str) -> Iterator[TypedRequest]:
     """Yield each division of a normalized text into an action and a name. Those with the longest action come first."""
     words = text.split()
     places = [place for place, word in enumerate(words) if word in BEFORE_NODE and place > 1]
@@ -67,7 +67,7 @@ def requests(text: str) -> Iterator[Request]:
     yield from _divide(words)
 
 
-def _divide(words: Sequence[str]) -> Iterator[Request]:
+def _divide(words: Sequence[str]) -> Iterator[TypedRequest]:
     """Yield the divisions. The name may be last ("drain hv03"), first ("hv03 leegmaken") or between."""
     if len(words) > MAX_WORDS:
         return
@@ -75,7 +75,7 @@ def _divide(words: Sequence[str]) -> Iterator[Request]:
         for start in range(len(words) - length, -1, -1):
             end = start + length
             action = without_punctuation(" ".join((*words[:start], *words[end:])))
-            yield Request(action, object_name(words[start:end]))
+            yield TypedRequest(action, object_name(words[start:end]))
 
 
 def object_name(words: Sequence[str]) -> str:

@@ -22,7 +22,7 @@ class ReversedPeriod(ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class Period:
+class TimePeriod:
     """A period as written in an address. `since` and `until` count only if `last` is empty."""
 
     last: str = ""

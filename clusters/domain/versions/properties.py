@@ -17,7 +17,7 @@ from clusters.domain.versions.windows_versions import is_windows
 MAX_DWORD = 2**32 - 1
 
 
-class Kind(StrEnum):
+class PropertyKind(StrEnum):
     """The kind of a value."""
 
     NUMBER = "number"
@@ -34,11 +34,13 @@ class Property:
     least: int = 0
     most: int = MAX_DWORD
     unit: str = ""
-    kind: Kind = Kind.NUMBER
+    kind: PropertyKind = PropertyKind.NUMBER
     simulated: bool = True
 
 
-def _ignored(least: int = 0, most: int = MAX_DWORD, unit: str = "", kind: Kind = Kind.NUMBER) -> Property:
+def _ignored(
+    least: int = 0, most: int = MAX_DWORD, unit: str = "", kind: PropertyKind = PropertyKind.NUMBER
+) -> Property:
     return Property(least, most, unit, kind, simulated=False)
 
 
@@ -55,10 +57,10 @@ PROPERTIES = {
     "HangRecoveryAction": _ignored(most=3),
     "ClusterLogSize": _ignored(least=1, unit="mb"),
     "ClusterLogLevel": _ignored(most=5),
-    "SharedVolumesRoot": Property(kind=Kind.FOLDER),
+    "SharedVolumesRoot": Property(kind=PropertyKind.FOLDER),
     "DynamicQuorum": Property(most=1),
-    "WitnessDynamicWeight": Property(kind=Kind.READ_ONLY),
-    "LowerQuorumPriorityNodeId": Property(kind=Kind.NODE),
+    "WitnessDynamicWeight": Property(kind=PropertyKind.READ_ONLY),
+    "LowerQuorumPriorityNodeId": Property(kind=PropertyKind.NODE),
     "DrainOnShutdown": Property(most=1),
     "MoveTypeThreshold": Property(),
     "BlockCacheSize": _ignored(unit="mb"),
@@ -73,9 +75,9 @@ PROPERTIES = {
     "QuarantineDuration": Property(unit="s"),
     "AutoBalancerMode": Property(most=2),
     "AutoBalancerLevel": Property(1, 3),
-    "PreferredSite": _ignored(kind=Kind.TEXT),
+    "PreferredSite": _ignored(kind=PropertyKind.TEXT),
     "AutoAssignNodeSite": _ignored(most=1),
-    "ClusterFunctionalLevel": Property(kind=Kind.READ_ONLY),
+    "ClusterFunctionalLevel": Property(kind=PropertyKind.READ_ONLY),
     "SetSMBBandwidthLimit": _ignored(most=1),
     "SMBBandwidthLimitFactor": _ignored(most=10_000),
 }
@@ -98,13 +100,13 @@ def can_be_set(info: ClusterInfo, name: str) -> bool:
     if name in info.read_only_properties:
         return False
     definition = PROPERTIES.get(name)
-    return not is_windows(info) or definition is None or definition.kind is not Kind.READ_ONLY
+    return not is_windows(info) or definition is None or definition.kind is not PropertyKind.READ_ONLY
 
 
 def normalized(name: str, text: str) -> str:
     """Return the value as the cluster stores it: "2 s" is 2000 for a property in milliseconds."""
     definition = PROPERTIES.get(name)
-    if definition is None or definition.kind is not Kind.NUMBER:
+    if definition is None or definition.kind is not PropertyKind.NUMBER:
         return text.strip()
     try:
         return str(amount(text, definition.unit))
@@ -118,7 +120,7 @@ def only_in_scenarios(name: str, text: str) -> bool:
     These are numbers for computed properties, and a `ResiliencyLevel` of 0, with which no node is isolated.
     """
     value = normalized(name, text)
-    if PROPERTIES[name].kind is Kind.READ_ONLY:
+    if PROPERTIES[name].kind is PropertyKind.READ_ONLY:
         return is_between(value, 0, MAX_DWORD)
     return (name, value) == ("ResiliencyLevel", "0")
 
@@ -140,15 +142,15 @@ def value_refusal(state: State, name: str, text: str) -> Message:
     definition = PROPERTIES[name]
     value = normalized(name, text)
     match definition.kind:
-        case Kind.READ_ONLY:
+        case PropertyKind.READ_ONLY:
             return say("property-read-only", name=name)
-        case Kind.NODE:
+        case PropertyKind.NODE:
             is_node = value == "0" or state.find(Node, value) is not None
             return NOTHING if is_node else say("property-needs-node", name=name, value=text)
-        case Kind.FOLDER:
+        case PropertyKind.FOLDER:
             is_folder = value[:1].isalpha() and value[1:3] == ":\\" and len(value) > 3
             return NOTHING if is_folder else say("property-needs-folder", name=name, value=text)
-        case Kind.TEXT:
+        case PropertyKind.TEXT:
             return NOTHING
     if is_between(value, definition.least, definition.most):
         return NOTHING

@@ -15,7 +15,7 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Cause, field_text
 from clusters.domain.observing.identities import IDENTITIES
 from clusters.domain.operations import Status
-from clusters.domain.times.comparison.differences import Difference
+from clusters.domain.times.comparison.differences import FieldDifference
 from clusters.domain.times.comparison.fields import (
     ADDED,
     EFFECTS,
@@ -52,7 +52,7 @@ class Span:
 
 
 @dataclass(frozen=True, slots=True)
-class Origin:
+class ChangeOrigin:
     """The last change of a field. `at` is the cluster time from which the history shows it."""
 
     at: datetime
@@ -70,7 +70,7 @@ class Commit:
     recorded_at: datetime
 
 
-def origins(span: Span, differences: Sequence[Difference]) -> dict[Difference, Origin]:
+def origins(span: Span, differences: Sequence[FieldDifference]) -> dict[FieldDifference, ChangeOrigin]:
     """Return the origin of each difference that the history still contains."""
     found = dict(_from_transitions(span, differences))
     commits = dict(_of_ended_roles(span, differences))
@@ -84,13 +84,15 @@ def _in_batches(rows: QuerySet[Any, Any], field: str, values: Iterable[Any]) -> 
         yield from rows.filter(**{f"{field}__in": listed[start : start + KEYS_PER_STATEMENT]})
 
 
-def _from_transitions(span: Span, differences: Iterable[Difference]) -> Iterator[tuple[Difference, Origin]]:
+def _from_transitions(
+    span: Span, differences: Iterable[FieldDifference]
+) -> Iterator[tuple[FieldDifference, ChangeOrigin]]:
     """Yield those whose last transition has the later value. Transitions know the cause."""
-    by_field: defaultdict[tuple[str, str], dict[str, Difference]] = defaultdict(dict)
+    by_field: defaultdict[tuple[str, str], dict[str, FieldDifference]] = defaultdict(dict)
     for difference in differences:
         if difference.field in RECORDED_FIELDS.get(difference.item.kind, ()):
             by_field[difference.item.kind, difference.field][difference.item.id] = difference
-    wanted: dict[int, Difference] = {}
+    wanted: dict[int, FieldDifference] = {}
     for (kind, field), by_key in by_field.items():
         rows = Transition.objects.filter(span.condition, kind=kind, what=field)
         newest = rows.values_list("key").annotate(last=Max("id"))
@@ -108,10 +110,10 @@ def _from_transitions(span: Span, differences: Iterable[Difference]) -> Iterator
         is_manual = cause == Cause.OUTSIDE and (difference.item.kind, difference.field) in MANUAL_FIELDS
         is_known = operation or (cause != Cause.UNKNOWN and not (is_manual and difference.topic is Topic.SETTINGS))
         if is_known and seq in times and after == field_text(getattr(difference.item, difference.field))[:255]:
-            yield difference, Origin(times[seq], cause, evidence, operations.get(operation))
+            yield difference, ChangeOrigin(times[seq], cause, evidence, operations.get(operation))
 
 
-def _of_ended_roles(span: Span, differences: Iterable[Difference]) -> Iterator[tuple[Difference, Commit]]:
+def _of_ended_roles(span: Span, differences: Iterable[FieldDifference]) -> Iterator[tuple[FieldDifference, Commit]]:
     """Yield when roles were removed, and when the next ones with their ids were added: maybe in the same change."""
     roles = [one for one in differences if (one.item.kind, one.field) == (Role.kind, EXISTENCE)]
     ends = ended_between(span.cluster_id, span.first, span.last) if roles else {}
@@ -124,14 +126,14 @@ def _of_ended_roles(span: Span, differences: Iterable[Difference]) -> Iterator[t
             yield difference, Commit(*first)
 
 
-def _from_values(span: Span, differences: Iterable[Difference]) -> Iterator[tuple[Difference, Commit]]:
+def _from_values(span: Span, differences: Iterable[FieldDifference]) -> Iterator[tuple[FieldDifference, Commit]]:
     """Yield the change since which each field has its later value."""
-    by_kind: defaultdict[str, defaultdict[str, list[Difference]]] = defaultdict(lambda: defaultdict(list))
+    by_kind: defaultdict[str, defaultdict[str, list[FieldDifference]]] = defaultdict(lambda: defaultdict(list))
     for difference in differences:
         by_kind[difference.item.kind][difference.item.id].append(difference)
     for kind, waiting in by_kind.items():
         rows = Change.objects.filter(span.condition, kind=kind).order_by("key", "-seq")
-        newer: dict[Difference, tuple[Commit, codec.Json]] = {}
+        newer: dict[FieldDifference, tuple[Commit, codec.Json]] = {}
         columns = rows.values_list("key", "seq", "at", "recorded_at", "after")
         for key, seq, at, recorded_at, stored in _in_batches(columns, "key", waiting):
             waiting[key] = [
@@ -143,7 +145,7 @@ def _from_values(span: Span, differences: Iterable[Difference]) -> Iterator[tupl
         yield from ((difference, commit) for difference, (commit, _stored) in newer.items())
 
 
-def _has_later_value(difference: Difference, stored: codec.Json, newer: codec.Json) -> bool:
+def _has_later_value(difference: FieldDifference, stored: codec.Json, newer: codec.Json) -> bool:
     if stored is None or newer is None or difference.field == EXISTENCE:
         return (stored is None) == (newer is None)
     field = stored_field(difference.field)
@@ -155,7 +157,9 @@ def _has_later_value(difference: Difference, stored: codec.Json, newer: codec.Js
         return False
 
 
-def _with_operations(cluster_id: int, commits: dict[Difference, Commit]) -> Iterator[tuple[Difference, Origin]]:
+def _with_operations(
+    cluster_id: int, commits: dict[FieldDifference, Commit]
+) -> Iterator[tuple[FieldDifference, ChangeOrigin]]:
     """Yield each with the operation that was carried out on its object at that time."""
     if not commits:
         return
@@ -175,10 +179,10 @@ def _with_operations(cluster_id: int, commits: dict[Difference, Commit]) -> Iter
         # Only people change settings and hardware. For the rest, the cause is not known.
         is_manual = difference.topic not in (Topic.STATES, Topic.OWNERS) and difference.field not in NOT_MANUAL
         cause = Cause.USER if operation else Cause.OUTSIDE if is_manual else Cause.UNKNOWN
-        yield difference, Origin(commit.at, cause, None, operation)
+        yield difference, ChangeOrigin(commit.at, cause, None, operation)
 
 
-def _operation_of(difference: Difference, commit: Commit, candidates: Iterable[Operation]) -> Operation | None:
+def _operation_of(difference: FieldDifference, commit: Commit, candidates: Iterable[Operation]) -> Operation | None:
     """Return the operation that names the field, or else one that ended with the change or was running then."""
     fitting = []
     for operation in candidates:
@@ -196,13 +200,13 @@ def _operation_of(difference: Difference, commit: Commit, candidates: Iterable[O
     return max(fitting, key=lambda pair: pair[0])[1] if fitting else None
 
 
-def _is_effect(operation: Operation, difference: Difference) -> bool:
+def _is_effect(operation: Operation, difference: FieldDifference) -> bool:
     field = difference.field if difference.field != EXISTENCE else ADDED if difference.after else REMOVED
     needed = EFFECTS.get(operation.action, {}).get(field)
     return needed is not None and (not needed or any(map(operation.command.get, needed)))
 
 
-def _names(operation: Operation, difference: Difference) -> bool:
+def _names(operation: Operation, difference: FieldDifference) -> bool:
     """Return whether the command sets this field; a number must be the later value."""
     field = difference.field.removeprefix(PROPERTY)
     values = dict(operation.command.get("values") or ())

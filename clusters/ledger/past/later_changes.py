@@ -12,8 +12,8 @@ from django.db.models import OuterRef, Q, Subquery
 from clusters.domain import codec
 from clusters.domain.items import Item, Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.observing.changes import Change as ItemChange
-from clusters.domain.times.comparison.differences import Difference, of_change
+from clusters.domain.observing.changes import ItemChange
+from clusters.domain.times.comparison.differences import FieldDifference, of_change
 from clusters.ledger import identities, mapping
 from clusters.models import Change
 
@@ -24,12 +24,12 @@ MAX_READ = 25
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class LaterChange:
     """A difference that one change made."""
 
     seq: int
     at: datetime
-    difference: Difference
+    difference: FieldDifference
 
 
 def ends_of_states(cluster_id: int, seq: int, kind: str, items: Iterable[Item]) -> dict[str, datetime]:
@@ -49,10 +49,12 @@ def ends_of_states(cluster_id: int, seq: int, kind: str, items: Iterable[Item]) 
     return ends
 
 
-def steps_around(cluster_id: int, seq: int, parts: Sequence[Item], count: int) -> tuple[list[Step], list[Step]]:
+def steps_around(
+    cluster_id: int, seq: int, parts: Sequence[Item], count: int
+) -> tuple[list[LaterChange], list[LaterChange]]:
     """Return up to `count` changes of each part up to that number, and after it, oldest first."""
-    before = list[Step]()
-    after = list[Step]()
+    before = list[LaterChange]()
+    after = list[LaterChange]()
     role = next((part.id for part in parts if part.kind == Role.kind), "")
     life = identities.lifetime(cluster_id, role, seq)
     for part in parts:
@@ -80,11 +82,11 @@ def _items(rows: Iterable[Row]) -> Iterator[tuple[int, datetime, Item | None]]:
             yield seq, at, stored and codec.decode(stored)
 
 
-def _steps(seq: int, at: datetime, change: ItemChange) -> Iterator[Step]:
-    return (Step(seq, at, difference) for difference in of_change(change) if not difference.is_unread)
+def _steps(seq: int, at: datetime, change: ItemChange) -> Iterator[LaterChange]:
+    return (LaterChange(seq, at, difference) for difference in of_change(change) if not difference.is_unread)
 
 
-def _earlier(key: Key, rows: Iterable[Row]) -> Iterator[Step]:
+def _earlier(key: Key, rows: Iterable[Row]) -> Iterator[LaterChange]:
     newer = None
     for seq, at, item in _items(rows):
         if newer:
@@ -92,7 +94,7 @@ def _earlier(key: Key, rows: Iterable[Row]) -> Iterator[Step]:
         newer = seq, at, item
 
 
-def _later(part: Item, rows: Iterable[Row]) -> Iterator[Step]:
+def _later(part: Item, rows: Iterable[Row]) -> Iterator[LaterChange]:
     older: Item | None = part
     for seq, at, item in _items(rows):
         yield from _steps(seq, at, ItemChange(key_of(part), older, item))

@@ -8,9 +8,9 @@ from django.db.models import Q
 
 from clusters.domain import codec
 from clusters.domain.keys import Key
-from clusters.domain.observing.changes import Change as ItemChange
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.state import State
-from clusters.domain.times.comparison.differences import Difference, of_change
+from clusters.domain.times.comparison.differences import FieldDifference, of_change
 from clusters.domain.times.comparison.fields import COMPARED, EXISTENCE, PARENTS, Topic
 from clusters.ledger.past.last_changes import Span
 from clusters.models import Change, Transition
@@ -31,7 +31,7 @@ class Reversals:
     is_complete: bool
 
 
-def reversals(span: Span, old: State, new: State, differences: Collection[Difference]) -> Reversals:
+def reversals(span: Span, old: State, new: State, differences: Collection[FieldDifference]) -> Reversals:
     """Return how much changed in between without being among the differences."""
     differing = {(difference.subject, difference.field) for difference in differences}
     rows = Transition.objects.filter(span.condition).filter(
@@ -51,7 +51,7 @@ def reversals(span: Span, old: State, new: State, differences: Collection[Differ
     return Reversals(len(moved), len(states), len(settings), len(temporary), len(stored) <= MAX_CHANGES)
 
 
-def _former_settings(values: list[tuple[Key, codec.Json]], old: State, new: State) -> Iterator[Difference]:
+def _former_settings(values: list[tuple[Key, codec.Json]], old: State, new: State) -> Iterator[FieldDifference]:
     """Yield how the stored values differ from the later state, in settings and hardware."""
     fields = {
         kind: [field for field, topic in topics.items() if field not in BY_ITSELF and topic is not Topic.OWNERS]

@@ -25,7 +25,7 @@ MAX_STATES = 4
 
 
 @dataclass(frozen=True, slots=True)
-class Moment:
+class PastMoment:
     """An earlier moment of a cluster.
 
     `snapshot` has the number and time of the last change until then. Records up to `last_seq` were stored before the
@@ -68,7 +68,7 @@ def snapshot_at(cluster_id: int, at: datetime) -> Snapshot | None:
     return Snapshot(head.epoch, last.seq, last.at, state, last.recorded_at)
 
 
-def moment_at(cluster_id: int, at: datetime) -> Moment | None:
+def moment_at(cluster_id: int, at: datetime) -> PastMoment | None:
     """Return that moment; None if the history begins later."""
     snapshot = snapshot_at(cluster_id, at)
     if snapshot is None:
@@ -80,7 +80,7 @@ def moment_at(cluster_id: int, at: datetime) -> Moment | None:
     wall = following.recorded_at if following else timezone.now()
     if speed := snapshot.state.cluster.speed:
         wall = min(wall, snapshot.read_at + (end_of(at) - snapshot.at) / speed)
-    return Moment(whole_second(at), snapshot, last_seq, max(wall, snapshot.read_at + timedelta.resolution))
+    return PastMoment(whole_second(at), snapshot, last_seq, max(wall, snapshot.read_at + timedelta.resolution))
 
 
 def first_moment(cluster_id: int) -> datetime | None:

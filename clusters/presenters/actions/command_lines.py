@@ -1,7 +1,6 @@
 """Describes a command in the words of its dialog: a line for each setting, with the values before and after."""
 
 from collections.abc import Callable, Iterator
-from dataclasses import fields
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -10,9 +9,9 @@ from clusters.domain import commands
 from clusters.domain.actions import registry
 from clusters.domain.actions.cluster import BALANCER
 from clusters.domain.actions.cluster_properties import with_questions
-from clusters.domain.actions.definition import Action, Answer, Question
+from clusters.domain.actions.definition import Action, AnswerKind, Question
 from clusters.domain.actions.origins import QUESTIONS_OF, action_of
-from clusters.domain.commands import CLUSTER, Command, setting_text
+from clusters.domain.commands import CLUSTER, Command, fields_in, setting_text, values_in
 from clusters.domain.commands.quorum import present_settings
 from clusters.domain.state import State
 from clusters.domain.values.tables import Table
@@ -38,15 +37,17 @@ def change_text(before: str, after: str) -> str:
     return f"{before} → {after or '–'}" if before and before != after else after or "–"
 
 
-def _field_lines(command: Any, state: State, names: Names) -> Iterator[Line]:
+def _field_lines(command: Command, state: State, names: Names) -> Iterator[Line]:
     rows = _actions(command, state)
     before = present_settings(state) if isinstance(command, commands.SetWitness) else command.undo(state)
-    for field in (field.name for field in fields(command) if not _is_in_title(command, field.name)):
+    former = fields_in(before) if before and type(before) is type(command) else {}
+    for field, value in fields_in(command).items():
+        if _is_in_title(command, field):
+            continue
         if field == "values":
-            yield from (_setting_line(command, name, text, rows, state, names) for name, text in command.values)
-        elif (value := getattr(command, field)) is not None:  # None: unchanged
-            former = getattr(before, field) if type(before) is type(command) else None
-            yield from _field_line(command, field, value, former, rows, state, names)
+            yield from (_setting_line(command, name, text, rows, state, names) for name, text in values_in(command))
+        elif value is not None:  # None: unchanged
+            yield from _field_line(command, field, value, former.get(field), rows, state, names)
 
 
 def _is_in_title(command: Command, field: str) -> bool:
@@ -104,7 +105,7 @@ def _answer_text(
     text = str(int(value)) if isinstance(value, int) and not isinstance(value, bool) else setting_text(value)
     known = KNOWN.get((action.name, question.name))
     labels = dict(known(state, command.subject)) if known else {}
-    if question.answer in (Answer.DISK, Answer.OBJECT) or known:
+    if question.answer in (AnswerKind.DISK, AnswerKind.OBJECT) or known:
         return labels.get(text) or names.get(text, text) or "–"
     return value_text(question, text, names)
 
@@ -120,4 +121,4 @@ def _question(command: Command, field: str, rows: list[Action]) -> tuple[Action,
     """Return the question for a field. A setting that no dialog has is shown as text, by its name."""
     wanted = (OTHER_NAMES.get((type(command), field)), field, QUESTIONS_OF.get(field))
     asked = ((row, question) for row in rows for question in row.questions if question.name in wanted)
-    return next(asked, (rows[0], Question(field, Answer.TEXT)))
+    return next(asked, (rows[0], Question(field, AnswerKind.TEXT)))

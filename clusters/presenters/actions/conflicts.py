@@ -9,7 +9,7 @@ from typing import Any
 
 from django.http import QueryDict
 
-from clusters.domain.actions.definition import LISTS, Action, Answer, Question
+from clusters.domain.actions.definition import LISTS, Action, AnswerKind, Question
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.presenters.actions.current_values import KNOWN, current, value_text
@@ -20,7 +20,7 @@ SEEN = "seen-"
 CHOSEN = "chosen-"
 """Prefixes of field names: the value that the dialog showed, and which of the two values the user chose."""
 STORED = "stored"
-UNCOMPARED = frozenset({Answer.NODE, Answer.DISK, Answer.OBJECT})
+UNCOMPARED = frozenset({AnswerKind.NODE, AnswerKind.DISK, AnswerKind.OBJECT})
 """The target of a move is not a setting: the cluster decides whether it is possible."""
 
 
@@ -91,7 +91,7 @@ def _as_answer(value: Any) -> str:
 def _entered(question: Question, posted: QueryDict) -> str:
     if question.answer in LISTS:
         return ",".join(posted.getlist(question.name))
-    if question.answer is Answer.FLAG:
+    if question.answer is AnswerKind.FLAG:
         return "on" if posted.get(question.name) == "on" else "off"
     return str(posted.get(question.name, "")).strip()
 

@@ -10,7 +10,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions.cluster_properties import PREFIX
-from clusters.domain.actions.definition import Action, Answer, Question
+from clusters.domain.actions.definition import Action, AnswerKind, Question
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.editing import disk_changes, new_roles, share_changes
 from clusters.domain.items import ClusterInfo, Disk, GroupSet, Resource, Role, Witness
@@ -164,9 +164,9 @@ def value_text(question: Question, value: Any, names: Mapping[str, str]) -> str:
     """Return the text of a value or an answer."""
     if value in (None, "", ()):
         return _("Best possible node") if question.name == "target" else "–"
-    if question.answer is Answer.CHOICE:
+    if question.answer is AnswerKind.CHOICE:
         return choice_label(question.name, str(int(value)) if isinstance(value, int) else str(value))
-    if question.answer is Answer.FLAG:
+    if question.answer is AnswerKind.FLAG:
         return _("Yes") if value in (True, "on") else _("No")
     text = ", ".join(map(str, value)) if isinstance(value, tuple) else str(value)
     return field_with_names(question.name, text, names)

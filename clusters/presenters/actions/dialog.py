@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.permits import Rights
-from clusters.domain.actions.registry import Entry
+from clusters.domain.actions.registry import OfferedAction
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
@@ -126,7 +126,7 @@ def confirming_text(cluster: Cluster, state: State, keys: Sequence[Key]) -> str:
     return name_of(state, keys[0]) if len(keys) == 1 else str(len(keys))
 
 
-def _reason(entry: Entry, key: Key, names: dict[str, str]) -> str:
+def _reason(entry: OfferedAction, key: Key, names: dict[str, str]) -> str:
     return next((sentence(reason, names) for refused, reason in entry.refuses if refused == key), "")
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.definition import Action, Answer, Question
+from clusters.domain.actions.definition import Action, AnswerKind, Question
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.keys import Key
@@ -14,7 +14,7 @@ from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.versions.features import known_priorities, not_in_version
 from clusters.presenters.actions.current_values import KNOWN, current, is_read
-from clusters.presenters.actions.targets import Option, node_options
+from clusters.presenters.actions.targets import TargetOption, node_options
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import CHOICES, QUESTIONS, choice_label, question_label
 from clusters.presenters.words.sentences import sentence
@@ -28,7 +28,7 @@ class Field:
     label: str
     widget: str
     value: str = ""
-    options: tuple[Option, ...] = ()
+    options: tuple[TargetOption, ...] = ()
     optional: bool = False
     hint: str = ""
     stored: tuple[str, ...] = ()  # the stored value, sent back with the answers
@@ -42,7 +42,7 @@ class Field:
 
 def is_asked(question: Question, action: Action, state: State) -> bool:
     """Return whether the cluster takes an answer. One that places roles continuously chooses the targets of a drain."""
-    is_drain_target = action.command is PauseNode and question.answer is Answer.NODE
+    is_drain_target = action.command is PauseNode and question.answer is AnswerKind.NODE
     return not (is_drain_target and Trait.PLACES_CONTINUOUSLY in state.cluster.traits)
 
 
@@ -61,7 +61,7 @@ def dialog_field(
     none = str(text.none) if text else ""
     none = none if is_read(question, action, state, keys) else str(values.NOT_READ)
     match question.answer:
-        case Answer.NODE:
+        case AnswerKind.NODE:
             has_ranking = keys[0].kind in ("role", "vm") and len(keys) == 1 and not question.optional
             options = _any_node(question, node_options(state, keys, question.optional, action.uses_migration_slot))
             return Field(
@@ -71,58 +71,65 @@ def dialog_field(
                 options=tuple(option for option in options if not option.value or is_asked(question, action, state)),
                 optional=question.optional,
             )
-        case Answer.NODES:
+        case AnswerKind.NODES:
             widget = "ordered" if question.ordered else "several"
             options = _nodes(question, selected, state, keys)
             return Field(question.name, label, widget, options=options, optional=question.optional, hint=none)
-        case Answer.RESOURCES:
+        case AnswerKind.RESOURCES:
             options = _other_resources(state, keys[0], selected)
             return Field(question.name, label, "several", options=options, hint=none)
-        case Answer.CHOICE:
+        case AnswerKind.CHOICE:
             value = str(int(present)) if isinstance(present, int) else str(present or "")
             options = _choices(question, action, value, state, keys[0])
             return Field(question.name, label, "choice", options=options, optional=question.optional)
-        case Answer.DISK:
+        case AnswerKind.DISK:
             disks = [disk for disk in state.all(Disk) if disk.use in ("available", "witness")]
-            options = (Option("", "–"), *(Option(disk.id, disk.name, selected=disk.id == present) for disk in disks))
+            options = (
+                TargetOption("", "–"),
+                *(TargetOption(disk.id, disk.name, selected=disk.id == present) for disk in disks),
+            )
             return Field(question.name, label, "select", options=options, optional=True)
-        case Answer.FLAG:
+        case AnswerKind.FLAG:
             return Field(question.name, label, "flag", value="on" if present in (True, "on") else "", optional=True)
-        case Answer.HOUR:
+        case AnswerKind.HOUR:
             return Field(question.name, label, "number", value=value, optional=empty, hint=_hours(zone))
-        case Answer.NUMBER:
+        case AnswerKind.NUMBER:
             return Field(question.name, label, "number", value=value, optional=empty, hint=none)
         case _ if name in KNOWN and (answers := KNOWN[name](state, keys[0])):
-            options = tuple(Option(answer, text_of, selected=answer == present) for answer, text_of in answers)
+            options = tuple(TargetOption(answer, text_of, selected=answer == present) for answer, text_of in answers)
             return Field(question.name, label, "select", options=options, optional=question.optional)
         case _:
             value = ", ".join(present) if isinstance(present, tuple) else value
             return Field(question.name, label, "text", value=value, optional=empty, hint=none)
 
 
-def in_order(options: Sequence[Option], selected: Sequence[str]) -> tuple[Option, ...]:
+def in_order(options: Sequence[TargetOption], selected: Sequence[str]) -> tuple[TargetOption, ...]:
     """Return the selected options first, in their order."""
     ranks = {value: rank for rank, value in enumerate(selected)}
     return tuple(sorted(options, key=lambda option: ranks.get(option.value, len(ranks))))
 
 
-def _nodes(question: Question, selected: tuple[str, ...], state: State, keys: Sequence[Key]) -> tuple[Option, ...]:
+def _nodes(
+    question: Question, selected: tuple[str, ...], state: State, keys: Sequence[Key]
+) -> tuple[TargetOption, ...]:
     """Return all nodes. In a question about their order, the selected ones come first."""
     if not question.ordered:
-        return tuple(Option(node.id, node.name, selected=node.id in selected) for node in state.nodes())
+        return tuple(TargetOption(node.id, node.name, selected=node.id in selected) for node in state.nodes())
     role = state.find(Role, keys[0].id) if len(keys) == 1 else None
     options = (
-        Option(node.id, node.name, _owner_hint(node, role) if role else "", selected=node.id in selected)
+        TargetOption(node.id, node.name, _owner_hint(node, role) if role else "", selected=node.id in selected)
         for node in state.nodes()
     )
     return in_order(tuple(options), selected)
 
 
-def _other_resources(state: State, key: Key, selected: tuple[str, ...]) -> tuple[Option, ...]:
+def _other_resources(state: State, key: Key, selected: tuple[str, ...]) -> tuple[TargetOption, ...]:
     """Return the other resources of the role."""
     resource = state.find(Resource, key.id)
     others = state.resources_of(resource.role) if resource else ()
-    return tuple(Option(other.id, other.name, selected=other.id in selected) for other in others if other.id != key.id)
+    return tuple(
+        TargetOption(other.id, other.name, selected=other.id in selected) for other in others if other.id != key.id
+    )
 
 
 def _owner_hint(node: Node, role: Role) -> str:
@@ -132,7 +139,7 @@ def _owner_hint(node: Node, role: Role) -> str:
     return " · ".join([*texts, *([_("current owner")] if node.id == role.owner else [])])
 
 
-def _any_node(question: Question, options: tuple[Option, ...]) -> tuple[Option, ...]:
+def _any_node(question: Question, options: tuple[TargetOption, ...]) -> tuple[TargetOption, ...]:
     """Label the option without a node, if it does not mean the best possible node."""
     text = QUESTIONS.get(question.name)
     if text is None or not text.none:
@@ -162,7 +169,7 @@ def _move_label(state: State, key: Key, names: dict[str, str]) -> str:
     return _("From %(node)s to") % {"node": names.get(role.owner, role.owner)} if role and role.owner else ""
 
 
-def _choices(question: Question, action: Action, value: str, state: State, key: Key) -> tuple[Option, ...]:
+def _choices(question: Question, action: Action, value: str, state: State, key: Key) -> tuple[TargetOption, ...]:
     options = []
     choices = question.choices
     if question.name == "priority":
@@ -173,7 +180,7 @@ def _choices(question: Question, action: Action, value: str, state: State, key: 
             continue
         text = CHOICES.get((question.name, choice))
         hint = " ".join((str(text.hint), *map(sentence, text.losses))).strip() if text else ""
-        options.append(Option(choice, choice_label(question.name, choice), hint, selected=choice == value))
+        options.append(TargetOption(choice, choice_label(question.name, choice), hint, selected=choice == value))
     if not any(option.selected for option in options) and options:
-        options[0] = Option(options[0].value, options[0].label, options[0].hint, selected=True)
+        options[0] = TargetOption(options[0].value, options[0].label, options[0].hint, selected=True)
     return tuple(options)

@@ -6,7 +6,7 @@ from urllib.parse import urlencode
 from django.urls import reverse
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Answer
+from clusters.domain.actions.definition import Action, AnswerKind
 from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.state import State
@@ -52,7 +52,7 @@ def opens_node_menu(action: Action, keys: Sequence[Key]) -> bool:
     """
     name = action.name.removesuffix(BEST)
     questions = [(question.answer, question.optional) for question in registry.ACTIONS[name].questions]
-    return questions == [(Answer.NODE, False)] and len(keys) == 1 and keys[0].kind in ("role", "vm")
+    return questions == [(AnswerKind.NODE, False)] and len(keys) == 1 and keys[0].kind in ("role", "vm")
 
 
 def opens_patching(action: Action, keys: Sequence[Key]) -> bool:

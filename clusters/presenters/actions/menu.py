@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Group, Risk, Submenu, Tier, any_selection
 from clusters.domain.actions.permits import Rights
-from clusters.domain.actions.registry import Entry
+from clusters.domain.actions.registry import OfferedAction
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
@@ -117,7 +117,7 @@ def action_menu(
     return Menu(title, state_word, _in_groups(_folded(lines, cluster.slug, keys, list_filter)), notice)
 
 
-def _entries(state: State, keys: Sequence[Key], rights: Rights) -> list[Entry]:
+def _entries(state: State, keys: Sequence[Key], rights: Rights) -> list[OfferedAction]:
     """Return the actions on these objects. A menu of nodes already contains the best one."""
     return [
         _one_by_one(entry, state, keys, rights) if opens_patching(entry.action, keys) else entry
@@ -126,7 +126,7 @@ def _entries(state: State, keys: Sequence[Key], rights: Rights) -> list[Entry]:
     ]
 
 
-def _one_by_one(entry: Entry, state: State, keys: Sequence[Key], rights: Rights) -> Entry:
+def _one_by_one(entry: OfferedAction, state: State, keys: Sequence[Key], rights: Rights) -> OfferedAction:
     """Return the entry without the check of the whole selection: the nodes are drained one after the other."""
     action: Action = replace(entry.action, together=any_selection)
     return registry.check_action(action, state, keys, rights)
@@ -239,7 +239,12 @@ def _without_repeated_reasons(items: list[MenuItem]) -> list[MenuItem]:
 
 
 def menu_item(
-    entry: Entry, keys: Sequence[Key], slug: str, names: dict[str, str], list_filter: str = "", submenus: bool = False
+    entry: OfferedAction,
+    keys: Sequence[Key],
+    slug: str,
+    names: dict[str, str],
+    list_filter: str = "",
+    submenus: bool = False,
 ) -> MenuItem:
     """Return the menu item of an action. With `submenus`, its nodes get a menu of their own."""
     action = entry.action

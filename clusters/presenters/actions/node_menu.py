@@ -13,7 +13,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.models import Cluster
 from clusters.presenters.actions.links import BEST, action_title, address, refusal_text
-from clusters.presenters.actions.targets import Option, node_options
+from clusters.presenters.actions.targets import TargetOption, node_options
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words import values
 
@@ -24,7 +24,7 @@ class Target:
 
     dom_id: str
     icon: str
-    option: Option
+    option: TargetOption
     href: str
 
 
@@ -55,17 +55,17 @@ def node_menu(cluster: Cluster, action: Action, key: Key, rights: Rights) -> Nod
     return NodeMenu(title, values.memory(role.memory_mb) if role.memory_mb else "", best, targets)
 
 
-def _target(action: Action, slug: str, key: Key, place: int, option: Option) -> Target:
+def _target(action: Action, slug: str, key: Key, place: int, option: TargetOption) -> Target:
     query = urlencode({"kind": key.kind, "key": key.id, "target": option.value})
     href = "" if option.refused else f"{reverse('do', args=[slug, action.name])}?{query}"
     return Target(f"to-{place}", "server", option, href)
 
 
-def _best(action: Action, slug: str, key: Key, first: Option) -> Target | None:
+def _best(action: Action, slug: str, key: Key, first: TargetOption) -> Target | None:
     """Return the item for which the cluster selects the node. It names the node that the cluster would select now."""
     best_action = registry.ACTIONS.get(action.name + BEST)
     if best_action is None:
         return None
     now = _("Currently %(node)s") % {"node": first.label}
-    option = Option("", _("Best possible node"), now, first.detail, meter=first.meter)
+    option = TargetOption("", _("Best possible node"), now, first.detail, meter=first.meter)
     return Target("to-best", "star", option, address(best_action, slug, [key]))

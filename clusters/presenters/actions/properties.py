@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Answer, Question
+from clusters.domain.actions.definition import AnswerKind, Question
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.submenus import MORE_SETTINGS, PROPERTIES
 from clusters.domain.keys import Key
@@ -22,10 +22,10 @@ from clusters.presenters.actions.dialog import Dialog, dialog
 from clusters.presenters.actions.fields import Field
 from clusters.presenters.actions.links import PAGES, address, properties_address
 from clusters.presenters.actions.pages import OBJECT_PAGES
-from clusters.presenters.actions.property_parts import EMPTIED, Part, changed_answers, changed_only, parts
+from clusters.presenters.actions.property_parts import EMPTIED, PropertyPart, changed_answers, changed_only, parts
 from clusters.presenters.actions.raised_risks import READ
 from clusters.presenters.actions.refill import prefill
-from clusters.presenters.actions.targets import Option
+from clusters.presenters.actions.targets import TargetOption
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.names import Names, name_of, names_of
@@ -166,7 +166,7 @@ def _pages(state: State, keys: Sequence[Key], slug: str) -> tuple[tuple[str, str
     )
 
 
-def _settings(part: Part, shown: Dialog, state: State, names: Names, posted: QueryDict) -> tuple[Setting, ...]:
+def _settings(part: PropertyPart, shown: Dialog, state: State, names: Names, posted: QueryDict) -> tuple[Setting, ...]:
     """Return the fields of an action. Changed ones keep what the user has entered; others show the stored value."""
     shown = with_values(shown, part.action, state, part.keys, changed_only(part, posted))
     questions = {question.name: question for question in part.action.questions}
@@ -179,7 +179,9 @@ def _settings(part: Part, shown: Dialog, state: State, names: Names, posted: Que
     return *others, replace(last, effects=shown.effects, forecast_href="" if part.group else shown.forecast_href)
 
 
-def _setting(field: Field, question: Question, part: Part, state: State, names: Names, posted: QueryDict) -> Setting:
+def _setting(
+    field: Field, question: Question, part: PropertyPart, state: State, names: Names, posted: QueryDict
+) -> Setting:
     """Return the field with exactly the stored value, also if it is none of the choices or the objects differ."""
     if part.group:
         label, hint = label_and_hint(state.cluster, part.group, question.name)
@@ -189,17 +191,17 @@ def _setting(field: Field, question: Question, part: Part, state: State, names: 
     stored = field.stored[0] if field.stored else ""
     is_mixed = not stored and _differs(question, part, state)
     text = _("different") if is_mixed else value_text(question, stored, names) if stored else _("empty")
-    if question.answer is Answer.FLAG and is_mixed:
-        options = Option("", text, selected=True), Option("on", _("Yes")), Option("off", _("No"))
+    if question.answer is AnswerKind.FLAG and is_mixed:
+        options = TargetOption("", text, selected=True), TargetOption("on", _("Yes")), TargetOption("off", _("No"))
         return Setting(replace(field, widget="choice", options=options), text, is_mixed)
-    if question.answer is Answer.CHOICE and stored not in {option.value for option in field.options}:
+    if question.answer is AnswerKind.CHOICE and stored not in {option.value for option in field.options}:
         others = (replace(option, selected=False) for option in field.options)
-        return Setting(replace(field, options=(Option(stored, text, selected=True), *others)), text, is_mixed)
+        return Setting(replace(field, options=(TargetOption(stored, text, selected=True), *others)), text, is_mixed)
     can_be_emptied = is_mixed and question.clears
     return Setting(field, text, is_mixed, can_be_emptied, is_emptied=EMPTIED + question.name in posted)
 
 
-def _differs(question: Question, part: Part, state: State) -> bool:
+def _differs(question: Question, part: PropertyPart, state: State) -> bool:
     """Return whether the objects have different values."""
     first = current(question, part.action, state, part.keys[:1])
     return any(current(question, part.action, state, [key]) != first for key in part.keys[1:])

@@ -23,7 +23,7 @@ EMPTIED = "empty-"
 
 
 @dataclass(frozen=True, slots=True)
-class Part:
+class PropertyPart:
     """The settings that one action changes, and the objects that have them. Properties of a cluster have a group."""
 
     action: Action
@@ -31,14 +31,14 @@ class Part:
     group: PropertyGroup | None = None
 
 
-def parts(state: State, keys: Sequence[Key]) -> list[Part]:
+def parts(state: State, keys: Sequence[Key]) -> list[PropertyPart]:
     """Return the settings that all these objects have, in the order of the menu."""
-    found = [Part(action, tuple(keys)) for action in registry.shared_actions(state, keys) if is_setting(action)]
+    found = [PropertyPart(action, tuple(keys)) for action in registry.shared_actions(state, keys) if is_setting(action)]
     if keys[0].kind == "cluster":
-        return [*found, *(Part(action, tuple(keys), group) for group, action in property_actions(state))]
+        return [*found, *(PropertyPart(action, tuple(keys), group) for group, action in property_actions(state))]
     owners = _main_resources(state, keys) if keys[0].kind in ("role", "vm") else ()
     if owners and len(owners) == len(keys):
-        found.append(Part(registry.ACTIONS["set-possible-owners"], owners))
+        found.append(PropertyPart(registry.ACTIONS["set-possible-owners"], owners))
     return found
 
 
@@ -62,7 +62,7 @@ def _main_resources(state: State, roles: Sequence[Key]) -> tuple[Key, ...]:
     return tuple(Key("resource", found[0].id) for found in main if len(found) == 1)
 
 
-def changed_answers(part: Part, posted: QueryDict) -> dict[str, str]:
+def changed_answers(part: PropertyPart, posted: QueryDict) -> dict[str, str]:
     """Return the answers that differ from the values that the form showed."""
     return {
         question.name: entered
@@ -76,12 +76,12 @@ def changed_answers(part: Part, posted: QueryDict) -> dict[str, str]:
     }
 
 
-def has_conflict(state: State, part: Part, posted: QueryDict) -> bool:
+def has_conflict(state: State, part: PropertyPart, posted: QueryDict) -> bool:
     """Return whether somebody else has changed one of the settings that the user changes."""
     return bool(changed_meanwhile(part.action, state, part.keys, changed_only(part, posted)))
 
 
-def changed_only(part: Part, posted: QueryDict) -> QueryDict:
+def changed_only(part: PropertyPart, posted: QueryDict) -> QueryDict:
     """Return the answers without the shown values of unchanged settings: these cannot conflict."""
     changed = changed_answers(part, posted)
     answers = posted.copy()

@@ -24,7 +24,7 @@ from clusters.presenters.words.sentences import sentence
 
 
 @dataclass(frozen=True, slots=True)
-class Option:
+class TargetOption:
     """One answer to choose. A refused one is shown with the reason."""
 
     value: str
@@ -38,18 +38,18 @@ class Option:
 
 def node_options(
     state: State, keys: Sequence[Key], optional: bool, uses_migration_slot: bool = False
-) -> tuple[Option, ...]:
+) -> tuple[TargetOption, ...]:
     """Return every node with its free memory after the move, or with the reason for its refusal.
     `uses_migration_slot` means that the move counts as a live migration on both nodes."""
     role = state.find(Role, keys[0].id) if keys[0].kind in ("role", "vm") and len(keys) == 1 else None
-    best = (Option("", _("Best possible node"), selected=True),) if optional or len(keys) > 1 else ()
+    best = (TargetOption("", _("Best possible node"), selected=True),) if optional or len(keys) > 1 else ()
     if role is None:
         disk = state.find(Disk, keys[0].id) if keys[0].kind == "disk" and len(keys) == 1 else None
         # A node is drained to other nodes. A disk moves away from its owner node, and so do the core resources.
         host = state.cluster.current_host if keys[0].kind == "cluster" else ""
         excluded = (keys[0].id, disk.owner if disk else "", host)
         up = [
-            Option(node.id, node.name, node_hint(node), refused=node.state != NodeState.UP or node.paused)
+            TargetOption(node.id, node.name, node_hint(node), refused=node.state != NodeState.UP or node.paused)
             for node in state.nodes()
             if node.id not in excluded
         ]
@@ -59,8 +59,8 @@ def node_options(
     nodes = {node.id: node for node in state.all(Node)}
     # A role that is not running only changes its owner, which needs no slot (P25).
     slots = Slots(state) if uses_migration_slot and role.state not in INACTIVE else None
-    fits: list[Option] = []
-    refused: list[Option] = []
+    fits: list[TargetOption] = []
+    refused: list[TargetOption] = []
     for candidate in ranking.candidates:
         taken = slots.wait_reason(role.owner, candidate.node) if slots else NOTHING
         if taken and slots and slots.refuses:
@@ -76,8 +76,8 @@ def node_options(
     return (*best, *fits, *refused)
 
 
-def _refused(node: str, reason: Message, names: dict[str, str]) -> Option:
-    return Option(node, names.get(node, node), sentence(reason, names), _("refused"), refused=True)
+def _refused(node: str, reason: Message, names: dict[str, str]) -> TargetOption:
+    return TargetOption(node, names.get(node, node), sentence(reason, names), _("refused"), refused=True)
 
 
 def _best(ranking: placement.Ranking) -> str:
@@ -89,22 +89,22 @@ def _best(ranking: placement.Ranking) -> str:
     return _("Best: most free memory after the move") if has_most else _("Best")
 
 
-def _hint(verdict: str, candidate: placement.Candidate, taken: Message, names: dict[str, str]) -> str:
+def _hint(verdict: str, candidate: placement.NodeCandidate, taken: Message, names: dict[str, str]) -> str:
     """Return whether the role fits on the node, whether it has to wait, and further notes."""
     fit = _("%(fits)s, but must wait: %(why)s") % {"fits": verdict, "why": sentence(taken, names)} if taken else verdict
     return " · ".join([fit, *(sentence(note, names) for note in candidate.notes)])
 
 
-def _candidate(candidate: placement.Candidate, node: Node, needed: int, first: bool, hint: str) -> Option:
+def _candidate(candidate: placement.NodeCandidate, node: Node, needed: int, first: bool, hint: str) -> TargetOption:
     if candidate.free_after_mb is None or node.memory_mb is None:
-        return Option(candidate.node, node.name, hint, "", first)
+        return TargetOption(candidate.node, node.name, hint, "", first)
     used = node.memory_mb - candidate.free_after_mb
     used_percent = percent(used, node.memory_mb)
     added_percent = percent(needed, node.memory_mb)
     figures = {"percent": used_percent, "free": values.memory(candidate.free_after_mb)}
     text = _("%(percent)s %%, %(free)s free") % figures
     meter = Meter(node.name, text, max(0, used_percent - added_percent), added_percent)
-    return Option(candidate.node, node.name, hint, text, first, meter=meter)
+    return TargetOption(candidate.node, node.name, hint, text, first, meter=meter)
 
 
 def node_hint(node: Node) -> str:

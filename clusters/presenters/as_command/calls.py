@@ -9,11 +9,11 @@ from django.http import QueryDict
 from clusters.domain.actions import registry
 from clusters.domain.actions.changes import change
 from clusters.domain.actions.cluster_properties import PREFIX
-from clusters.domain.actions.definition import Action, Answer, Question
+from clusters.domain.actions.definition import Action, AnswerKind, Question
 from clusters.domain.actions.json_answers import Value, to_json
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.presenters.actions.property_parts import Part, changed_answers
+from clusters.presenters.actions.property_parts import PropertyPart, changed_answers
 from clusters.presenters.as_command.texts import Call
 
 
@@ -38,7 +38,7 @@ def one_by_one(call: Call, names: Sequence[str], is_confirmed: bool) -> list[Cal
     return [replace(call, objects=one, confirm=name if is_confirmed else "") for one, name in pairs]
 
 
-def property_calls(state: State, part: Part, posted: QueryDict) -> Iterator[Call]:
+def property_calls(state: State, part: PropertyPart, posted: QueryDict) -> Iterator[Call]:
     """Yield the calls for the changed settings of this part. Raises ValueError for an invalid one."""
     changed = changed_answers(part, posted)
     reason = posted.get("reason", "")
@@ -69,6 +69,6 @@ def _is_readable(name: str) -> bool:
 
 def _value(state: State, question: Question, text: str) -> Value:
     value = to_json(question, text)
-    if question.answer is Answer.NODES and isinstance(value, list):
+    if question.answer is AnswerKind.NODES and isinstance(value, list):
         return list(readable_names(state, "node", value))
-    return readable_names(state, "node", [text])[0] if question.answer is Answer.NODE else value
+    return readable_names(state, "node", [text])[0] if question.answer is AnswerKind.NODE else value

@@ -16,7 +16,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.links import action_title, address
-from clusters.presenters.actions.targets import Option, node_options
+from clusters.presenters.actions.targets import TargetOption, node_options
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words import counts, values
 from clusters.presenters.words.names import names_of
@@ -73,7 +73,7 @@ def present_answers(cluster: Cluster, ids: Sequence[str], rights: Rights) -> Ans
     return Answers(f"{action_title(entry.action, what)}{size}", reason, tuple(answers))
 
 
-def _answer(option: Option, dialog: str, is_first: bool) -> Answer:
+def _answer(option: TargetOption, dialog: str, is_first: bool) -> Answer:
     """Return the answer of a node that can take the role. Without a dialog, it cannot be selected."""
     href = f"{dialog}&{urlencode({'target': option.value})}" if dialog else ""
     return Answer(option.value, option.hint, option.detail, href, is_best=is_first and bool(href))

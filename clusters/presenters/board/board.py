@@ -23,7 +23,7 @@ from clusters.presenters.board.notes import reasons_to_stay
 from clusters.presenters.board.tiles import tiles_by_node
 from clusters.presenters.current_state import cache_id, cached_until_change, state_of
 from clusters.presenters.lists.role_counts import role_counts
-from clusters.presenters.lists.summary import Contact, contact_of
+from clusters.presenters.lists.summary import ContactSummary, contact_of
 from clusters.presenters.words import counts
 from clusters.presenters.words.names import names_of
 
@@ -39,7 +39,7 @@ class NodeBoard:
     look: Look
     cards: tuple[NodeCard, ...]
     pattern: TileSize = PATTERN
-    never_responded: Contact | None = None
+    never_responded: ContactSummary | None = None
 
 
 @cached_until_change

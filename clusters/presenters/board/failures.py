@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from django.db.models import Q
 from django.urls import reverse
 
-from clusters.domain.incidents.incident import Outcome
+from clusters.domain.incidents.incident import IncidentOutcome
 from clusters.domain.items import Node
 from clusters.incidents.records import affected_roles
 from clusters.models import Cluster, Incident
@@ -46,7 +46,7 @@ def recent_failures(cluster: Cluster) -> Failures:
     for row in _incidents(cluster, snapshot.at - RECENT):
         roles = affected_roles(row)
         if row.acknowledged_at is None:
-            restarts |= {(role.id, role.node): role.since for role in roles if role.state is Outcome.RESTARTED}
+            restarts |= {(role.id, role.node): role.since for role in roles if role.state is IncidentOutcome.RESTARTED}
         if row.kind == Node.kind and row.ended_at is None:
             text = " ".join(filter(None, (restarted_text(roles), unsettled_text(roles, snapshot.state))))
             nodes[row.key] = NodeFailure(row.began_at, text, reverse("incident", args=[cluster.slug, row.pk]))

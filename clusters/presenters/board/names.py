@@ -30,7 +30,7 @@ MASKED: Mapping[str, Promise] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Names:
+class WallNames:
     """How a wall names the objects of a cluster."""
 
     cluster: Cluster

@@ -11,7 +11,7 @@ from clusters.domain.placement.choice import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.presenters.board.board_facts import BoardFacts
-from clusters.presenters.details.details import Subject
+from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.draining import why_it_stayed
 from clusters.presenters.lists.facts import Note
 from clusters.presenters.words import states
@@ -50,7 +50,9 @@ def reasons_to_stay(board: BoardFacts, state: State, roles: Iterable[Role]) -> d
         return {}
     capacity = Capacity(state)  # summed up once for all roles
     return {
-        role.id: why_it_stayed(Subject(board.cluster, state, board.names, role.kind, role.id, role, {}), role, capacity)
+        role.id: why_it_stayed(
+            TabSubject(board.cluster, state, board.names, role.kind, role.id, role, {}), role, capacity
+        )
         for role in roles
         if role.owner in stopped
     }

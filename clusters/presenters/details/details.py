@@ -29,7 +29,7 @@ from clusters.presenters.words.states import StateMark
 
 
 @dataclass(frozen=True, slots=True)
-class Subject:
+class TabSubject:
     """The object of a tab, with its cluster and state."""
 
     cluster: Cluster
@@ -52,8 +52,8 @@ class TabSpec:
     name: str
     label: Promise
     template: str
-    build: Callable[[Subject], Any]
-    when: Callable[[Subject], bool] = lambda subject: True
+    build: Callable[[TabSubject], Any]
+    when: Callable[[TabSubject], bool] = lambda subject: True
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,11 +101,15 @@ def tabs_plus(kind: str, *tabs: TabSpec, before: str = "") -> Addition:
     return Addition(install)
 
 
-def find_subject(cluster: Cluster, kind: str, identity: str, options: dict[str, str] | None = None) -> Subject | None:
+def find_subject(
+    cluster: Cluster, kind: str, identity: str, options: dict[str, str] | None = None
+) -> TabSubject | None:
     """Return the object, or None if the cluster does not have it."""
     state = state_of(cluster)
     item = _find(cluster, state, kind, identity)
-    return Subject(cluster, state, names_of(state), kind, identity, item, options or {}) if item is not None else None
+    return (
+        TabSubject(cluster, state, names_of(state), kind, identity, item, options or {}) if item is not None else None
+    )
 
 
 def details(
@@ -116,7 +120,7 @@ def details(
     return None if subject is None or kind not in TABS else present(subject, tab)
 
 
-def present(subject: Subject, tab: str = "") -> Details:
+def present(subject: TabSubject, tab: str = "") -> Details:
     """Return the details with one of the tabs, by default the first."""
     available: dict[str, TabSpec] = {}
     for spec in TABS[subject.kind]:
@@ -138,7 +142,7 @@ def present(subject: Subject, tab: str = "") -> Details:
     )  # fmt: skip
 
 
-def title(subject: Subject) -> str:
+def title(subject: TabSubject) -> str:
     """Return the displayed name of the object."""
     match subject.kind:
         case "event":
@@ -150,7 +154,7 @@ def title(subject: Subject) -> str:
             return str(subject.item.name)
 
 
-def icon(subject: Subject) -> str:
+def icon(subject: TabSubject) -> str:
     """Return the icon of the object's kind, or of the role's type."""
     if subject.kind == "role":
         return values.ROLE_ICONS.get(subject.item.type, "box")
@@ -158,7 +162,7 @@ def icon(subject: Subject) -> str:
     return icons.get(subject.kind, "clipboard-list")
 
 
-def mark(subject: Subject) -> StateMark | None:
+def mark(subject: TabSubject) -> StateMark | None:
     """Return the state of the object."""
     match subject.kind:
         case "role":
@@ -174,7 +178,7 @@ def mark(subject: Subject) -> StateMark | None:
             return states.mark(states.OPERATION, subject.item.status)
 
 
-def subtitle(subject: Subject) -> str:
+def subtitle(subject: TabSubject) -> str:
     """Return the owner node of a role and its preferred owners, which are shown beside its name."""
     if subject.kind != "role":
         return ""
@@ -184,7 +188,7 @@ def subtitle(subject: Subject) -> str:
     return " · ".join(filter(None, (subject.names.get(subject.item.owner, subject.item.owner), preferred)))
 
 
-def page_of(subject: Subject) -> str:
+def page_of(subject: TabSubject) -> str:
     """Return the address of the object's own page, which only roles and nodes have."""
     return reverse(subject.kind, args=[subject.slug, subject.id]) if subject.kind in ("role", "node") else ""
 
@@ -209,7 +213,9 @@ def present_selection(cluster: Cluster, kind: str, ids: list[str]) -> Selection:
     """Return the selected objects, counted by state."""
     state = state_of(cluster)
     rows = listing.rows(cluster, kind, ids)
-    subjects = [Subject(cluster, state, {}, kind, identity, rows[identity], {}) for identity in ids if identity in rows]
+    subjects = [
+        TabSubject(cluster, state, {}, kind, identity, rows[identity], {}) for identity in ids if identity in rows
+    ]
     counts: dict[StateMark, int] = {}
     for subject in subjects:
         if (state_mark := mark(subject)) is not None:

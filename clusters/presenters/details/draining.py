@@ -26,7 +26,7 @@ from clusters.presenters.details.departed_roles import (
     departure_text,
     departures,
 )
-from clusters.presenters.details.details import Subject
+from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.safety import Check, checks, disks_of, is_safe
 from clusters.presenters.incidents.notes import incident_address
 from clusters.presenters.lists.summary import shown_roles
@@ -104,7 +104,7 @@ class Draining:
     again: str = ""  # the address of a new drain, after one has stopped and its causes are gone
 
 
-def draining(subject: Subject) -> Draining | None:
+def draining(subject: TabSubject) -> Draining | None:
     """Return the drain of a node; None if the node is in service."""
     node: Node = subject.item
     operation = _operation(subject) if node.drain != DrainState.NONE else None
@@ -144,7 +144,7 @@ def draining(subject: Subject) -> Draining | None:
     )
 
 
-def _again(subject: Subject, stayed: list[Role]) -> str:
+def _again(subject: TabSubject, stayed: list[Role]) -> str:
     has_causes = any(role.information for role in stayed)
     return "" if has_causes else address(ACTIONS["pause-drain"], subject.slug, [Key("node", subject.id)])
 
@@ -157,13 +157,13 @@ def _stopped_title(roles: list[Role]) -> str:
     return text % {"count": len(roles)} if roles else ""
 
 
-def _stayed(subject: Subject, role: Role) -> Stayed:
+def _stayed(subject: TabSubject, role: Role) -> Stayed:
     href = reverse("role", args=[subject.slug, role.id])
     cures = tuple(possible_cures(subject.state, subject.slug, role.id, TO_LEAVE))
     return Stayed(role.name, href, why_it_stayed(subject, role), cures)
 
 
-def why_it_stayed(subject: Subject, role: Role, capacity: placement.Capacity | None = None) -> str:
+def why_it_stayed(subject: TabSubject, role: Role, capacity: placement.Capacity | None = None) -> str:
     """Return why the role is still on the node after a drain that stopped."""
     if role.information:
         return sentence(role.information, subject.names)
@@ -171,7 +171,7 @@ def why_it_stayed(subject: Subject, role: Role, capacity: placement.Capacity | N
     return sentence(reason, subject.names) or _("The move failed. See the events of the role for the reason.")
 
 
-def _resume(subject: Subject, name: str, immediate: bool) -> Resume:
+def _resume(subject: TabSubject, name: str, immediate: bool) -> Resume:
     action = ACTIONS[name]
     label = action_label(action.name) if immediate else f"{action_label(action.name)}…"
     return Resume(label, address(action, subject.slug, [Key("node", subject.id)]), immediate)
@@ -196,7 +196,9 @@ def _drain_state(node: Node, blocked: int) -> tuple[str, str, str]:
     return "drain", "work", text
 
 
-def _verdict(subject: Subject, node: Node, staying: int, arriving: int, results: tuple[Check, ...]) -> tuple[str, str]:
+def _verdict(
+    subject: TabSubject, node: Node, staying: int, arriving: int, results: tuple[Check, ...]
+) -> tuple[str, str]:
     """Return that the node is not safe to reboot, and why."""
     verdict = _("%(node)s is not safe to reboot.") % {"node": node.name}
     reasons = []
@@ -216,7 +218,7 @@ def _verdict(subject: Subject, node: Node, staying: int, arriving: int, results:
     return verdict, " ".join(reasons)
 
 
-def _operation(subject: Subject) -> Operation | None:
+def _operation(subject: TabSubject) -> Operation | None:
     """Return the last drain that was requested."""
     operations = requested(subject.cluster).filter(subject_kind="node", subject=subject.id)
     drains = operations.filter(action="pause-node", command__drain=True).exclude(status=Status.REFUSED)
@@ -231,7 +233,7 @@ def _request(operation: Operation | None) -> tuple[str, datetime | None]:
     return ", ".join(part for part in (who, operation.reason) if part), operation.requested_at
 
 
-def _steps(subject: Subject, staying: list[Role], left: Mapping[str, Departure]) -> tuple[DrainStep, ...]:
+def _steps(subject: TabSubject, staying: list[Role], left: Mapping[str, Departure]) -> tuple[DrainStep, ...]:
     """Return the roles that are still on the node, worst first, then those that have left.
 
     A role remembers its original node only after it has arrived; until then, the history of the drain tells it.
@@ -248,7 +250,7 @@ def _is_arriving(role: Role, departure: Departure | None) -> bool:
     return role.severity == CHANGING and not (departure and departure.arrived)
 
 
-def _step(subject: Subject, role: Role, departure: Departure | None) -> DrainStep:
+def _step(subject: TabSubject, role: Role, departure: Departure | None) -> DrainStep:
     moved = role.owner != subject.id
     arriving = _is_arriving(role, departure)
     has_arrived = moved and not arriving
@@ -266,14 +268,14 @@ def _step(subject: Subject, role: Role, departure: Departure | None) -> DrainSte
     )
 
 
-def _detail(subject: Subject, role: Role, moved: bool) -> str:
+def _detail(subject: TabSubject, role: Role, moved: bool) -> str:
     """Return what the cluster says about the role, or why it is still on the node."""
     if subject.item.drain == DrainState.FAILED and not moved:
         return why_it_stayed(subject, role)
     return sentence(role.information, subject.names)
 
 
-def _present_mark(subject: Subject, role: Role, moved: bool) -> StateMark:
+def _present_mark(subject: TabSubject, role: Role, moved: bool) -> StateMark:
     """Return the state of a role that has not arrived elsewhere, or that it could not leave."""
     could_not_leave = subject.item.drain == DrainState.FAILED or bool(role.information)
     if could_not_leave and not moved and role.severity < CHANGING:

@@ -16,7 +16,7 @@ from django.utils.translation import ngettext
 from clusters.domain.keys import Key
 from clusters.models import Change, Ledger
 from clusters.presenters.current_state import moment_of
-from clusters.presenters.details.details import Subject
+from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.last_move import current_move, evidence_of, sentence_of
 from clusters.presenters.details.why import PastMove, moves, transitions
 from clusters.presenters.past_records import happened_to
@@ -121,7 +121,7 @@ class History:
     slug: str
 
 
-def history(subject: Subject) -> History:
+def history(subject: TabSubject) -> History:
     """Return the reason for the last move, then the timeline and the table of all moves."""
     past = moves(subject.cluster, subject.kind, subject.id, subject.names)
     moment = moment_of(subject.cluster)
@@ -152,12 +152,12 @@ def history(subject: Subject) -> History:
     )
 
 
-def _sheet(subject: Subject, cause: str) -> str:
+def _sheet(subject: TabSubject, cause: str) -> str:
     address = reverse("move-sheet", args=[subject.slug, subject.kind, subject.id])
     return f"{address}?{urlencode({'cause': cause})}" if cause else address
 
 
-def _count_by_cause(subject: Subject) -> Counter[str]:
+def _count_by_cause(subject: TabSubject) -> Counter[str]:
     """Return the number of moves by cause."""
     changes = transitions(subject.cluster, subject.kind, subject.id).order_by()
     return Counter(dict(changes.values_list("cause").annotate(Count("pk"))))
@@ -182,7 +182,7 @@ def _period(past: tuple[PastMove, ...], now: datetime | None, selected: str) -> 
     return next((name for name, (_label, span, _step) in PERIODS.items() if oldest < span), "year")
 
 
-def _timeline(subject: Subject, past: tuple[PastMove, ...], now: datetime, period: str) -> Timeline | None:
+def _timeline(subject: TabSubject, past: tuple[PastMove, ...], now: datetime, period: str) -> Timeline | None:
     nodes = subject.state.nodes()
     if not nodes or not getattr(subject.item, "owner", ""):
         return None
@@ -227,7 +227,7 @@ def _round(start: datetime, now: datetime, step: timedelta) -> Iterator[datetime
         at += step
 
 
-def _known_since(subject: Subject, past: tuple[PastMove, ...]) -> datetime | None:
+def _known_since(subject: TabSubject, past: tuple[PastMove, ...]) -> datetime | None:
     """Return when the console first recorded the object. Nothing is drawn before that time."""
     own = happened_to(subject.cluster, Key(subject.kind, subject.id))
     changes = Change.objects.filter(

@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.observing.move_methods import MOVE_STATUSES
 from clusters.models import Transition
-from clusters.presenters.details.details import Subject
+from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.why import PastMove, present_move
 from clusters.presenters.past_records import happened
 
@@ -34,7 +34,7 @@ MOVES: dict[str, Promise] = {
 MOVING = frozenset({*MOVE_STATUSES, "queued"})
 
 
-def current_move(subject: Subject) -> PastMove | None:
+def current_move(subject: TabSubject) -> PastMove | None:
     """Return the current move; None if the object is not moving."""
     status = getattr(subject.item, "status", "")
     if status not in MOVING:

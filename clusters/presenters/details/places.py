@@ -13,7 +13,7 @@ from clusters.domain.keys import Key
 from clusters.domain.placement import choice as placement
 from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState, NodeState
 from clusters.presenters.actions.links import properties_address
-from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
 from clusters.presenters.details.draining import Draining, draining, why_it_stayed
 from clusters.presenters.details.node_connections import network_table, volume_table
 from clusters.presenters.details.node_facts import (
@@ -30,7 +30,7 @@ from clusters.presenters.details.tables import FACTS, TABLE, FieldFact, facts_ta
 from clusters.presenters.details.usage import usage_address
 from clusters.presenters.incidents.notes import incident_notes
 from clusters.presenters.lists.definition import Cell, Column
-from clusters.presenters.lists.facts import Fact, Facts, Meter, Note, Table, TableRow
+from clusters.presenters.lists.facts import Fact, Facts, FactTable, Meter, Note, TableRow
 from clusters.presenters.lists.kinds import disk_space
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.words import states, values
@@ -47,9 +47,9 @@ class NodeSummary:
     drain: Draining | None
     facts: Facts
     roles: str
-    subject: Subject
+    subject: TabSubject
 
-    def connections(self) -> tuple[Table, ...]:
+    def connections(self) -> tuple[FactTable, ...]:
         """Return the volumes and networks that the node uses, as far as the cluster reports them."""
         state = self.subject.state
         slug = self.subject.slug
@@ -57,7 +57,7 @@ class NodeSummary:
         return tuple(table for table in (volume_table(state, slug, node), network_table(state, node)) if table.rows)
 
 
-def node_facts(subject: Subject, is_explained: bool = False) -> Facts:
+def node_facts(subject: TabSubject, is_explained: bool = False) -> Facts:
     """Return votes, memory, hardware and notes of a node. `is_explained`: its drain already says why it stopped."""
     node: Node = subject.item
     left = [Fact(_("Roles"), role_counts(subject.state, node.id)), *failover_facts(subject.state, node, subject.names)]
@@ -77,14 +77,14 @@ def node_facts(subject: Subject, is_explained: bool = False) -> Facts:
     return Facts((tuple(left), tuple(right)), notes, () if node.memory_mb == 0 else (meter,), *addresses, settings)
 
 
-def node_summary(subject: Subject) -> NodeSummary:
+def node_summary(subject: TabSubject) -> NodeSummary:
     """Return the facts of a node, with its drain if there is one."""
     drain = draining(subject)
     facts = node_facts(subject, is_explained=drain is not None and bool(drain.stayed))
     return NodeSummary(drain, facts, roles_address(subject.slug, subject.state, subject.id), subject)
 
 
-def _node_notes(subject: Subject, node: Node, is_explained: bool) -> tuple[Note, ...]:
+def _node_notes(subject: TabSubject, node: Node, is_explained: bool) -> tuple[Note, ...]:
     notes = [*incident_notes(subject.cluster, key_of(node), RuleCode.DRAIN_STUCK if is_explained else None)]
     text = sentence(node.information, subject.names)
     if text and not is_explained and states.node_severity(node) >= 2:
@@ -95,7 +95,7 @@ def _node_notes(subject: Subject, node: Node, is_explained: bool) -> tuple[Note,
     return tuple(notes)
 
 
-def node_roles(subject: Subject) -> Table:
+def node_roles(subject: TabSubject) -> FactTable:
     """Return the roles that are on the node, have a resource there, or are moving to it."""
     hosted = {resource.role for resource in subject.state.all(Resource) if resource.owner == subject.id}
     # Summed up once: a node may have hundreds of roles.
@@ -118,17 +118,17 @@ def node_roles(subject: Subject) -> Table:
         for role in sorted(roles, key=lambda role: (-role.severity, role.name))[:200]
     )
     heads = (_("Name"), _("Status"), _("Type"), _("Priority"), _("Memory"), _("Information"))
-    return Table(_("Roles"), heads, rows, _("No roles are on this node."))
+    return FactTable(_("Roles"), heads, rows, _("No roles are on this node."))
 
 
-def _role_text(subject: Subject, role: Role, capacity: placement.Capacity | None) -> str:
+def _role_text(subject: TabSubject, role: Role, capacity: placement.Capacity | None) -> str:
     """Return the information about a role. `capacity` is None if no drain stopped."""
     if capacity is None or role.owner != subject.id:
         return sentence(role.information, subject.names)
     return why_it_stayed(subject, role, capacity)
 
 
-def _connections(subject: Subject) -> list[Interface]:
+def _connections(subject: TabSubject) -> list[Interface]:
     links = [link for link in subject.state.all(Interface) if subject.id in (link.node, link.network)]
     return sorted(links, key=lambda link: link.name)
 
@@ -147,7 +147,7 @@ CONNECTIONS = table_tab(
 """The adapters of a node, or of a network."""
 
 
-def node_disks(subject: Subject) -> Table:
+def node_disks(subject: TabSubject) -> FactTable:
     """Return the disks that the node owns, and the node's access to shared volumes."""
     owned = [disk for disk in subject.state.all(Disk) if disk.owner == subject.id]
     rows = [
@@ -179,10 +179,10 @@ def node_disks(subject: Subject) -> Table:
                 )
             )
     heads = (_("Name"), _("Status"), _("Function"), _("Assigned To"), _("Reason"))
-    return Table(_("Disks"), heads, tuple(rows), _("No disks are on this node."))
+    return FactTable(_("Disks"), heads, tuple(rows), _("No disks are on this node."))
 
 
-def disk_facts(subject: Subject) -> Facts:
+def disk_facts(subject: TabSubject) -> Facts:
     """Return space, path and owner of a disk."""
     disk: Disk = subject.item
     shared = disk.use == DiskUse.SHARED_VOLUME
@@ -203,7 +203,7 @@ def disk_facts(subject: Subject) -> Facts:
     )
 
 
-def _shared_access(subject: Subject) -> str:
+def _shared_access(subject: TabSubject) -> str:
     """Return how many nodes can use the shared volume now. Without reports, the cluster gives access to all."""
     usable = [entry.state in USABLE_ACCESS for entry in subject.state.all(VolumeAccess) if entry.disk == subject.id]
     if all(usable):
@@ -211,13 +211,13 @@ def _shared_access(subject: Subject) -> str:
     return _("%(count)s of %(all)s nodes can read and write") % {"count": sum(usable), "all": len(usable)}
 
 
-def _disk_notes(subject: Subject, disk: Disk) -> tuple[Note, ...]:
+def _disk_notes(subject: TabSubject, disk: Disk) -> tuple[Note, ...]:
     mark = states.mark(states.DISK, disk.state)
     text = sentence(disk.information, subject.names)
     return (Note(mark.word, text, "crit" if mark.tone == "crit" else "warn"),) if mark.tone in ("warn", "crit") else ()
 
 
-def access(subject: Subject) -> Table:
+def access(subject: TabSubject) -> FactTable:
     """Return the access of each node to a shared volume: direct, redirected or none (C01, C02)."""
     entries = [entry for entry in subject.state.all(VolumeAccess) if entry.disk == subject.id]
     rows = tuple(
@@ -232,10 +232,10 @@ def access(subject: Subject) -> Table:
         for entry in sorted(entries, key=lambda entry: subject.names.get(entry.node, entry.node))
     )
     heads = (_("Node"), _("Access"), _("Function"), _("Reason"))
-    return Table(_("Access"), heads, rows, _("Only the owner node can access this disk."))
+    return FactTable(_("Access"), heads, rows, _("Only the owner node can access this disk."))
 
 
-def _network_notes(subject: Subject) -> tuple[Note, ...]:
+def _network_notes(subject: TabSubject) -> tuple[Note, ...]:
     mark = states.mark(states.NETWORK, subject.item.state)
     text = sentence(subject.item.information, subject.names)
     return (Note(mark.word, text, "warn"),) if mark.tone in ("warn", "crit") else ()
@@ -250,7 +250,7 @@ def selected(page: str, slug: str, key: str) -> str:
     return f"{reverse(page, args=[slug])}?{urlencode({'sel': key})}"
 
 
-def _is_shared(subject: Subject) -> bool:
+def _is_shared(subject: TabSubject) -> bool:
     return bool(subject.item.use == DiskUse.SHARED_VOLUME)
 
 

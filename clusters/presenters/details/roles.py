@@ -18,12 +18,12 @@ from clusters.domain.unread import has_unread_owners
 from clusters.models import LogEntry
 from clusters.presenters.actions.critical_events import events_address
 from clusters.presenters.actions.links import properties_address
-from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
 from clusters.presenters.details.history import history
 from clusters.presenters.details.tables import TABLE
 from clusters.presenters.details.why import last_move
 from clusters.presenters.lists.definition import Cell
-from clusters.presenters.lists.facts import Fact, Facts, Meter, Note, Table, TableRow, percent
+from clusters.presenters.lists.facts import Fact, Facts, FactTable, Meter, Note, TableRow, percent
 from clusters.presenters.lists.stored_conditions import about
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.past_records import happened_to
@@ -40,19 +40,19 @@ class RoleSummary:
     """The content of `clusters/details/_role.html`. Only the page of the role calls the method."""
 
     facts: Facts
-    subject: Subject
+    subject: TabSubject
 
-    def resources(self) -> Table:
+    def resources(self) -> FactTable:
         """Return the resources of the role."""
         return resources(self.subject)
 
 
-def role_summary(subject: Subject) -> RoleSummary:
+def role_summary(subject: TabSubject) -> RoleSummary:
     """Return the summary of a role that is not a virtual machine."""
     return RoleSummary(role_facts(subject), subject)
 
 
-def role_facts(subject: Subject) -> Facts:
+def role_facts(subject: TabSubject) -> Facts:
     """Return where the role is, and its settings."""
     role: Role = subject.item
     columns = (why_facts(subject), policy_facts(subject))
@@ -60,7 +60,7 @@ def role_facts(subject: Subject) -> Facts:
     return Facts(columns, role_notes(subject), role_meters(subject), properties=settings)
 
 
-def role_notes(subject: Subject) -> tuple[Note, ...]:
+def role_notes(subject: TabSubject) -> tuple[Note, ...]:
     """Return the information of a role that needs attention."""
     role: Role = subject.item
     text = sentence(role.information, subject.names)
@@ -69,7 +69,7 @@ def role_notes(subject: Subject) -> tuple[Note, ...]:
     return (Note(states.role_mark(role).word, text, "crit" if role.severity == 4 else "warn"),)
 
 
-def why_facts(subject: Subject) -> tuple[Fact, ...]:
+def why_facts(subject: TabSubject) -> tuple[Fact, ...]:
     """Return where the role is, and why."""
     role: Role = subject.item
     move = last_move(subject.cluster, "role", subject.id, subject.names)
@@ -87,7 +87,7 @@ def why_facts(subject: Subject) -> tuple[Fact, ...]:
     return tuple(facts)
 
 
-def policy_facts(subject: Subject) -> tuple[Fact, ...]:
+def policy_facts(subject: TabSubject) -> tuple[Fact, ...]:
     """Return priority, owners, failover and failback settings."""
     role: Role = subject.item
     preferred = ", ".join(subject.names.get(node, node) for node in role.preferred_owners) or _("any node")
@@ -102,7 +102,7 @@ def policy_facts(subject: Subject) -> tuple[Fact, ...]:
     )
 
 
-def _time_zone(subject: Subject) -> str:
+def _time_zone(subject: TabSubject) -> str:
     return subject.cluster.time_zone if _has_window(subject.item) else ""
 
 
@@ -110,7 +110,7 @@ def _anti_affinity(role: Role) -> Fact:
     return Fact(_("Anti-affinity"), ", ".join(role.anti_affinity), setting="anti_affinity")
 
 
-def _failures(subject: Subject) -> Fact:
+def _failures(subject: TabSubject) -> Fact:
     """Return the failovers left by FCM's rule, or the rule of a real cluster in its own terms."""
     role: Role = subject.item
     if role.failing:
@@ -134,7 +134,7 @@ def _failback(role: Role) -> str:
     return _("Between %(from)s:00 and %(to)s:00") % {"from": role.failback_from_h, "to": role.failback_to_h}
 
 
-def role_meters(subject: Subject) -> tuple[Meter, ...]:
+def role_meters(subject: TabSubject) -> tuple[Meter, ...]:
     """Return the memory of the owner node, with this role's share."""
     role: Role = subject.item
     node = subject.state.find(Node, role.owner)
@@ -149,7 +149,7 @@ def role_meters(subject: Subject) -> tuple[Meter, ...]:
     return (Meter(label, text, percent(memory.used_mb, memory.all_mb) - share, share),)
 
 
-def resources(subject: Subject) -> Table:
+def resources(subject: TabSubject) -> FactTable:
     """Return the resources of the role with their states and dependencies."""
     own = sorted(subject.state.resources_of(subject.id), key=lambda resource: resource.name.casefold())
     names = {resource.id: resource.name for resource in own}
@@ -166,14 +166,14 @@ def resources(subject: Subject) -> Table:
     )  # fmt: skip
     heads = (_("Name"), _("Status"), _("Type"), _("Owner Node"), _("Depends on"), _("Restarts"), _("Information"))
     report = reverse("dependencies", args=[subject.slug, subject.id])
-    return Table(_("Resources"), heads, rows, _("This role has no resources."), _("Show Dependency Report"), report)
+    return FactTable(_("Resources"), heads, rows, _("This role has no resources."), _("Show Dependency Report"), report)
 
 
-def is_file_server(subject: Subject) -> bool:
+def is_file_server(subject: TabSubject) -> bool:
     return bool(subject.item.type == RoleType.FILE_SERVER)
 
 
-def file_shares(subject: Subject) -> Table:
+def file_shares(subject: TabSubject) -> FactTable:
     """Return the file shares of a file server, with the address that clients use."""
     server = server_name(subject.state.resources_of(subject.id))
     rows = tuple(
@@ -184,10 +184,10 @@ def file_shares(subject: Subject) -> Table:
         for share in subject.item.shares
     )  # fmt: skip
     heads = (_("Name"), _("Address"), _("Path"), _("Disk"))
-    return Table(_("File shares"), heads, rows, _("This role has no file shares."))
+    return FactTable(_("File shares"), heads, rows, _("This role has no file shares."))
 
 
-def _restarts(resource: Resource, subject: Subject) -> Cell:
+def _restarts(resource: Resource, subject: TabSubject) -> Cell:
     if resource.failing:
         return Cell(" ".join(sentence(message, subject.names) for message in resource.failing), "info")
     period = duration(resource.restart_period_s)
@@ -195,7 +195,7 @@ def _restarts(resource: Resource, subject: Subject) -> Cell:
     return Cell(_("%(used)s of %(most)s allowed in %(period)s") % figures)
 
 
-def possible_nodes(subject: Subject) -> Table:
+def possible_nodes(subject: TabSubject) -> FactTable:
     """Return every node, with the reason if the role cannot move there."""
     role: Role = subject.item
     ranking = placement.rank(subject.state, role.id)
@@ -222,21 +222,21 @@ def possible_nodes(subject: Subject) -> Table:
         for refused in ranking.refusals
     ]  # fmt: skip
     heads = (_("Node"), _("Result"), _("Why"), _("Free memory with this role"), _("Roles"))
-    return Table(_("Possible nodes"), heads, tuple(rows), _("No nodes found."))
+    return FactTable(_("Possible nodes"), heads, tuple(rows), _("No nodes found."))
 
 
-def reasons(subject: Subject) -> Table:
+def reasons(subject: TabSubject) -> FactTable:
     """Return the constraints and scores that decide the placement on a real cluster."""
     role: Role = subject.item
     rows = tuple(TableRow((Cell(sentence(message, subject.names), "info"),)) for message in role.placement_reasons)
-    return Table(_("Placement"), (_("Rules that the cluster applies"),), rows)
+    return FactTable(_("Placement"), (_("Rules that the cluster applies"),), rows)
 
 
-def has_reasons(subject: Subject) -> bool:
+def has_reasons(subject: TabSubject) -> bool:
     return bool(subject.item.placement_reasons)
 
 
-def _fit_mark(role: Role, fit: placement.Candidate) -> states.StateMark:
+def _fit_mark(role: Role, fit: placement.NodeCandidate) -> states.StateMark:
     if fit.node == role.owner:
         return states.StateMark("running", "calm", _("current owner"))
     if fit.free_after_mb is None:
@@ -250,7 +250,7 @@ def _free(free: int | None, whole: int | None) -> str:
     return _("%(free)s of %(all)s") % {"free": values.memory(free), "all": values.memory(whole)}
 
 
-def event_table(subject: Subject) -> Table:
+def event_table(subject: TabSubject) -> FactTable:
     """Return the cluster events of this object, newest first."""
     key = Key(subject.kind, subject.id)
     own = happened_to(subject.cluster, key) & about(subject.state, key)
@@ -264,7 +264,7 @@ def event_table(subject: Subject) -> Table:
     )  # fmt: skip
     heads = (_("Level"), _("Date and Time"), _("Event ID"), _("Description"))
     page = events_address(subject.slug, key)
-    return Table(_("Events"), heads, rows, _("No events for this object."), _("All events of this object"), page)
+    return FactTable(_("Events"), heads, rows, _("No events for this object."), _("All events of this object"), page)
 
 
 TABS = (

@@ -11,7 +11,7 @@ from clusters.domain.quorum import survives_without
 from clusters.domain.states import AccessState, DiskState, DiskUse
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Operation, Transition
-from clusters.presenters.details.details import Subject
+from clusters.presenters.details.details import TabSubject
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.past_records import happened
 from clusters.presenters.words.states import StateMark
@@ -29,7 +29,7 @@ class Check:
     text: str
 
 
-def checks(subject: Subject, node: Node, drained: Operation | None = None) -> tuple[Check, ...]:
+def checks(subject: TabSubject, node: Node, drained: Operation | None = None) -> tuple[Check, ...]:
     """Return all checks of a node. `drained` is the operation that drained it."""
     return (
         *_node(node),
@@ -59,7 +59,7 @@ def _node(node: Node) -> Iterator[Check]:
     )
 
 
-def _roles(subject: Subject, node: Node) -> Iterator[Check]:
+def _roles(subject: TabSubject, node: Node) -> Iterator[Check]:
     roles = shown_roles(subject.state)
     here = sum(role.owner == node.id for role in roles)
     coming = sum(role.target == node.id and role.owner != node.id for role in roles)
@@ -69,7 +69,7 @@ def _roles(subject: Subject, node: Node) -> Iterator[Check]:
     })  # fmt: skip
 
 
-def _disks(subject: Subject, node: Node, drained: Operation | None) -> Iterator[Check]:
+def _disks(subject: TabSubject, node: Node, drained: Operation | None) -> Iterator[Check]:
     if not subject.state.all(Disk):
         return
     if owned := disks_of(subject, node):
@@ -83,12 +83,12 @@ def _disks(subject: Subject, node: Node, drained: Operation | None) -> Iterator[
     ))  # fmt: skip
 
 
-def disks_of(subject: Subject, node: Node) -> str:
+def disks_of(subject: TabSubject, node: Node) -> str:
     """Return the names of the disks that the node still owns."""
     return ", ".join(sorted(disk.name for disk in subject.state.all(Disk) if disk.owner == node.id))
 
 
-def _moved_disks(subject: Subject, node: Node, drained: Operation | None) -> Iterator[str]:
+def _moved_disks(subject: TabSubject, node: Node, drained: Operation | None) -> Iterator[str]:
     """Yield the disks that moved away since the drain was requested, with their new owner nodes."""
     if drained is None:
         return
@@ -100,7 +100,7 @@ def _moved_disks(subject: Subject, node: Node, drained: Operation | None) -> Ite
             yield f"{disk.name} → {subject.names.get(disk.owner, disk.owner)}"
 
 
-def _quorum(subject: Subject, node: Node) -> Iterator[Check]:
+def _quorum(subject: TabSubject, node: Node) -> Iterator[Check]:
     if subject.state.cluster.has_quorum is not True:
         yield _check(False, _("Quorum"), _("The cluster does not report that it has quorum."), "unk")
         return
@@ -117,7 +117,7 @@ def _quorum(subject: Subject, node: Node) -> Iterator[Check]:
     yield _check(True, _("Quorum"), text % {"count": left} if left else last_node, "" if left else "warn")
 
 
-def _storage(subject: Subject) -> Iterator[Check]:
+def _storage(subject: TabSubject) -> Iterator[Check]:
     """Check whether the other nodes can access all shared volumes."""
     shared = [disk for disk in subject.state.all(Disk) if disk.use == DiskUse.SHARED_VOLUME]
     if not shared:
@@ -141,7 +141,7 @@ def _storage(subject: Subject) -> Iterator[Check]:
     yield _check(True, _("Storage"), text, "warn" if abnormal else "")
 
 
-def _reached_by_others(subject: Subject) -> dict[str, bool]:
+def _reached_by_others(subject: TabSubject) -> dict[str, bool]:
     """Return by shared volume whether another node in service can access it, if that is known."""
     up = {node.id for node in subject.state.nodes() if node.state in IN_SERVICE and node.id != subject.id}
     reached: dict[str, bool] = {}

@@ -29,7 +29,7 @@ SLOWER = 4
 
 
 @dataclass(frozen=True, slots=True)
-class Settings:
+class NetworkValues:
     """The values of the form, in the form of commands. `migration` are the networks for live migration, in order."""
 
     name: str
@@ -72,8 +72,8 @@ class SettingsPage:
     network: Network
     connected: str
     rows: tuple[NetworkRow, ...]
-    entered: Settings
-    seen: Settings
+    entered: NetworkValues
+    seen: NetworkValues
     uses: tuple[tuple[str, ChoiceText], ...]
     automatic_metric: str
     order: tuple[NetworkRow, ...]
@@ -82,13 +82,15 @@ class SettingsPage:
     summary: Summary
 
 
-def stored_settings(state: State, network: Network) -> Settings:
+def stored_settings(state: State, network: Network) -> NetworkValues:
     """Return the present values."""
     metric = AUTOMATIC if network.automatic_metric else str(network.metric)
-    return Settings(network.name, network.use.value, metric, tuple(chosen.id for chosen in migration_networks(state)))
+    return NetworkValues(
+        network.name, network.use.value, metric, tuple(chosen.id for chosen in migration_networks(state))
+    )
 
 
-def commands(network: Network, seen: Settings, entered: Settings) -> tuple[Command, ...]:
+def commands(network: Network, seen: NetworkValues, entered: NetworkValues) -> tuple[Command, ...]:
     """Return the commands for what the user has changed since the page was opened."""
     names = [name for name in ("name", "use", "metric") if getattr(seen, name) != getattr(entered, name)]
     changed = tuple((name, getattr(entered, name)) for name in names)
@@ -98,7 +100,7 @@ def commands(network: Network, seen: Settings, entered: Settings) -> tuple[Comma
     return tuple(found)
 
 
-def conflicts(state: State, network: Network, seen: Settings, entered: Settings) -> tuple[str, ...]:
+def conflicts(state: State, network: Network, seen: NetworkValues, entered: NetworkValues) -> tuple[str, ...]:
     """Return what somebody else has changed meanwhile, and the user would overwrite."""
     stored = stored_settings(state, network)
     text = _("Somebody else has changed this: %(setting)s. Save again to replace it.")
@@ -110,7 +112,7 @@ def conflicts(state: State, network: Network, seen: Settings, entered: Settings)
     )
 
 
-def summarize(state: State, network: Network, seen: Settings, entered: Settings) -> Summary:
+def summarize(state: State, network: Network, seen: NetworkValues, entered: NetworkValues) -> Summary:
     """Return what saving would change."""
     changes = tuple(
         f"{label}: {_text(state, name, getattr(seen, name))} → {_text(state, name, getattr(entered, name))}"
@@ -125,7 +127,7 @@ def summarize(state: State, network: Network, seen: Settings, entered: Settings)
 
 
 def present_page(
-    cluster: Cluster, state: State, network: Network, rights: Rights, seen: Settings, entered: Settings
+    cluster: Cluster, state: State, network: Network, rights: Rights, seen: NetworkValues, entered: NetworkValues
 ) -> SettingsPage:
     """Return the page for one network, with the entered values."""
     adapters = [interface for interface in state.all(Interface) if interface.network == network.id]

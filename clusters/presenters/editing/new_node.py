@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from clusters.domain.commands import AddNode
-from clusters.domain.editing.new_nodes import Result, findings, next_name, usual_hardware
+from clusters.domain.editing.new_nodes import NewNodeResult, findings, next_name, usual_hardware
 from clusters.domain.items import Network
 from clusters.domain.state import State
 from clusters.domain.versions.profiles import PROFILES
@@ -14,7 +14,11 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 
 MAX_EVICTED = 5
-SHAPES = {Result.PASSED: ("good", "calm"), Result.WARNING: ("warn", "warn"), Result.FAILED: ("crit", "crit")}
+SHAPES = {
+    NewNodeResult.PASSED: ("good", "calm"),
+    NewNodeResult.WARNING: ("warn", "warn"),
+    NewNodeResult.FAILED: ("crit", "crit"),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,7 +84,7 @@ def present_new_node(cluster: Cluster, state: State, entered: AddNode, memory: s
 
 def present_checks(state: State, entered: AddNode) -> tuple[CheckResult, ...]:
     """Return the results of the checks, failed ones first."""
-    order = (Result.FAILED, Result.WARNING, Result.PASSED)
+    order = (NewNodeResult.FAILED, NewNodeResult.WARNING, NewNodeResult.PASSED)
     results = sorted(findings(state, entered), key=lambda finding: order.index(finding.result))
     names = names_of(state)
     return tuple(CheckResult(*SHAPES[finding.result], sentence(finding.message, names)) for finding in results)

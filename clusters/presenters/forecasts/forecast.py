@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
-from clusters.domain.forecast import ASSUMPTION, Forecast, NodeMemory, Outcome, RoleEffect
+from clusters.domain.forecast import ASSUMPTION, Forecast, ForecastOutcome, NodeMemory, RoleEffect
 from clusters.domain.messages import Message
 from clusters.domain.requests.next_loss import NEXT_LOSS_CODES, PENDING
 from clusters.models import Cluster, Inquiry
@@ -187,7 +187,7 @@ def _finding(finding: Message, names: Names) -> Finding:
     return Finding(sentence(finding, names), tone, finding.code in NEXT_LOSS_CODES, is_pending=finding == PENDING)
 
 
-def _line(outcome: Outcome, names: Names, reasons_address: Callable[[str], str]) -> ForecastLine:
+def _line(outcome: ForecastOutcome, names: Names, reasons_address: Callable[[str], str]) -> ForecastLine:
     moves = outcome.effect is RoleEffect.MOVES
     icon, method = METHODS[outcome.method] if moves else ("", "")
     is_elsewhere = outcome.target != outcome.source

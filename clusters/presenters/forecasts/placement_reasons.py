@@ -9,10 +9,10 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from clusters.domain.bookings import INACTIVE
-from clusters.domain.forecast import Forecast, Outcome
+from clusters.domain.forecast import Forecast, ForecastOutcome
 from clusters.domain.items import Role
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Candidate, Capacity
+from clusters.domain.placement.choice import Capacity, NodeCandidate
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
@@ -58,7 +58,7 @@ def placement_reasons(cluster: Cluster, forecast: Forecast, role: str) -> Placem
     return PlacementReasons(outcome.name, f"why-{number}", (*possible, *refused))
 
 
-def _room_before(state: State, forecast: Forecast, outcome: Outcome) -> Capacity:
+def _room_before(state: State, forecast: Forecast, outcome: ForecastOutcome) -> Capacity:
     """Return the free memory when this role moves, after the roles with a higher priority."""
     capacity = Capacity(state)
     for other in sorted(forecast.outcomes, key=lambda other: (-other.priority, other.name)):
@@ -70,7 +70,7 @@ def _room_before(state: State, forecast: Forecast, outcome: Outcome) -> Capacity
     return capacity
 
 
-def _possible(candidate: Candidate, outcome: Outcome, names: Names) -> NodeReason:
+def _possible(candidate: NodeCandidate, outcome: ForecastOutcome, names: Names) -> NodeReason:
     name = names.get(candidate.node, candidate.node)
     notes = [sentence(note, names) for note in candidate.notes]
     is_known = candidate.free_after_mb is not None

@@ -18,7 +18,7 @@ from clusters.models import Incident as Row
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.texts import incident_title, level_mark, restarted_text, unsettled_text
-from clusters.presenters.lists.summary import Contact, summarize
+from clusters.presenters.lists.summary import ContactSummary, summarize
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import names_of
@@ -50,7 +50,7 @@ class IncidentLine:
     cluster: str
     slug: str
     at: datetime
-    contact: Contact
+    contact: ContactSummary
     speed: float
     lasted: str
     roles: str

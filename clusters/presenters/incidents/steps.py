@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.outcomes import MOVE_BLOCKED
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Role
@@ -103,7 +103,9 @@ def subject_href(cluster: Cluster, subject: Key) -> str:
 def _role_steps(cluster: Cluster, incident: Incident, names: Names) -> Iterator[NextStep]:
     """Yield a step for each role that does not start by itself, failed ones first."""
     # Without quorum no role can start, and all start when it is back.
-    outcomes = (Outcome.FAILED,) if waits_for_quorum(incident) else (Outcome.FAILED, Outcome.WAITING)
+    outcomes = (
+        (IncidentOutcome.FAILED,) if waits_for_quorum(incident) else (IncidentOutcome.FAILED, IncidentOutcome.WAITING)
+    )
     for outcome in outcomes:
         for role in incident.roles:
             if role.state is outcome and incident.ended_at is None:
@@ -112,7 +114,7 @@ def _role_steps(cluster: Cluster, incident: Incident, names: Names) -> Iterator[
 
 def _role_step(cluster: Cluster, role: AffectedRole, names: Names) -> NextStep:
     text = sentence(role.reason, names)
-    if role.state is Outcome.WAITING and role.reason.code != "incident-needs-operator":
+    if role.state is IncidentOutcome.WAITING and role.reason.code != "incident-needs-operator":
         return _look(cluster, role, text)
     if cure := next(possible_cures(state_of(cluster), cluster.slug, role.id, TO_START), None):
         return NextStep(cure.title, text, f"{cure.title}…", cure.href, is_action=True)

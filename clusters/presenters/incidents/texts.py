@@ -8,7 +8,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, Outcome
+from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Role
 from clusters.domain.state import State
@@ -65,13 +65,13 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
 }
 """By rule, or by summary if that is more exact: the title while the incident is open, and after its end."""
 
-_OUTCOMES: Mapping[Outcome, tuple[str, str, Promise]] = {
-    Outcome.FAILED: ("crit", "crit", lazy("Failed")),
-    Outcome.UNKNOWN: ("unknown", "unk", lazy("Unknown")),
-    Outcome.WAITING: ("warn", "warn", lazy("Waiting")),
-    Outcome.STARTING: ("busy", "work", lazy("Starting")),
-    Outcome.RESTARTED: ("running", "calm", lazy("Restarted")),
-    Outcome.STOPPED: ("off", "calm", lazy("Stopped")),
+_OUTCOMES: Mapping[IncidentOutcome, tuple[str, str, Promise]] = {
+    IncidentOutcome.FAILED: ("crit", "crit", lazy("Failed")),
+    IncidentOutcome.UNKNOWN: ("unknown", "unk", lazy("Unknown")),
+    IncidentOutcome.WAITING: ("warn", "warn", lazy("Waiting")),
+    IncidentOutcome.STARTING: ("busy", "work", lazy("Starting")),
+    IncidentOutcome.RESTARTED: ("running", "calm", lazy("Restarted")),
+    IncidentOutcome.STOPPED: ("off", "calm", lazy("Stopped")),
 }
 BY_SEVERITY = tuple(_OUTCOMES)
 """All outcomes, the most severe first."""
@@ -83,7 +83,7 @@ def level_mark(level: IncidentLevel) -> StateMark:
     return StateMark(tone, tone, str(word))
 
 
-def outcome_mark(outcome: Outcome) -> StateMark:
+def outcome_mark(outcome: IncidentOutcome) -> StateMark:
     """Return the displayed outcome of a role."""
     shape, tone, word = _OUTCOMES[outcome]
     return StateMark(shape, tone, str(word))
@@ -93,7 +93,7 @@ def role_outcome(affected: AffectedRole, state: State) -> StateMark:
     """Return the displayed outcome of a role. One that is off has the same word as in the list of roles."""
     mark = outcome_mark(affected.state)
     role = state.find(Role, affected.id)
-    if affected.state is Outcome.WAITING and role is not None and role.state is RoleState.OFFLINE:
+    if affected.state is IncidentOutcome.WAITING and role is not None and role.state is RoleState.OFFLINE:
         return replace(mark, word=role_mark(role).word)
     return mark
 
@@ -117,7 +117,7 @@ def incident_title(incident: Incident) -> str:
 def restarted_text(roles: Iterable[AffectedRole]) -> str:
     """Return how many roles were restarted; "" if the incident affected none."""
     outcomes = [role.state for role in roles]
-    return restarted_count(outcomes.count(Outcome.RESTARTED), len(outcomes))
+    return restarted_count(outcomes.count(IncidentOutcome.RESTARTED), len(outcomes))
 
 
 def restarted_count(restarted: int, affected: int) -> str:

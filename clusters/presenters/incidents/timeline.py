@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.items import Resource
 from clusters.domain.log import Level
 from clusters.models import Cluster, LogEntry
@@ -42,7 +42,7 @@ def timeline(cluster: Cluster, incident: Incident, names: Names) -> tuple[Happen
 
 def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happening]:
     subject = incident.subject
-    failed = [role.id for role in incident.roles if role.state is not Outcome.RESTARTED][:MAX_ROLES]
+    failed = [role.id for role in incident.roles if role.state is not IncidentOutcome.RESTARTED][:MAX_ROLES]
     about = Q(subject_kind=subject.kind, subject=subject.id) | Q(subject_kind="role", subject__in=failed)
     roles = {*failed, subject.id} if subject.kind == "role" else {*failed}
     resources = [resource.id for resource in state_of(cluster).all(Resource) if resource.role in roles]
@@ -69,7 +69,9 @@ def _restarts(incident: Incident, names: Names) -> Iterator[Happening]:
     """Yield when the first and the last role were running again, if that is known."""
     if not incident.is_observed:
         return
-    running = sorted((role for role in incident.roles if role.state is Outcome.RESTARTED), key=lambda role: role.since)
+    running = sorted(
+        (role for role in incident.roles if role.state is IncidentOutcome.RESTARTED), key=lambda role: role.since
+    )
     if len(running) == 1:
         yield _restart(running[0], names, _("%(role)s is running again on %(node)s."))
     elif running:

@@ -14,19 +14,19 @@ from django.utils.translation import gettext as _
 from clusters.domain.events.ids import InvalidIds, parse_ids
 from clusters.domain.events.logs import LOGS, SYSTEM
 from clusters.domain.events.origins import CATEGORIES, CLUSTER_SERVICE, OTHER, SOURCES
-from clusters.domain.times.periods import LAST, InvalidMoment, Period, ReversedPeriod
+from clusters.domain.times.periods import LAST, InvalidMoment, ReversedPeriod, TimePeriod
 
 MAX_LENGTH = 300  # of the event IDs
 MAX_NODES = 100
 MAX_KEY = 300
-ANY_TIME = Period()
+ANY_TIME = TimePeriod()
 
 
 @dataclass(frozen=True, slots=True)
 class Conditions:
     """What an address says about period, event IDs, nodes, origin of events, and the object ("role/web")."""
 
-    period: Period = ANY_TIME
+    period: TimePeriod = ANY_TIME
     ids: str = ""
     nodes: tuple[str, ...] = ()
     logs: tuple[str, ...] = ()
@@ -53,7 +53,7 @@ def parse_conditions(kind: str, query: Mapping[str, Any]) -> Conditions:
     if kind not in ("event", "operation"):
         return NO_CONDITIONS
     last = _text(query, "last")
-    period = Period(last) if last in LAST else Period("", _text(query, "from")[:40], _text(query, "to")[:40])
+    period = TimePeriod(last) if last in LAST else TimePeriod("", _text(query, "from")[:40], _text(query, "to")[:40])
     if kind == "operation":
         return Conditions(period)
     nodes = tuple(sorted(set(filter(None, _texts(query, "node")))))[:MAX_NODES]

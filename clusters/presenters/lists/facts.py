@@ -95,7 +95,7 @@ class TableRow:
 
 
 @dataclass(frozen=True, slots=True)
-class Table:
+class FactTable:
     """The content of `clusters/details/_table.html`."""
 
     label: str

@@ -11,7 +11,7 @@ from threading import Lock
 
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
-from clusters.domain.observing.changes import Change, between
+from clusters.domain.observing.changes import ItemChange, between
 from clusters.domain.state import State
 
 MAX_OBSERVATIONS = 64
@@ -27,7 +27,7 @@ class ChangeHistory:
     def __init__(self, kind: str) -> None:
         self._kind = kind
         self._items: Items = {}
-        self._steps: deque[tuple[Change, ...]] = deque(maxlen=MAX_OBSERVATIONS)
+        self._steps: deque[tuple[ItemChange, ...]] = deque(maxlen=MAX_OBSERVATIONS)
         self._number = 0
 
     def observe(self, state: State) -> int:
@@ -43,7 +43,7 @@ class ChangeHistory:
             self._number = self._number + 1
         return self._number
 
-    def since(self, number: int) -> tuple[Change, ...] | None:
+    def since(self, number: int) -> tuple[ItemChange, ...] | None:
         """Return all changes since that observation, in order; None if the caller has to use the full state."""
         missed = self._number - number
         if missed > len(self._steps):
@@ -56,7 +56,9 @@ _HISTORIES: dict[tuple[int, str], ChangeHistory] = {}
 _LOCK = Lock()  # pages and websocket updates are rendered in different threads
 
 
-def changes_since(cluster: int, kind: str, state: State, since: int = NEVER) -> tuple[int, tuple[Change, ...] | None]:
+def changes_since(
+    cluster: int, kind: str, state: State, since: int = NEVER
+) -> tuple[int, tuple[ItemChange, ...] | None]:
     """Return the number of this observation, and the changes since an earlier one."""
     with _LOCK:
         history = _HISTORIES.setdefault((cluster, kind), ChangeHistory(kind))

@@ -16,7 +16,7 @@ from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.query_form import QueryForm, present_form
 from clusters.presenters.lists.rows import Row, present_row
 from clusters.presenters.lists.specification import ListSpec
-from clusters.presenters.lists.summary import Contact, contact_of
+from clusters.presenters.lists.summary import ContactSummary, contact_of
 from clusters.presenters.lists.until_column import UNTIL, has_until, with_until
 from clusters.presenters.words.names import names_of
 
@@ -83,7 +83,7 @@ class ListPage:
     semicolons: str  # the same with semicolons
     report: str  # address of the list on paper, only for operations
     form: QueryForm | None = None  # only for events and operations
-    never_responded: Contact | None = None  # set if the cluster has never responded
+    never_responded: ContactSummary | None = None  # set if the cluster has never responded
     creation: tuple[str, str] = ("", "")  # label and address of the page that creates an object of this list
 
     @property
@@ -148,7 +148,7 @@ def _creation(cluster: Cluster, kind: str) -> tuple[str, str]:
     return str(label), reverse(page, args=[cluster.slug])
 
 
-def _contact_if_never_responded(cluster: Cluster) -> Contact | None:
+def _contact_if_never_responded(cluster: Cluster) -> ContactSummary | None:
     return contact_of(cluster) if state_of(cluster).find(ClusterInfo, "self") is None else None
 
 

@@ -11,7 +11,7 @@ from operator import attrgetter
 from typing import Any
 
 from clusters.domain.items import Role
-from clusters.domain.observing.changes import Change
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleType
 from clusters.domain.values.replication import UNHEALTHY
@@ -95,7 +95,7 @@ def count(state: State) -> RoleCounts:
     )
 
 
-def apply_changes(counts: RoleCounts, changes: Sequence[Change]) -> RoleCounts:
+def apply_changes(counts: RoleCounts, changes: Sequence[ItemChange]) -> RoleCounts:
     """Return the counts after these changes."""
     removed = (change.before for change in changes if change.before is not None)
     added = (change.after for change in changes if change.after is not None)

@@ -13,7 +13,7 @@ from threading import Lock
 from typing import Any
 
 from clusters.domain.items import Node
-from clusters.domain.observing.changes import Change
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
 from clusters.domain.text.ip_addresses import found_address, is_address_text
@@ -61,7 +61,9 @@ def sort_objects(spec: ListSpec, state: State, observation: int = NEVER) -> Sort
     return SortedObjects(spec, nodes, observation, sorted(ranks))
 
 
-def apply_changes(sorted_objects: SortedObjects, changes: Iterable[Change], observation: int = NEVER) -> SortedObjects:
+def apply_changes(
+    sorted_objects: SortedObjects, changes: Iterable[ItemChange], observation: int = NEVER
+) -> SortedObjects:
     """Return the sorted objects after these changes."""
     spec = sorted_objects.spec
     nodes = sorted_objects.nodes

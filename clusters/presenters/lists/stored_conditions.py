@@ -15,7 +15,7 @@ from clusters.domain.events.subjects import event_subjects
 from clusters.domain.items import Resource
 from clusters.domain.keys import Key, parse_key
 from clusters.domain.state import State
-from clusters.domain.times.periods import Period
+from clusters.domain.times.periods import TimePeriod
 from clusters.ledger.clocks import present_time
 from clusters.models import Cluster
 from clusters.presenters.current_state import moment_of, snapshot_of, state_of
@@ -66,7 +66,7 @@ def _cluster_now(cluster: Cluster) -> datetime:
     return present_time(cluster.pk, snapshot, now) if snapshot.at else now
 
 
-def _period(field: str, period: Period, now: datetime) -> Q:
+def _period(field: str, period: TimePeriod, now: datetime) -> Q:
     since, until = period.bounds(now)
     return (Q(**{f"{field}__gte": since}) if since else Q()) & (Q(**{f"{field}__lt": until}) if until else Q())
 

@@ -28,7 +28,7 @@ WITHOUT_QUORUM = frozenset({"no-view-with-quorum", "no-quorum-demotes", "no-quor
 
 
 @dataclass(frozen=True, slots=True)
-class Contact:
+class ContactSummary:
     """How old the observed state is, and why the cluster does not respond."""
 
     has_responded: bool  # ever
@@ -43,7 +43,7 @@ class Contact:
 
 
 @dataclass(frozen=True, slots=True)
-class Summary:
+class ClusterSummary:
     """The figures of one cluster. `severity` is that of its worst object."""
 
     slug: str
@@ -62,7 +62,7 @@ class Summary:
     roles_on: Counter[str]
     disks: int
     networks: int
-    contact: Contact
+    contact: ContactSummary
     issues: tuple[Issue, ...]  # the worst ones
     issue_count: int  # of all issues
     are_issues_seen: bool
@@ -105,7 +105,7 @@ def shown_roles(state: State) -> tuple[Role, ...]:
 
 
 @cached_until_change
-def summarize(cluster: Cluster) -> Summary:
+def summarize(cluster: Cluster) -> ClusterSummary:
     state = state_of(cluster)
     info = state.find(ClusterInfo, "self")
     witness = state.find(Witness, "witness")
@@ -122,7 +122,7 @@ def summarize(cluster: Cluster) -> Summary:
     }
     issues = find_issues(cluster, state, quorum, contact.failure if contact.old else "", roles)
     worst = max(3 if info is None or contact.failing_since else 0, *worst_severity.values())
-    return Summary(
+    return ClusterSummary(
         slug=cluster.slug, name=cluster.name, backend=cluster.backend, description=_translated(cluster.description),
         profile=(info.profile if info else "") or cluster.profile, severity=worst, worst_severity=worst_severity,
         mark=states.mark(states.CLUSTER, worst), info=info, quorum=quorum, nodes=state.nodes(), roles=roles.total,
@@ -138,7 +138,7 @@ def _translated(text: str) -> str:
     return gettext(text) if text else ""
 
 
-def contact_of(cluster: Cluster) -> Contact:
+def contact_of(cluster: Cluster) -> ContactSummary:
     """Return when the cluster last responded, and since when it does not."""
     snapshot = snapshot_of(cluster)
     at, wall = (snapshot.at, snapshot.read_at) if snapshot.read_at else (None, None)
@@ -151,7 +151,7 @@ def contact_of(cluster: Cluster) -> Contact:
     failing.sort(key=lambda source: (source.name != MAIN, source.failing_since))
     main = next((source for source in sources if source.name == MAIN), Source())
     if not failing:
-        return Contact(
+        return ContactSummary(
             has_responded=has_responded,
             failing_since=None,
             failure="",
@@ -165,7 +165,7 @@ def contact_of(cluster: Cluster) -> Contact:
     without_quorum = old and main.error.get("code") in WITHOUT_QUORUM
     since = failing[0].failing_since
     failure = sentence(failing[0].error)
-    return Contact(
+    return ContactSummary(
         has_responded=has_responded,
         failing_since=since,
         failure=failure,

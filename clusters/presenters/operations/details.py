@@ -13,7 +13,7 @@ from clusters.domain import codec
 from clusters.domain.values.legible import legible
 from clusters.domain.values.tables import Table
 from clusters.models import LogEntry, Operation, Transition
-from clusters.presenters.details.details import Subject, TabSpec, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
 from clusters.presenters.details.tables import FACTS, table_tab
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, Note
@@ -32,7 +32,7 @@ REMEDIES: Table[str, Callable[[str, codec.Json], Remedy]] = Table()
 """By command name: what else helps after a failure, from the cluster's slug and the stored command."""
 
 
-def operation_facts(subject: Subject) -> Facts:
+def operation_facts(subject: TabSubject) -> Facts:
     """Return who requested the operation, when and why, and its result."""
     operation: Operation = subject.item
     op = present_op(operation, subject.names, subject.slug)
@@ -55,7 +55,7 @@ def operation_facts(subject: Subject) -> Facts:
     return Facts((tuple(left), tuple(right)), notes)
 
 
-def _changes(subject: Subject) -> QuerySet[Transition]:
+def _changes(subject: TabSubject) -> QuerySet[Transition]:
     return Transition.objects.filter(
         happened(subject.cluster), cluster=subject.cluster, operation=subject.item
     ).order_by("-at", "-id")[:100]
@@ -66,7 +66,7 @@ def _before_and_after(change: Transition, names: Names) -> str:
     return " → ".join(field_with_names(change.what, text, names) for text in texts)
 
 
-def _figure(subject: Subject, name: str, value: str) -> Fact:
+def _figure(subject: TabSubject, name: str, value: str) -> Fact:
     if name == "text":  # the message of Windows
         return Fact(capfirst(field_word(name)), legible(" ".join(value.split())), long=True)
     return Fact(capfirst(field_word(name)), events.parameter_text(name, value, subject.names))
@@ -80,7 +80,7 @@ class EventDetails:
     text: str
 
 
-def event_details(subject: Subject) -> EventDetails:
+def event_details(subject: TabSubject) -> EventDetails:
     """Return the facts of an event, and the same as a text for mails and tickets."""
     entry: LogEntry = subject.item
     lines = (
@@ -96,7 +96,7 @@ def event_details(subject: Subject) -> EventDetails:
     return EventDetails(event_facts(subject), "\n".join(f"{label}: {text}" for label, text in lines))
 
 
-def event_facts(subject: Subject) -> Facts:
+def event_facts(subject: TabSubject) -> Facts:
     """Return the description of the event and its parameters."""
     entry: LogEntry = subject.item
     params = entry.params if isinstance(entry.params, dict) else dict(entry.params)

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.keys import Key
 from clusters.ledger.past import states as past
-from clusters.ledger.past.states import Moment
+from clusters.ledger.past.states import PastMoment
 from clusters.models import Change, Cluster
 from clusters.presenters.current_state import at_moment, state_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
@@ -54,7 +54,7 @@ def present_state(cluster: Cluster) -> PresentState:
     return PresentState(summary.page_mark, summary.severity > NEEDS_ATTENTION and summary.page_mark.tone != "calm")
 
 
-def present_band(cluster: Cluster, moment: Moment) -> Band:
+def present_band(cluster: Cluster, moment: PastMoment) -> Band:
     """Return the band of a moment. `cluster` is that of the present."""
     now = past.present_moment(cluster.pk) or moment.at
     is_recent = now - moment.at < timedelta(minutes=1)
@@ -77,7 +77,7 @@ def clusters_then(clusters: list[Cluster], shown: Cluster, at: datetime) -> list
     return [found[cluster.pk] for cluster in clusters if cluster.pk in found]
 
 
-def absence(cluster: Cluster, moment: Moment, key: Key) -> Absence | None:
+def absence(cluster: Cluster, moment: PastMoment, key: Key) -> Absence | None:
     """Return when an object that is missing at this moment was removed or created; None if the history has neither."""
     changes = Change.objects.filter(cluster=cluster, kind=key.kind, key=key.id).order_by("seq")
     before = changes.filter(seq__lte=moment.snapshot.seq)

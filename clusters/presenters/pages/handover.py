@@ -43,7 +43,7 @@ class HandoverLine:
 
 
 @dataclass(frozen=True, slots=True)
-class Section:
+class HandoverSection:
     """A table of the page. `more` is the number of lines that are not shown."""
 
     name: str
@@ -59,11 +59,11 @@ class Section:
         return any(line.at for line in self.lines)
 
 
-FURTHER_SECTIONS: Rows[Callable[[Sequence[Cluster]], Section]] = Rows()
+FURTHER_SECTIONS: Rows[Callable[[Sequence[Cluster]], HandoverSection]] = Rows()
 """Functions that return a section for these clusters. It is shown below the open operations."""
 
 
-def present_handover(clusters: Sequence[Cluster]) -> tuple[Section, ...]:
+def present_handover(clusters: Sequence[Cluster]) -> tuple[HandoverSection, ...]:
     """Return the sections of the page for these clusters."""
     by_id = {cluster.pk: cluster for cluster in clusters}
     operations = Operation.objects.filter(cluster__in=by_id, status__in=OPEN).order_by("id")
@@ -92,10 +92,10 @@ def present_handover(clusters: Sequence[Cluster]) -> tuple[Section, ...]:
     )
 
 
-def section(name: str, title: str, empty: str, lines: Sequence[HandoverLine], who: str = "") -> Section:
+def section(name: str, title: str, empty: str, lines: Sequence[HandoverLine], who: str = "") -> HandoverSection:
     """Return a section with the first of these lines."""
     more = max(0, len(lines) - MAX_LINES)
-    return Section(name, title, empty, tuple(lines[:MAX_LINES]), more, who or _("Requested by"))
+    return HandoverSection(name, title, empty, tuple(lines[:MAX_LINES]), more, who or _("Requested by"))
 
 
 def _incident(cluster: Cluster, row: Incident) -> HandoverLine:

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain.incidents.incident import SETTLED, AffectedRole, EarlierFailure, Incident, Outcome
+from clusters.domain.incidents.incident import SETTLED, AffectedRole, EarlierFailure, Incident, IncidentOutcome
 from clusters.incidents.records import incident_of
 from clusters.models import Cluster
 from clusters.models import Incident as Row
@@ -158,9 +158,9 @@ def _is_said(incident: Incident) -> bool:
 
 
 def _present_role(cluster: Cluster, incident: Incident, role: AffectedRole, names: Names) -> RoleOutcome:
-    is_running = role.state is Outcome.RESTARTED
+    is_running = role.state is IncidentOutcome.RESTARTED
     reason = sentence(role.reason, names)
-    if role.state is Outcome.WAITING and not reason and waits_for_quorum(incident):
+    if role.state is IncidentOutcome.WAITING and not reason and waits_for_quorum(incident):
         reason = _("This role can start when the cluster has its quorum again.")
     return RoleOutcome(
         role.name,
@@ -180,7 +180,7 @@ def _earlier(failure: EarlierFailure, names: Names) -> Earlier:
 
 def _average_restart(incident: Incident) -> str:
     """Return how long after the failure the roles were running again; "" if none was restarted."""
-    spans = [incident.restarted_after(role) for role in incident.roles if role.state is Outcome.RESTARTED]
+    spans = [incident.restarted_after(role) for role in incident.roles if role.state is IncidentOutcome.RESTARTED]
     if not spans or not incident.is_observed:
         return ""
     text = ngettext("restarted after %(time)s", "restarted after %(time)s on average", len(spans))
@@ -188,7 +188,9 @@ def _average_restart(incident: Incident) -> str:
 
 
 def _restarted_on(cluster: Cluster, incident: Incident, names: Names) -> tuple[NodeCount, ...]:
-    roles_by_node = Counter(role.node for role in incident.roles if role.state is Outcome.RESTARTED and role.node)
+    roles_by_node = Counter(
+        role.node for role in incident.roles if role.state is IncidentOutcome.RESTARTED and role.node
+    )
     return tuple(
         NodeCount(names.get(node, node), reverse("node", args=[cluster.slug, node]), count)
         for node, count in sorted(roles_by_node.items(), key=lambda pair: names.get(pair[0], pair[0]))

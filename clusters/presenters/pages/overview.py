@@ -15,10 +15,10 @@ from clusters.domain.versions.properties import has_effect
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.details.details import Subject
+from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.places import selected
 from clusters.presenters.lists.definition import Cell
-from clusters.presenters.lists.facts import Fact, Facts, Note, Table, TableRow
+from clusters.presenters.lists.facts import Fact, Facts, FactTable, Note, TableRow
 from clusters.presenters.lists.issues import MAX_ISSUES
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.rows import href
@@ -44,12 +44,12 @@ class Overview:
 
     line: ClusterLine
     facts: Facts
-    core: Table
+    core: FactTable
     core_owner: str
     properties: Facts
     notes: tuple[Note, ...]
     panels: tuple[str, ...]
-    pools: Table
+    pools: FactTable
     protection: ProtectionLine | None
 
     @property
@@ -61,7 +61,7 @@ class Overview:
 def present_overview(cluster: Cluster) -> Overview:
     state = state_of(cluster)
     info = state.find(ClusterInfo, "self")
-    subject = Subject(cluster, state, names_of(state), "cluster", "self", info, {})
+    subject = TabSubject(cluster, state, names_of(state), "cluster", "self", info, {})
     notes = _notes(subject, info) if info else ()
     if protected := protected_objects_text(state):
         notes += (Note("", protected, "", page_address("protections", cluster.slug), _("Show protected objects")),)
@@ -86,12 +86,12 @@ def present_overview(cluster: Cluster) -> Overview:
     )
 
 
-def _notes(subject: Subject, info: ClusterInfo) -> tuple[Note, ...]:
+def _notes(subject: TabSubject, info: ClusterInfo) -> tuple[Note, ...]:
     messages = [info.hint, *info.remarks] if info.hint else info.remarks
     return tuple(Note(_("Note"), sentence(message, subject.names)) for message in messages)
 
 
-def _quorum(subject: Subject, info: ClusterInfo) -> tuple[Fact, ...]:
+def _quorum(subject: TabSubject, info: ClusterInfo) -> tuple[Fact, ...]:
     figures = {"present": info.votes_present, "votes": info.votes, "needed": info.votes_needed}
     votes = _("%(present)s of %(votes)s present, %(needed)s needed") % figures
     model = values.word(values.QUORUM_MODELS, info.quorum_model)
@@ -115,7 +115,7 @@ def _witness_name(witness: Witness) -> str:
     return kind if not witness.name or _(witness.name) == kind else f"{kind} {witness.name}"
 
 
-def _host_and_networks(subject: Subject, line: ClusterLine) -> tuple[Fact, ...]:
+def _host_and_networks(subject: TabSubject, line: ClusterLine) -> tuple[Fact, ...]:
     host = subject.item.current_host
     address = href("node", subject.cluster.slug, host) if host in subject.names else ""
     slug = subject.cluster.slug
@@ -156,7 +156,7 @@ def _properties(info: ClusterInfo | None, names: Names) -> Facts:
     return Facts((facts[:half], facts[half:]))
 
 
-def _core_resources(subject: Subject, core_roles: list[str]) -> Table:
+def _core_resources(subject: TabSubject, core_roles: list[str]) -> FactTable:
     """Return the core resources of the cluster: its name and address, and the witness."""
     witness = subject.state.find(Witness, "witness")
     rows = list(_name_and_address(subject)) if not core_roles else []
@@ -175,10 +175,10 @@ def _core_resources(subject: Subject, core_roles: list[str]) -> Table:
         for resource in sorted(subject.state.resources_of(role), key=lambda resource: resource.name.casefold())
     ]
     heads = (_("Name"), _("Status"), _("Type"), _("Information"))
-    return Table(_("Cluster Core Resources"), heads, tuple(rows), _("This cluster reports no core resources."))
+    return FactTable(_("Cluster Core Resources"), heads, tuple(rows), _("This cluster reports no core resources."))
 
 
-def _core_owner(subject: Subject, core_roles: list[str]) -> str:
+def _core_owner(subject: TabSubject, core_roles: list[str]) -> str:
     """Return the owner node of the core resources, or "" for a cluster without them. Such a cluster has a host server,
     too."""
     info = subject.state.cluster
@@ -188,7 +188,7 @@ def _core_owner(subject: Subject, core_roles: list[str]) -> str:
     return _("Owner Node: %(node)s") % {"node": subject.names.get(info.current_host, info.current_host)}
 
 
-def _name_and_address(subject: Subject) -> Iterator[TableRow]:
+def _name_and_address(subject: TabSubject) -> Iterator[TableRow]:
     """Yield the rows of the cluster's name and address, if the cluster has an address of its own."""
     info = subject.state.cluster
     if not info.address:
@@ -199,7 +199,7 @@ def _name_and_address(subject: Subject) -> Iterator[TableRow]:
         yield TableRow((Cell(text, "name"), Cell(mark=mark), type_cell, Cell("", "info")))
 
 
-def _witness_row(subject: Subject, witness: Witness) -> TableRow:
+def _witness_row(subject: TabSubject, witness: Witness) -> TableRow:
     """Return the row of the witness. A disk witness links to its disk."""
     return TableRow(
         (

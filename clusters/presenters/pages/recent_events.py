@@ -10,7 +10,7 @@ from django.db.models import Count, QuerySet
 from django.urls import reverse
 from django.utils.translation import ngettext
 
-from clusters.domain.times.periods import Period
+from clusters.domain.times.periods import TimePeriod
 from clusters.models import Cluster, LogEntry
 from clusters.models.lookups import Prepared
 from clusters.presenters.current_state import moment_of
@@ -61,7 +61,7 @@ _present_levels = Prepared(_levels)
 
 @lru_cache(maxsize=MAX_ADDRESSES)
 def _address(slug: str, reset_at: datetime | None) -> str:
-    period = Period(since=reset_at.isoformat(timespec="minutes")) if reset_at else Period("day")
+    period = TimePeriod(since=reset_at.isoformat(timespec="minutes")) if reset_at else TimePeriod("day")
     query = ListSpec("event", chip="critical,error,warning", sort="at", conditions=Conditions(period)).url()
     return reverse("events", args=[slug]) + query
 

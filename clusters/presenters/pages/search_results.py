@@ -65,7 +65,7 @@ class Hit:
 
 
 @dataclass(frozen=True, slots=True)
-class Candidate:
+class SearchCandidate:
     """An object whose name or IP address matches a text."""
 
     match: Match
@@ -103,7 +103,7 @@ def find_all(clusters: Sequence[Cluster], query: str, limit: int = MAX_PER_KIND)
     return Found(tuple(hits), any(len(group) > limit for group in groups))
 
 
-def best_matches(clusters: Sequence[Cluster], text: str, kinds: Container[str], limit: int) -> list[Candidate]:
+def best_matches(clusters: Sequence[Cluster], text: str, kinds: Container[str], limit: int) -> list[SearchCandidate]:
     """Return the objects whose names match the normalized text best."""
     wanted = tuple(text.split())
     found = [
@@ -113,7 +113,7 @@ def best_matches(clusters: Sequence[Cluster], text: str, kinds: Container[str], 
         if kind.kind in kinds
         for name, item in _named(named, wanted)
     ]
-    best = [Candidate(*matching) for matching in nlargest(limit, found, key=itemgetter(0))]
+    best = [SearchCandidate(*matching) for matching in nlargest(limit, found, key=itemgetter(0))]
     if Role.kind in kinds:
         best += islice((candidate for cluster in clusters for candidate in _with_address(cluster, wanted)), limit)
     return nlargest(limit, best, key=attrgetter("match"))
@@ -128,7 +128,7 @@ def event_hits(clusters: Sequence[Cluster], query: str, limit: int) -> list[Hit]
     return [_event(by_id[entry.cluster_id], entry) for entry in found]
 
 
-def candidate_hit(candidate: Candidate) -> Hit:
+def candidate_hit(candidate: SearchCandidate) -> Hit:
     """Return the object as a result."""
     hit = PRESENTERS[type(candidate.item)](candidate.cluster, candidate.item)
     return replace(hit, note=candidate.address) if candidate.address else hit
@@ -157,13 +157,13 @@ def _objects(cluster: Cluster, wanted: tuple[str, ...]) -> Iterator[Iterator[Hit
     yield map(candidate_hit, _with_address(cluster, wanted))
 
 
-def _with_address(cluster: Cluster, wanted: tuple[str, ...]) -> Iterator[Candidate]:
+def _with_address(cluster: Cluster, wanted: tuple[str, ...]) -> Iterator[SearchCandidate]:
     """Yield the machines with the IP address that the only word means, unless their names contain it too."""
     if len(wanted) != 1 or not is_address_text(word := wanted[0]):
         return
     for role in sorted(shown_roles(state_of(cluster)), key=attrgetter("name")):
         if (address := found_address(role.ip_addresses, word)) and word not in role.name.casefold():
-            yield Candidate(Match.EXACT if address == word else Match.BEGINNING, cluster, role, address)
+            yield SearchCandidate(Match.EXACT if address == word else Match.BEGINNING, cluster, role, address)
 
 
 def _matching(named: Sequence[tuple[str, Any]], wanted: tuple[str, ...]) -> Iterator[Any]:

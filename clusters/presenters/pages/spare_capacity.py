@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Node, Resource, Role
-from clusters.domain.observing.changes import Change
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.placement.node_losses import Loss, losses
 from clusters.domain.state import State
 from clusters.presenters.lists.moves import NEVER, changes_since
@@ -67,7 +67,7 @@ def _nodes(state: State) -> Hashable:
     return nodes, state.cluster.profile, state.cluster.properties
 
 
-def _matters(changes: Iterable[Change] | None) -> bool:
+def _matters(changes: Iterable[ItemChange] | None) -> bool:
     """Return whether a change can affect placement. None means that there were too many changes to tell."""
     return changes is None or any(
         _placement_fields(change.before) != _placement_fields(change.after) for change in changes

@@ -16,7 +16,7 @@ from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_any_change, cached_until_change, state_of
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
-from clusters.presenters.lists.summary import Contact, Summary, summarize
+from clusters.presenters.lists.summary import ClusterSummary, ContactSummary, summarize
 from clusters.presenters.operations.pane import Op, in_progress
 from clusters.presenters.pages.issue_times import issue_times
 from clusters.presenters.pages.last_moves import last_moves
@@ -67,7 +67,7 @@ class ClusterLine:
     issues: tuple[Issue, ...]
     more: int  # issues that are not listed
     never_responded: bool
-    contact: Contact
+    contact: ContactSummary
     speed: float
     hint: str
 
@@ -112,7 +112,7 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
     )
 
 
-def _node_boxes(summary: Summary) -> tuple[NodeBox, ...]:
+def _node_boxes(summary: ClusterSummary) -> tuple[NodeBox, ...]:
     seen = summary.seen_nodes
     language = get_language()
     return tuple(_node_box(summary.slug, node, node.id in seen, language) for node in summary.nodes)
@@ -126,7 +126,7 @@ def _node_box(slug: str, node: Node, is_seen: bool, _language: str | None) -> No
     return NodeBox(f"{node.name}: {mark.word}", shown, page_address("node", slug, node.id))
 
 
-def _description(summary: Summary) -> str:
+def _description(summary: ClusterSummary) -> str:
     kind = _("copy") if summary.is_copy else _("simulated") if summary.simulated else _("real")
     profile = summary.profile
     if summary.simulated and profile:
@@ -136,7 +136,7 @@ def _description(summary: Summary) -> str:
     return " · ".join(part for part in (profile, kind, summary.description) if part)
 
 
-def _roles(summary: Summary) -> str:
+def _roles(summary: ClusterSummary) -> str:
     total = counts.count_text("roles", summary.roles)
     statuses = sorted(summary.statuses.items(), key=lambda pair: (-pair[1], pair[0]))[:MAX_STATUSES]
     parts = [f"{count} {_status_word(status)}" for status, count in statuses]
@@ -158,7 +158,7 @@ class ClusterIssue:
     state: str  # in brackets if the cluster does not respond
     cluster: str
     since: datetime | None  # cluster time
-    contact: Contact
+    contact: ContactSummary
     speed: float
 
 
@@ -176,7 +176,7 @@ class RecentMove:
     href: str
     cluster: str
     slug: str
-    contact: Contact
+    contact: ContactSummary
     speed: float
 
 
@@ -224,7 +224,7 @@ def present_start(clusters: list[Cluster]) -> Start:
     )
 
 
-def _cluster_issues(issues: list[tuple[Cluster, Summary, Issue]]) -> tuple[ClusterIssue, ...]:
+def _cluster_issues(issues: list[tuple[Cluster, ClusterSummary, Issue]]) -> tuple[ClusterIssue, ...]:
     """Return the objects that need attention, each with the time since when it does."""
     return tuple(
         ClusterIssue(
@@ -245,7 +245,7 @@ def _recent_moves(cluster: Cluster) -> tuple[RecentMove, ...]:
     return tuple(_find_moves(cluster, summarize(cluster)))
 
 
-def _find_moves(cluster: Cluster, summary: Summary) -> Iterator[RecentMove]:
+def _find_moves(cluster: Cluster, summary: ClusterSummary) -> Iterator[RecentMove]:
     state = state_of(cluster)
     names = names_of(state)
     for move in last_moves(cluster, MAX_MOVES):
@@ -268,7 +268,7 @@ def _find_moves(cluster: Cluster, summary: Summary) -> Iterator[RecentMove]:
         )
 
 
-def _health(summaries: list[Summary]) -> str:
+def _health(summaries: list[ClusterSummary]) -> str:
     critical = sum(summary.severity >= 3 for summary in summaries)
     warned = sum(summary.severity == 2 for summary in summaries)
     healthy = len(summaries) - critical - warned

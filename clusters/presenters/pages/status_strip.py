@@ -15,7 +15,7 @@ from clusters.presenters.current_state import cache_id, cached_until_change, sta
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
-from clusters.presenters.lists.summary import Summary, summarize
+from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.pages.spare_capacity import memory_after_loss, unplaced
 from clusters.presenters.words import states, values
@@ -89,7 +89,7 @@ def present_strip(cluster: Cluster) -> Strip:
     )
 
 
-def _headline(summary: Summary, worst: Issue | None) -> str:
+def _headline(summary: ClusterSummary, worst: Issue | None) -> str:
     """Return the object that most needs attention, with its state."""
     # In maintenance mode every role has a warning, so show the mode instead.
     is_in_maintenance = summary.info is not None and summary.info.hint.code == "cluster-maintenance-mode"
@@ -98,7 +98,7 @@ def _headline(summary: Summary, worst: Issue | None) -> str:
     return f"{worst.name}: {worst.mark.word}" if worst and worst.kind not in ("cluster", "witness") else ""
 
 
-def _drain(node: Node, summary: Summary) -> StateMark:
+def _drain(node: Node, summary: ClusterSummary) -> StateMark:
     mark = states.node_mark(node)
     text = summary.mark_if_old(f"{node.name} {mark.word.lower()}")
     return StateMark(mark.shape, "calm" if summary.contact.old else mark.tone, text)

@@ -14,7 +14,7 @@ from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
-from clusters.presenters.lists.summary import Summary, summarize
+from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.operations.pane import count_by_status
 from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level
 from clusters.presenters.past_records import open_operations
@@ -107,7 +107,7 @@ def _open_operations(cluster: Cluster) -> int:
     return sum(count for status, count in count_by_status(cluster).items() if status in OPEN)
 
 
-def _recent_errors(cluster: Cluster, summary: Summary) -> int:
+def _recent_errors(cluster: Cluster, summary: ClusterSummary) -> int:
     """Return the number of errors in the last 24 hours of cluster time, like Recent Cluster Events in FCM."""
     if summary.contact.cluster_at is None:
         return 0
@@ -115,7 +115,7 @@ def _recent_errors(cluster: Cluster, summary: Summary) -> int:
     return sum(count for level, count in by_level.items() if level > WARNING)
 
 
-def _errors_tone(summary: Summary) -> str:
+def _errors_tone(summary: ClusterSummary) -> str:
     """Return the colour of recent errors. Without an open problem, they have been dealt with."""
     return "crit" if summary.severity >= NEEDS_ATTENTION else "calm"
 
@@ -154,7 +154,7 @@ def flatten(item: TreeItem) -> Iterator[TreeItem]:
         yield from flatten(child)
 
 
-def _nodes(slug: str, summary: Summary) -> tuple[TreeItem, ...]:
+def _nodes(slug: str, summary: ClusterSummary) -> tuple[TreeItem, ...]:
     language = get_language()
     return tuple(_node_item(slug, node, summary.roles_on[node.id], language) for node in summary.nodes[:MAX_NODES])
 

@@ -12,7 +12,7 @@ from clusters.domain.messages import say
 from clusters.domain.text.search_text import Match, without_punctuation
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.pages.search_results import Candidate, Hit
+from clusters.presenters.pages.search_results import Hit, SearchCandidate
 from clusters.presenters.search.offers import Offer, offers
 from clusters.presenters.search.phrases import Phrase, best_phrase, explanation, phrases_of
 from clusters.presenters.search.places import CONSOLE_PAGES, COPY_PAGES, ConsolePage
@@ -73,7 +73,9 @@ def selected_hits(searcher: Searcher, offer: Offer) -> Iterator[Hit]:
     key = searcher.selected
     item = state_of(cluster).get(key) if cluster and key else None
     if cluster and key and item and key.kind in offer.kinds and offer.applies(state_of(cluster), key):
-        yield from (hit for _candidate, hit in object_hits(searcher, offer, [Candidate(Match.EXACT, cluster, item)]))
+        yield from (
+            hit for _candidate, hit in object_hits(searcher, offer, [SearchCandidate(Match.EXACT, cluster, item)])
+        )
 
 
 @cached_until_change
@@ -86,7 +88,7 @@ def _kind_with(cluster: Cluster, offer: Offer) -> str:
 
 def cluster_hit(searcher: Searcher, offer: Offer, cluster: Cluster, note: str = "") -> Hit:
     """Return an action or page of the whole cluster."""
-    candidate = Candidate(Match.EXACT, cluster, state_of(cluster).cluster)
+    candidate = SearchCandidate(Match.EXACT, cluster, state_of(cluster).cluster)
     [(_candidate, hit)] = object_hits(searcher, offer, [candidate])
     return hit if hit.refused else replace(hit, note=" · ".join(filter(None, (note, hit.note))))
 

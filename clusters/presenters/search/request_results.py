@@ -10,12 +10,12 @@ from clusters.domain.actions.definition import Action
 from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.text.search_text import Match, Request, match, normalize, requests, without_punctuation
+from clusters.domain.text.search_text import Match, TypedRequest, match, normalize, requests, without_punctuation
 from clusters.models import Cluster
 from clusters.presenters.actions.links import opens_node_menu
 from clusters.presenters.actions.node_menu import NodeMenu, Target, node_menu
 from clusters.presenters.current_state import state_of
-from clusters.presenters.pages.search_results import Candidate, Hit, best_matches, candidate_hit
+from clusters.presenters.pages.search_results import Hit, SearchCandidate, best_matches, candidate_hit
 from clusters.presenters.search.offers import KINDS, Offer, offers
 from clusters.presenters.search.phrases import called
 from clusters.presenters.search.present_values import present_value
@@ -37,10 +37,10 @@ def requested(searcher: Searcher, text: str) -> list[Ranked]:
     return []
 
 
-def _on_named_objects(searcher: Searcher, request: Request) -> Iterator[Ranked]:
+def _on_named_objects(searcher: Searcher, request: TypedRequest) -> Iterator[Ranked]:
     said = [(found, offer) for offer in offers() if (found := called(offer.phrases, request.action))]
     # Once for all actions, because there may be thousands of objects.
-    named: dict[str, list[Candidate]] = {}
+    named: dict[str, list[SearchCandidate]] = {}
     for candidate in best_matches(searcher.clusters, request.name, KINDS, MAX_OBJECTS) if said else ():
         named.setdefault(candidate.item.kind, []).append(candidate)
     for found, offer in said:
@@ -63,20 +63,22 @@ def objects_to_select(searcher: Searcher, action: str) -> list[Ranked]:
     return found
 
 
-def candidates_for(searcher: Searcher, offer: Offer, name: str = "") -> Iterator[Candidate]:
+def candidates_for(searcher: Searcher, offer: Offer, name: str = "") -> Iterator[SearchCandidate]:
     """Return the objects with this name that have the action, the best matches first."""
     return _fitting(offer, best_matches(searcher.clusters, name, offer.kinds, MAX_OBJECTS))
 
 
-def _fitting(offer: Offer, candidates: Iterable[Candidate]) -> Iterator[Candidate]:
+def _fitting(offer: Offer, candidates: Iterable[SearchCandidate]) -> Iterator[SearchCandidate]:
     for candidate in candidates:
         if offer.applies(state_of(candidate.cluster), key_of(candidate.item)):
             yield candidate
 
 
-def object_hits(searcher: Searcher, offer: Offer, candidates: Iterable[Candidate]) -> Iterator[tuple[Candidate, Hit]]:
+def object_hits(
+    searcher: Searcher, offer: Offer, candidates: Iterable[SearchCandidate]
+) -> Iterator[tuple[SearchCandidate, Hit]]:
     """Yield the action for each object, with the reason if it is refused."""
-    by_cluster: dict[Cluster, list[Candidate]] = {}
+    by_cluster: dict[Cluster, list[SearchCandidate]] = {}
     for candidate in candidates:
         by_cluster.setdefault(candidate.cluster, []).append(candidate)
     for cluster, found in by_cluster.items():
@@ -88,7 +90,7 @@ def object_hits(searcher: Searcher, offer: Offer, candidates: Iterable[Candidate
             yield candidate, _hit(offer, candidate, key, reasons.get(key, NOTHING), names)
 
 
-def _hit(offer: Offer, candidate: Candidate, key: Key, reason: Message, names: dict[str, str]) -> Hit:
+def _hit(offer: Offer, candidate: SearchCandidate, key: Key, reason: Message, names: dict[str, str]) -> Hit:
     cluster = candidate.cluster
     shown = candidate_hit(candidate)
     address = offer.address(cluster.slug, key)
@@ -126,7 +128,7 @@ def nodes_to_select(searcher: Searcher, text: str) -> tuple[str, list[Hit]] | No
     return None
 
 
-def _moves(searcher: Searcher, request: Request) -> Iterator[tuple[Action, Candidate]]:
+def _moves(searcher: Searcher, request: TypedRequest) -> Iterator[tuple[Action, SearchCandidate]]:
     """Yield the requested moves with the role that matches best. Exact names of actions come first."""
     said = [(called(offer.phrases, request.action), offer) for offer in offers() if "role" in offer.kinds]
     for found, offer in sorted(said, key=lambda pair: -pair[0]):
@@ -135,7 +137,7 @@ def _moves(searcher: Searcher, request: Request) -> Iterator[tuple[Action, Candi
                 yield offer.action, candidate
 
 
-def _node_hits(menu: NodeMenu, candidate: Candidate, node: str) -> list[Hit]:
+def _node_hits(menu: NodeMenu, candidate: SearchCandidate, node: str) -> list[Hit]:
     role: Role = candidate.item
     href = candidate_hit(candidate).href
     if menu.reason:

@@ -10,7 +10,7 @@ from functools import partial
 
 from clusters.domain.items import key_of
 from clusters.domain.text.search_text import Match, normalize, object_name
-from clusters.presenters.pages.search_results import Candidate, Hit, best_matches, candidate_hit, event_hits
+from clusters.presenters.pages.search_results import Hit, SearchCandidate, best_matches, candidate_hit, event_hits
 from clusters.presenters.search.name_results import offered
 from clusters.presenters.search.offers import KINDS
 from clusters.presenters.search.open_pages import OpenPage
@@ -72,7 +72,7 @@ def _objects(searcher: Searcher, wanted: str) -> Iterator[Ranked]:
         yield from (Ranked.of(1, "actions", hit) for hit in frequent_actions(replace(searcher, page=page)))
 
 
-def _rank(candidate: Candidate) -> int:
+def _rank(candidate: SearchCandidate) -> int:
     """Return the rank of an object. Actions whose name matches equally well come before disks and networks."""
     if candidate.item.kind not in NAMED_AFTER_USE:
         return rank_of(candidate.match)

@@ -12,7 +12,7 @@ from clusters.domain.states import NodeState
 from clusters.domain.text.search_text import Match
 from clusters.presenters.actions.list_actions import LIST_ACTIONS
 from clusters.presenters.current_state import state_of
-from clusters.presenters.pages.search_results import Candidate, Hit
+from clusters.presenters.pages.search_results import Hit, SearchCandidate
 from clusters.presenters.search.name_results import cluster_hit, console_hit, selected_hits
 from clusters.presenters.search.offers import Offer, offers
 from clusters.presenters.search.places import CONSOLE_PAGES
@@ -64,7 +64,7 @@ def _for_page(searcher: Searcher) -> Iterator[Hit]:
     state = state_of(searcher.cluster)
     for node in state.all(Node):
         if node.state is NodeState.PAUSED and key_of(node) != searcher.selected:
-            candidate = Candidate(Match.EXACT, searcher.cluster, node)
+            candidate = SearchCandidate(Match.EXACT, searcher.cluster, node)
             yield from _possible(hit for _, hit in object_hits(searcher, _named("resume-fail-back"), [candidate]))
     for name in LIST_ACTIONS.get(searcher.page.kind, ON_EVERY_PAGE):
         offer = _named(name)

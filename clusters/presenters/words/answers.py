@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.definition import MAX_INT, Action, Answer, Question, Unanswered
+from clusters.domain.actions.definition import MAX_INT, Action, AnswerKind, Question, Unanswered
 from clusters.presenters.words.actions import question_label
 
 EXAMPLES = {"mb": "8192, 8 GB", "s": "90, 90 s, 5 min", "ms": "5000, 5 s", "h": "6, 6 h"}
@@ -22,16 +22,16 @@ def _wanted(question: Question) -> str:
     if question.name == "share":
         return _("enter the path of the file share, such as %(example)s.") % {"example": r"\\server\share"}
     match question.answer:
-        case Answer.NUMBER if question.most < MAX_INT:
+        case AnswerKind.NUMBER if question.most < MAX_INT:
             limits = {"least": question.least, "most": question.most}
             return _("enter a whole number from %(least)s to %(most)s.") % limits
-        case Answer.NUMBER:
+        case AnswerKind.NUMBER:
             example = EXAMPLES.get(question.name.rpartition("_")[2], "4")
             text = _("enter a whole number, %(least)s or more, without a point or comma. Examples: %(example)s.")
             return text % {"least": question.least, "example": example}
-        case Answer.HOUR:
+        case AnswerKind.HOUR:
             return _("enter an hour from 0 to 23.")
-        case Answer.TEXT:
+        case AnswerKind.TEXT:
             return _("enter a value.")
         case _:
             return _("select an option.")

@@ -13,7 +13,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.log import field_text
 from clusters.domain.state import State
-from clusters.domain.times.comparison.differences import Difference
+from clusters.domain.times.comparison.differences import FieldDifference
 from clusters.domain.times.comparison.fields import EXISTENCE, PROPERTY, Topic
 from clusters.domain.values.file_shares import FileShare
 from clusters.domain.values.tables import Table
@@ -78,7 +78,7 @@ class Wording:
             return values.ROLE_ICONS.get(item.type, "box")
         return KINDS.get(subject.kind, KINDS["role"])[0]
 
-    def what(self, difference: Difference) -> str:
+    def what(self, difference: FieldDifference) -> str:
         """Return the name of the field, with that of the part if the object has several."""
         item = difference.item
         field = difference.field
@@ -91,7 +91,7 @@ class Wording:
             self._labels[field] = _label(field)
         return f"{self._labels[field]} ({item.name})" if is_part else self._labels[field]
 
-    def texts(self, difference: Difference) -> tuple[str, str]:
+    def texts(self, difference: FieldDifference) -> tuple[str, str]:
         """Return the texts of the earlier and the later value. Thousands of differences have the same."""
         case = difference.item.kind, difference.field, difference.before, difference.after
         if case not in self._values:

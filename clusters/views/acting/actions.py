@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from clusters.access import signin
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import LISTS, Action, Answer, Risk
+from clusters.domain.actions.definition import LISTS, Action, AnswerKind, Risk
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
 from clusters.domain.requests.form_tokens import form_token
@@ -183,7 +183,7 @@ def answers_of(action: Action, posted: QueryDict) -> Mapping[str, str]:
         if question.answer in LISTS:
             answers[question.name] = ",".join(posted.getlist(question.name))
         # Browsers do not send cleared check boxes.
-        elif question.answer is Answer.FLAG:
+        elif question.answer is AnswerKind.FLAG:
             answers[question.name] = "on" if posted.get(question.name) == "on" else "off"
         elif (entered := str(posted.get(question.name, "")).strip()) or (
             is_single and question.clears and question.name in posted
@@ -201,7 +201,9 @@ def _request_operations(
     # The permission is checked for each command. This checks whether the cluster allows the action for each object.
     reasons = dict(registry.check_action(action, visit.state, keys, action.tier).refuses)
     requests = {
-        key: batches.Request(f"{token}-{number}", registry.command(action, key, answers), reasons.get(key, NOTHING))
+        key: batches.CommandRequest(
+            f"{token}-{number}", registry.command(action, key, answers), reasons.get(key, NOTHING)
+        )
         for number, key in enumerate(keys)
     }
     why = request.POST.get("reason", "")

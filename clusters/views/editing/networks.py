@@ -18,7 +18,7 @@ from clusters.operations import batches
 from clusters.presenters.details.places import selected
 from clusters.presenters.editing.network_settings import (
     AUTOMATIC,
-    Settings,
+    NetworkValues,
     commands,
     conflicts,
     present_page,
@@ -75,14 +75,14 @@ def _network(request: UserRequest, state: State) -> Network:
     return network
 
 
-def _posted(posted: QueryDict, stored: Settings, prefix: str = "") -> Settings:
+def _posted(posted: QueryDict, stored: NetworkValues, prefix: str = "") -> NetworkValues:
     """Return the posted values. Parts of the page that cannot be changed are not sent, and keep their values."""
     use = posted.get(f"{prefix}use", stored.use)
     metric = posted.get(f"{prefix}metric", stored.metric).strip()
     if not prefix and "automatic" in posted:
         metric = AUTOMATIC if posted["automatic"] == "on" else metric
     has_order = f"{SEEN}migration" in posted
-    return Settings(
+    return NetworkValues(
         posted.get(f"{prefix}name", stored.name).strip(),
         use if use in tuple(NetworkUse) else stored.use,
         _as_number(metric),
@@ -99,14 +99,14 @@ def _as_number(text: str) -> str:
 
 
 def _request_changes(
-    request: UserRequest, cluster: Cluster, state: State, network: Network, seen: Settings, entered: Settings
+    request: UserRequest, cluster: Cluster, state: State, network: Network, seen: NetworkValues, entered: NetworkValues
 ) -> str:
     """Request all changes. Return why the cluster refuses them, or ""."""
     if error := summarize(state, network, seen, entered).refusal:
         return error
     wanted = commands(network, seen, entered)
     token = form_token(request.POST.get("token", ""))[:36] or uuid4().hex
-    requests = [batches.Request(f"{token}-{number}", command) for number, command in enumerate(wanted)]
+    requests = [batches.CommandRequest(f"{token}-{number}", command) for number, command in enumerate(wanted)]
     batch = token if len(wanted) > 1 else ""
     refused = list(batches.request_each(cluster, requests, request.user, batch=batch).values())
     if 0 < len(refused) < len(wanted):
@@ -118,8 +118,8 @@ def _show(
     request: UserRequest,
     visit: Visit,
     network: Network,
-    seen: Settings,
-    entered: Settings,
+    seen: NetworkValues,
+    entered: NetworkValues,
     errors: tuple[str, ...] = (),
 ) -> HttpResponse:
     crumbs = Crumb(_("Networks"), reverse("networks", args=[visit.cluster.slug])), Crumb(_("Settings"))

@@ -40,7 +40,9 @@ def _request(request: UserRequest, cluster: Cluster, selected: list[str]) -> tup
     if not selected:
         return _("Select at least one disk."), frozenset()
     token = form_token(request.POST.get("token", ""))[:30] or uuid4().hex[:30]
-    requests = {disk: batches.Request(f"{token}-{number}", AddDisk(disk)) for number, disk in enumerate(selected)}
+    requests = {
+        disk: batches.CommandRequest(f"{token}-{number}", AddDisk(disk)) for number, disk in enumerate(selected)
+    }
     batch = token if len(selected) > 1 else ""
     refused = batches.request_each(cluster, list(requests.values()), request.user, batch=batch)
     if not refused:

@@ -15,12 +15,12 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.requests.form_tokens import form_token
 from clusters.operations import batches
-from clusters.operations.batches import Request
+from clusters.operations.batches import CommandRequest
 from clusters.presenters.actions import raised_risks
 from clusters.presenters.actions.conflicts import resolve_conflicts
 from clusters.presenters.actions.links import WITH_PROPERTIES, properties_address
 from clusters.presenters.actions.properties import present_properties
-from clusters.presenters.actions.property_parts import Part, changed_answers, has_conflict, parts
+from clusters.presenters.actions.property_parts import PropertyPart, changed_answers, has_conflict, parts
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.answers import expected_answer
 from clusters.presenters.words.sentences import sentence
@@ -98,7 +98,7 @@ def _apply(request: UserRequest, visit: Visit, keys: Sequence[Key]) -> HttpRespo
     return outcomes.partly_refused(request, visit.cluster, ", ".join(labels), requested, refused, href)
 
 
-def _requests(visit: Visit, found: Sequence[Part], posted: QueryDict, token: str) -> list[Request]:
+def _requests(visit: Visit, found: Sequence[PropertyPart], posted: QueryDict, token: str) -> list[CommandRequest]:
     """Return a request for each command that the changes need. Raises Invalid."""
     commands = list[Command]()
     reasons = dict[tuple[str, Key], Message]()
@@ -115,6 +115,6 @@ def _requests(visit: Visit, found: Sequence[Part], posted: QueryDict, token: str
             if key in refusals:
                 reasons[command.name, command.subject] = refusals[key]
     return [
-        Request(f"{token}-{number}", command, reasons.get((command.name, command.subject), NOTHING))
+        CommandRequest(f"{token}-{number}", command, reasons.get((command.name, command.subject), NOTHING))
         for number, command in enumerate(merge(commands))
     ]

@@ -9,7 +9,7 @@ from django.utils import timezone
 from pytest_django.fixtures import Settings
 
 from clusters.access import failed_logins
-from clusters.access.throttle import Attempt
+from clusters.access.throttle import SignInAttempt
 from clusters.models import RefusedSignIn
 
 RIGHT, WRONG = "a password of hers", "hunter2 is wrong"
@@ -68,7 +68,7 @@ def test_attempts_from_many_addresses_are_recorded_up_to_a_limit(monkeypatch: py
 def test_old_records_are_deleted(settings: Settings) -> None:
     now = timezone.now()
     for days in (settings.HISTORY_DAYS + 1, 0):
-        failed_logins.record(Attempt("erin", "192.0.2.7"), now - timedelta(days=days))
+        failed_logins.record(SignInAttempt("erin", "192.0.2.7"), now - timedelta(days=days))
     failed_logins.delete_before(now - timedelta(days=settings.HISTORY_DAYS))
     assert RefusedSignIn.objects.count() == 1
 

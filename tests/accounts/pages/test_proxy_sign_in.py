@@ -10,7 +10,7 @@ from django.contrib.auth import SESSION_KEY
 from django.contrib.auth.models import Group, User
 from django.test import Client
 
-from clustermgr.accounts.domain.proxy_sign_in import Flaw, Person, ProxySettings, read_person
+from clustermgr.accounts.domain.proxy_sign_in import Flaw, ProxyPerson, ProxySettings, read_person
 from clustermgr.server.configuration.environment import SettingError
 from clustermgr.server.configuration.proxy_settings import read_proxy_settings
 from clusters.access.signin import PROVED_AT
@@ -194,7 +194,7 @@ def test_signing_out_and_in_again_does_not_replace_a_second_factor(browser, sett
 @pytest.mark.parametrize(
     ("headers", "expected"),
     [
-        ([(b"remote-user", " jörg ".encode()), (b"remote-groups", b"b, a,")], Person("jörg", "", ("*", "a", "b"))),
+        ([(b"remote-user", " jörg ".encode()), (b"remote-groups", b"b, a,")], ProxyPerson("jörg", "", ("*", "a", "b"))),
         ([(b"remote_user", b"anna")], Flaw.NO_NAME),
         ([(b"remote-user", b" ")], Flaw.NO_NAME),
         ([(b"remote-user", b"anna"), (b"remote-user", b"ben")], Flaw.UNREADABLE),
@@ -212,7 +212,7 @@ def test_a_secret_must_match():
         read_person(proxy, [(b"remote-user", b"anna"), (b"console-proxy-secret", sent)])
         for sent in (b"", "é".encode(), b"0123456789abcdef")
     ]
-    assert found == [Flaw.WRONG_SECRET, Flaw.WRONG_SECRET, Person("anna", "", ("*",))]
+    assert found == [Flaw.WRONG_SECRET, Flaw.WRONG_SECRET, ProxyPerson("anna", "", ("*",))]
 
 
 def test_addresses_are_read_as_people_write_them():

@@ -13,7 +13,7 @@ from django.utils import timezone
 from pytest_django.fixtures import Settings
 
 from clusters.access import signin, throttle
-from clusters.access.throttle import Attempt, CountedBy
+from clusters.access.throttle import CountedBy, SignInAttempt
 from clusters.models import WrongTries
 from tests.support.responses import text
 
@@ -145,7 +145,7 @@ def test_counters_are_deleted_after_an_hour() -> None:
 
 
 def test_parallel_attempts_are_counted_before_they_are_checked() -> None:
-    noon, tried = datetime.fromisoformat("2026-11-22T12:00:00+00:00"), Attempt("erin", "192.0.2.7")
+    noon, tried = datetime.fromisoformat("2026-11-22T12:00:00+00:00"), SignInAttempt("erin", "192.0.2.7")
     for _ in range(5):
         throttle.count_attempt(tried, noon)
     with pytest.raises(throttle.MustWait):

@@ -8,7 +8,7 @@ from clustermgr.alerts.services import addresses
 from clustermgr.alerts.services.address_formats import Invalid
 from clustermgr.alerts.services.channels import SERVICES
 from clusters.credentials import keyring
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 from tests.alerts.delivery.conftest import add_address
 
 WORKFLOW = (
@@ -85,7 +85,7 @@ def test_an_address_is_stored_encrypted(db):
 def test_an_encrypted_address_cannot_be_read_from_another_row(db):
     one, other = add_address("One", "slack", SLACK), add_address("Other", "email", "ops@corp.example")
     other.ciphertext, other.key_id = one.ciphertext, one.key_id
-    with pytest.raises(Unreadable) as error:
+    with pytest.raises(UnreadableSecret) as error:
         addresses.decrypt(other)
     assert error.value.message.code == "alert-address-unreadable"
 

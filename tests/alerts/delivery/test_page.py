@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from clustermgr.alerts.models import AlertAddress, AlertMessage, AlertRule, QuietHours, Silence
 from clustermgr.alerts.services import addresses
-from clustermgr.alerts.services.rules import Settings
+from clustermgr.alerts.services.rules import RulesInEffect
 from tests.alerts.delivery.conftest import add_address
 from tests.fixtures.pages import cluster, pretend
 
@@ -78,7 +78,7 @@ def test_a_test_shows_its_result_in_one_sentence(admin, desk, webhook, status, r
 
 def rule_fields(**changed):
     fields = {}
-    for code, setting in Settings().of(None).items():
+    for code, setting in RulesInEffect().of(None).items():
         fields |= {code: "on"} if setting.enabled else {}
         fields |= {f"{code}-minutes": setting.only_after_min, f"{code}-threshold": setting.threshold or 0}
     return {**fields, **changed}
@@ -88,7 +88,7 @@ def test_rules_are_set_for_all_clusters_or_one(admin, cluster):
     admin.post("/alerts/rules/", rule_fields(**{"node-down-minutes": " 5 "}))
     assert AlertRule.objects.count() == 1
     admin.post("/alerts/rules/", rule_fields(**{"volume-full-threshold": 70, "cluster": "ams"}))
-    settings = Settings()
+    settings = RulesInEffect()
     assert settings.of(None)["node-down"].only_after_min == settings.of(cluster.pk)["node-down"].only_after_min == 5
     assert (settings.of(None)["volume-full"].threshold, settings.of(cluster.pk)["volume-full"].threshold) == (80, 70)
     assert settings.differing(cluster.pk) == 1
@@ -96,7 +96,7 @@ def test_rules_are_set_for_all_clusters_or_one(admin, cluster):
     off = rule_fields()
     del off["witness"], off["volume-full"]
     admin.post("/alerts/rules/", off)
-    rules = Settings().of(cluster.pk)
+    rules = RulesInEffect().of(cluster.pk)
     assert not rules["witness"].enabled
     # The cluster differs only in the threshold of this rule.
     assert (rules["volume-full"].enabled, rules["volume-full"].threshold) == (False, 70)

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from clustermgr.alerts.domain.attempts import MAX_ATTEMPTS, pause
 from clustermgr.alerts.domain.quiet_hours import Hours
-from clustermgr.alerts.domain.stages import Course, SentMessage, Stage, due_stage
+from clustermgr.alerts.domain.stages import AlertStage, Course, SentMessage, due_stage
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
 NOW = timedelta()
@@ -22,7 +22,9 @@ def minutes(count):
 def stage(age, *messages, changed=0.0, over=False, settled=True, only_after=0, level=3):
     """Return the stage that is due after `age` minutes. `messages` are the earlier stages, each with its minute."""
     course = Course(level, NOON, NOON + minutes(changed), over, settled)
-    earlier = [SentMessage(message, 2 if message is Stage.BEGAN else 3, NOON + minutes(at)) for message, at in messages]
+    earlier = [
+        SentMessage(message, 2 if message is AlertStage.BEGAN else 3, NOON + minutes(at)) for message, at in messages
+    ]
     return due_stage(course, earlier, minutes(only_after), NOON + minutes(age))
 
 
@@ -30,13 +32,13 @@ def stage(age, *messages, changed=0.0, over=False, settled=True, only_after=0, l
     ("due", "values"),
     [
         (None, {"age": 0.2}),
-        (Stage.BEGAN, {"age": 0.4}),
+        (AlertStage.BEGAN, {"age": 0.4}),
         (None, {"age": 2.9, "settled": False}),
-        (Stage.BEGAN, {"age": 3, "settled": False}),
+        (AlertStage.BEGAN, {"age": 3, "settled": False}),
         (None, {"age": 4.9, "only_after": 5}),
-        (Stage.BEGAN, {"age": 5, "only_after": 5}),
+        (AlertStage.BEGAN, {"age": 5, "only_after": 5}),
         (None, {"age": 30, "changed": 4, "over": True, "only_after": 5}),
-        (Stage.OVER, {"age": 30, "changed": 6, "over": True, "only_after": 5}),
+        (AlertStage.OVER, {"age": 30, "changed": 6, "over": True, "only_after": 5}),
         (None, {"age": 90, "changed": 6, "over": True, "only_after": 5}),
     ],
 )
@@ -46,16 +48,16 @@ def test_the_first_message_waits_for_the_outcome_and_the_set_time(due, values):
 
 @pytest.mark.parametrize("ahead", [60, 60 * 24 * 100])
 def test_incidents_of_a_clock_that_was_ahead_are_reported_after_its_correction(ahead):
-    assert stage(-ahead) is Stage.BEGAN
-    assert stage(-ahead, over=True) is Stage.OVER
-    assert stage(-ahead, (Stage.BEGAN, 0), over=True) is Stage.OVER
+    assert stage(-ahead) is AlertStage.BEGAN
+    assert stage(-ahead, over=True) is AlertStage.OVER
+    assert stage(-ahead, (AlertStage.BEGAN, 0), over=True) is AlertStage.OVER
 
 
 def test_a_later_message_follows_when_it_is_worse_or_over():
-    assert stage(10, (Stage.BEGAN, 1), level=2) is None
-    assert stage(10, (Stage.BEGAN, 1), level=3) is Stage.WORSE
-    assert stage(10, (Stage.BEGAN, 1), (Stage.WORSE, 10)) is None
-    assert stage(10, (Stage.BEGAN, 1), changed=8, over=True) is Stage.OVER
+    assert stage(10, (AlertStage.BEGAN, 1), level=2) is None
+    assert stage(10, (AlertStage.BEGAN, 1), level=3) is AlertStage.WORSE
+    assert stage(10, (AlertStage.BEGAN, 1), (AlertStage.WORSE, 10)) is None
+    assert stage(10, (AlertStage.BEGAN, 1), changed=8, over=True) is AlertStage.OVER
 
 
 @settings(max_examples=50, database=None)

@@ -14,7 +14,7 @@ from clusters.admin.bulk import PREFIX
 from clusters.domain import protections
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import risk_of
-from clusters.domain.actions.definition import Answer, Risk
+from clusters.domain.actions.definition import AnswerKind, Risk
 from clusters.domain.commands import CLUSTER, SetRole, StopRole
 from clusters.domain.keys import Key
 from clusters.models import Approval, Claim, Cluster, Operation
@@ -61,7 +61,11 @@ def test_the_level_decides_which_actions_wait(alice, rule):
 
 
 def test_each_command_has_at_least_the_risk_of_the_action_that_made_it(cluster):
-    state, samples, checked = state_of(cluster), {Answer.NODE: "ams-hv02", Answer.FLAG: "on", Answer.NUMBER: "1"}, set()
+    state, samples, checked = (
+        state_of(cluster),
+        {AnswerKind.NODE: "ams-hv02", AnswerKind.FLAG: "on", AnswerKind.NUMBER: "1"},
+        set(),
+    )
     objects = [CLUSTER, *(key for items in state.kinds.values() for key in items)]
     risky = [action for action in registry.ACTIONS.values() if action.risk >= Risk.INTERRUPTS]
     for action in risky:
@@ -90,8 +94,8 @@ def test_a_batch_is_one_request_without_the_objects_that_are_refused(alice, olga
 
 def test_harmless_commands_wait_with_the_dangerous_one_of_their_batch(alice, cluster):
     requests = [
-        batches.Request("a", SetRole("dc-01", (("priority", "1000"),))),
-        batches.Request("b", StopRole("sofs-01")),
+        batches.CommandRequest("a", SetRole("dc-01", (("priority", "1000"),))),
+        batches.CommandRequest("b", StopRole("sofs-01")),
     ]
     with pytest.raises(AwaitsApproval):
         batches.request_each(cluster, requests, account(), batch="both")

@@ -12,7 +12,7 @@ from clustermgr.approvals.services.details import settings_of
 from clustermgr.approvals.words.titles import title_of
 from clusters.domain import codec, commands
 from clusters.domain.actions.command_risks import effects_of
-from clusters.domain.actions.definition import Answer
+from clusters.domain.actions.definition import AnswerKind
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.commands import CLUSTER
@@ -32,7 +32,13 @@ from vms.domain.settings import READERS
 
 ALL = (*commands.COMMANDS, *machines.COMMANDS)
 NODE = "ams-hv06"
-SAMPLES = {Answer.NODE: NODE, Answer.NODES: NODE, Answer.FLAG: "on", Answer.NUMBER: "77", Answer.HOUR: "17"}
+SAMPLES = {
+    AnswerKind.NODE: NODE,
+    AnswerKind.NODES: NODE,
+    AnswerKind.FLAG: "on",
+    AnswerKind.NUMBER: "77",
+    AnswerKind.HOUR: "17",
+}
 TEXTS = {"share": "\\\\files\\witness", "disk": "csv-01", "volume": "csv-01", "property": "SameSubnetThreshold"}
 MACHINE_VALUES = {
     "memory_mb": "2048", "memory_min_mb": "512", "memory_max_mb": "4096", "cpus": "77", "dirty_mb_s": "77",

@@ -7,7 +7,7 @@ import pytest
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.scenario import usage
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError, parse
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine, parse
 from clusters.domain import commands
 from clusters.domain.commands import Command
 from tests.backends.simulator.random_commands import cluster
@@ -21,7 +21,7 @@ def engine() -> Engine:
     return cluster()
 
 
-def line(text: str) -> Line:
+def line(text: str) -> ScenarioLine:
     return parse(text).blocks[0].lines[0]
 
 

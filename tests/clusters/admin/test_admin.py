@@ -28,7 +28,7 @@ MODELS = [model for app in ("clusters", "vms") for model in apps.get_app_config(
 def root(cluster: models.Cluster) -> Client:
     person = User.objects.create_superuser("root")
     services.request(cluster, StopRole("dc-01"), person, "a reason")
-    throttle.count_attempt(throttle.Attempt("mallory", "192.0.2.1"), timezone.now())
+    throttle.count_attempt(throttle.SignInAttempt("mallory", "192.0.2.1"), timezone.now())
     client = Client()
     client.force_login(person)
     return client

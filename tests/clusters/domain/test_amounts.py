@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clusters.domain.actions.definition import Answer, Question
+from clusters.domain.actions.definition import AnswerKind, Question
 from clusters.domain.text.amounts import UNITS, amount
 
 
@@ -46,7 +46,7 @@ def test_ambiguous_numbers_are_refused(text):
 
 
 def test_a_number_with_a_unit_is_converted():
-    memory = Question("memory_mb", Answer.NUMBER, least=1)
+    memory = Question("memory_mb", AnswerKind.NUMBER, least=1)
     assert memory.accepts("8 GB")
     assert memory.read("8 GB") == "8192"
     assert not memory.accepts("8.192")

@@ -16,7 +16,7 @@ from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.versions.features import not_in_version
 from clusters.domain.versions.profiles import PROFILES
-from clusters.domain.versions.properties import PROPERTIES, Kind, has_effect, value_refusal
+from clusters.domain.versions.properties import PROPERTIES, PropertyKind, has_effect, value_refusal
 
 STORIES = "\n".join(
     path.read_text(encoding="utf-8") for path in (Path(__file__).parents[2] / "scenarios").glob("*.txt")
@@ -34,7 +34,7 @@ def test_every_property_of_every_version_is_known():
 
 
 def test_every_simulated_property_has_a_scenario():
-    works = {name for name, found in PROPERTIES.items() if found.simulated and found.kind is not Kind.READ_ONLY}
+    works = {name for name, found in PROPERTIES.items() if found.simulated and found.kind is not PropertyKind.READ_ONLY}
     assert not {name for name in works if f"{name}=" not in STORIES}
 
 
@@ -42,7 +42,7 @@ def test_every_simulated_property_has_a_scenario():
 def test_the_default_values_of_a_version_are_valid(profile):
     state = cluster(profile)
     changeable = [
-        (name, text) for name, text in state.cluster.properties if PROPERTIES[name].kind is not Kind.READ_ONLY
+        (name, text) for name, text in state.cluster.properties if PROPERTIES[name].kind is not PropertyKind.READ_ONLY
     ]
     assert not [name for name, text in changeable if value_refusal(state, name, text)]
 

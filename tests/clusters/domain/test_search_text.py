@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.domain.text.search_text import Match, Request, match, requests
+from clusters.domain.text.search_text import Match, TypedRequest, match, requests
 
 
 @pytest.mark.parametrize(
@@ -24,18 +24,18 @@ def test_a_name_matches_better_the_earlier_the_text_occurs(name: str, text: str,
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("drain hv03", Request("drain", "hv03")),
-        ("hv03 leegmaken", Request("leegmaken", "hv03")),
-        ("drain the node hv03", Request("drain", "hv03")),
-        ("live migrate sql-01 to", Request("live migrate", "sql-01", "")),
-        ("live migrate sql-01 to hv02", Request("live migrate", "sql-01", "hv02")),
-        ("sql-01 livemigreren naar hv02", Request("livemigreren", "sql-01", "hv02")),
-        ("create a checkpoint of sql-01", Request("create a checkpoint of", "sql-01")),
-        ("een controlepunt van sql-01 maken", Request("een controlepunt van maken", "sql-01")),
-        ("add a node to amsterdam", Request("add a node to", "amsterdam")),
+        ("drain hv03", TypedRequest("drain", "hv03")),
+        ("hv03 leegmaken", TypedRequest("leegmaken", "hv03")),
+        ("drain the node hv03", TypedRequest("drain", "hv03")),
+        ("live migrate sql-01 to", TypedRequest("live migrate", "sql-01", "")),
+        ("live migrate sql-01 to hv02", TypedRequest("live migrate", "sql-01", "hv02")),
+        ("sql-01 livemigreren naar hv02", TypedRequest("livemigreren", "sql-01", "hv02")),
+        ("create a checkpoint of sql-01", TypedRequest("create a checkpoint of", "sql-01")),
+        ("een controlepunt van sql-01 maken", TypedRequest("een controlepunt van maken", "sql-01")),
+        ("add a node to amsterdam", TypedRequest("add a node to", "amsterdam")),
     ],
 )
-def test_a_text_can_name_an_action_and_its_object(text: str, expected: Request) -> None:
+def test_a_text_can_name_an_action_and_its_object(text: str, expected: TypedRequest) -> None:
     assert expected in requests(text)
 
 

@@ -7,7 +7,15 @@ import pytest
 
 from clusters.domain.keys import Key
 from clusters.domain.times.timebar import layout
-from clusters.domain.times.timebar.counts import STORED_SECONDS, WEIGHTS, Commit, Outcome, Weight, most_telling, tallies
+from clusters.domain.times.timebar.counts import (
+    STORED_SECONDS,
+    WEIGHTS,
+    Commit,
+    FieldOutcome,
+    Weight,
+    most_telling,
+    tallies,
+)
 from clusters.domain.times.timebar.layout import PHONE, WIDE, Episode, Side
 from clusters.domain.times.timebar.windows import (
     LENGTHS,
@@ -23,9 +31,9 @@ from clusters.presenters.words import states
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
 LATER = NOON + timedelta(days=30)
 TEN_MINUTES = Window(length_named("10m"), NOON)
-DOWN = Outcome(Key("node", "n1"), "state", "down", "unknown")
-FAILED = Outcome(Key("role", "web"), "status", "failed", "failover", 10)
-MOVED = Outcome(Key("role", "web"), "owner", "n2", "failover", 9)
+DOWN = FieldOutcome(Key("node", "n1"), "state", "down", "unknown")
+FAILED = FieldOutcome(Key("role", "web"), "status", "failed", "failover", 10)
+MOVED = FieldOutcome(Key("role", "web"), "owner", "n2", "failover", 9)
 
 
 def after(seconds):

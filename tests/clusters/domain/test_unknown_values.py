@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clusters.domain import codec, forecast
 from clusters.domain.incidents.problems import find_causes, is_healthy
 from clusters.domain.incidents.rules import RuleCode
@@ -101,7 +101,7 @@ def test_unknown_use_of_a_volume_neither_opens_nor_ends_an_incident():
 def test_validation_has_no_result(test, code):
     other = VirtualMachine("o", "Other", "o", disks=(VirtualDisk("a", "a.vhdx", "d"),))
     state = cluster(VOLUME, MACHINE, other, HostOffer("1", "N1"), HostOffer("2", "N2"))
-    assert find(test, state) == [(Result.NOT_RUN, code)]
+    assert find(test, state) == [(ValidationVerdict.NOT_RUN, code)]
 
 
 def test_unknown_values_stay_unknown_in_the_history():

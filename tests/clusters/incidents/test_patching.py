@@ -6,7 +6,7 @@ import pytest
 from django.contrib.auth.models import User
 from django.urls import reverse
 
-from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, PatchingStage, Run
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching as runs
 from clusters.domain.items import ClusterInfo, Node
@@ -19,9 +19,9 @@ from tests.clusters.incidents.test_worker import Console
 from tests.fixtures.ledger import LedgerWriter, after
 
 INFO = ClusterInfo("self", "Lab", has_quorum=True, survives=1)
-BEGUN = NodeWork("n1").at(Stage.DRAINING, after(10))
+BEGUN = NodeWork("n1").at(PatchingStage.DRAINING, after(10))
 WAITING = {
-    "drained": (Run((BEGUN.at(Stage.DRAINED, after(20)),), after(0)), "incident-patching-drained"),
+    "drained": (Run((BEGUN.at(PatchingStage.DRAINED, after(20)),), after(0)), "incident-patching-drained"),
     "a node needs a decision": (
         Run((replace(BEGUN, needs_person=True, message=say("drain-failed")),), after(0)),
         "drain-failed",

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
@@ -16,8 +16,8 @@ NIGHT = datetime(2026, 12, 18, 3, 12, tzinfo=UTC)
 
 def test_an_incident_is_read_back_as_it_was_stored(cluster: Cluster) -> None:
     roles = (
-        AffectedRole("dc", "DC-02", Outcome.RESTARTED, "n1", NIGHT + timedelta(seconds=45)),
-        AffectedRole("gis", "GIS-01", Outcome.FAILED, "n2", NIGHT, say("start-failed")),
+        AffectedRole("dc", "DC-02", IncidentOutcome.RESTARTED, "n1", NIGHT + timedelta(seconds=45)),
+        AffectedRole("gis", "GIS-01", IncidentOutcome.FAILED, "n2", NIGHT, say("start-failed")),
     )
     critical = IncidentLevel.CRITICAL
     incident = Incident("node-down", Key("node", "n3"), "AMS-HV03", critical, critical, NIGHT, say("node-down"), roles)

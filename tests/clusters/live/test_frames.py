@@ -158,7 +158,7 @@ def test_a_page_must_reload_if_its_position_is_invalid(
     elif lost == "purged":
         ledger.cluster.ledger.__class__.objects.update(horizon=ledger.write(role("alpha")))
     else:
-        page = updates.restore_page(page.view, (positions.Mark(ledger.id, "first", 99),), page.token)
+        page = updates.restore_page(page.view, (positions.LedgerMark(ledger.id, "first", 99),), page.token)
     assert updates.render_frame(page, positions.now([ledger.id])) == Resync()
 
 

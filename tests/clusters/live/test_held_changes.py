@@ -6,13 +6,13 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from clusters.ledger.positions import Mark
+from clusters.ledger.positions import LedgerMark
 from clusters.live import held_changes
 from clusters.live.hub import Hub
 from tests.clusters.live.test_hub import CountedPositions, Socket
 
 OWN, OTHER = 7, 8
-LOADED = (Mark(OWN, "first", 1042), Mark(OTHER, "first", 5))
+LOADED = (LedgerMark(OWN, "first", 1042), LedgerMark(OTHER, "first", 5))
 
 
 class Watching:
@@ -28,7 +28,7 @@ class Watching:
     async def commit(self, cluster: int, seq: int, **more: bool) -> None:
         await self.hub.receive({"type": "advanced", "cluster": cluster, "seq": seq, "epoch": "first", **more})
 
-    def next_numbers(self, at: tuple[Mark, ...] = LOADED) -> list[int]:
+    def next_numbers(self, at: tuple[LedgerMark, ...] = LOADED) -> list[int]:
         return [mark.seq for mark in self.hub.next_position(at, {OTHER})]
 
 
@@ -87,20 +87,20 @@ async def test_progress_after_a_lost_notification_does_not_wait(page: Watching) 
 
 async def test_a_heartbeat_releases_progress(page: Watching) -> None:
     await page.commit(OTHER, 6, progress=True)
-    page.stored.marks[OTHER] = Mark(OTHER, "first", 6)
+    page.stored.marks[OTHER] = LedgerMark(OTHER, "first", 6)
     await page.hub.heartbeat()
     assert page.next_numbers() == [1042, 6]
 
 
 async def test_a_heartbeat_releases_all_changes(page: Watching) -> None:
     await page.commit(OTHER, 6)
-    page.stored.marks[OTHER] = Mark(OTHER, "first", 9)  # its notification was lost
+    page.stored.marks[OTHER] = LedgerMark(OTHER, "first", 9)  # its notification was lost
     await page.hub.heartbeat()
     assert page.next_numbers() == [1042, 9]
 
 
-@pytest.mark.parametrize("mark", [Mark(OTHER, "first", 7), Mark(OTHER, "second", 1)])
-async def test_a_page_that_was_loaded_meanwhile_does_not_go_back(page: Watching, mark: Mark) -> None:
+@pytest.mark.parametrize("mark", [LedgerMark(OTHER, "first", 7), LedgerMark(OTHER, "second", 1)])
+async def test_a_page_that_was_loaded_meanwhile_does_not_go_back(page: Watching, mark: LedgerMark) -> None:
     for seq in (6, 7, 8):
         await page.commit(OTHER, seq)
     assert page.next_numbers((LOADED[0], mark)) == [1042, 8]

@@ -8,7 +8,7 @@ from channels.layers import InMemoryChannelLayer, get_channel_layer
 from pytest_django import Settings
 
 from clusters.ledger import notify
-from clusters.ledger.positions import Mark
+from clusters.ledger.positions import LedgerMark
 from clusters.live.hub import Heads, Hub
 
 PATIENCE_SECONDS = 120  # only failing tests wait that long, and tests on a very busy computer
@@ -18,7 +18,7 @@ class CountedPositions:
     """The positions of clusters. Records which of them the hub reads."""
 
     def __init__(self) -> None:
-        self.marks = {7: Mark(7, "first", 1042), 8: Mark(8, "first", 5)}
+        self.marks = {7: LedgerMark(7, "first", 1042), 8: LedgerMark(8, "first", 5)}
         self.reads: list[tuple[int, ...]] = []
 
     async def read(self, clusters: Iterable[int]) -> Heads:
@@ -60,7 +60,7 @@ async def hub(stored: CountedPositions) -> AsyncIterator[Hub]:
 
 async def test_the_current_positions_are_known_from_the_beginning(hub: Hub) -> None:
     await hub.watch((8, 7), Socket().notified.set)
-    assert hub.position((8, 7)) == (Mark(8, "first", 5), Mark(7, "first", 1042))
+    assert hub.position((8, 7)) == (LedgerMark(8, "first", 5), LedgerMark(7, "first", 1042))
 
 
 async def test_a_notification_reaches_only_pages_of_that_cluster(hub: Hub) -> None:
@@ -69,7 +69,7 @@ async def test_a_notification_reaches_only_pages_of_that_cluster(hub: Hub) -> No
     await hub.watch((8,), eight.notified.set)
     await notify.position_changed(7, 1043)
     await seven.wait()
-    assert hub.position((7,)) == (Mark(7, "first", 1043),)
+    assert hub.position((7,)) == (LedgerMark(7, "first", 1043),)
     assert not eight.notified.is_set()
 
 
@@ -80,13 +80,13 @@ async def test_a_change_while_a_page_connects_is_noticed(hub: Hub, stored: Count
     async def read_slowly(clusters: Iterable[int]) -> Heads:
         heads = await read(clusters)
         hub._read_heads = read
-        stored.marks[7] = Mark(7, "first", 1043)
+        stored.marks[7] = LedgerMark(7, "first", 1043)
         await hub.receive({"type": "advanced", "cluster": 7, "seq": 1043, "epoch": "first"})
         return heads
 
     hub._read_heads = read_slowly
     await hub.watch((7,), Socket().notified.set)
-    assert hub.position((7,)) == (Mark(7, "first", 1043),)
+    assert hub.position((7,)) == (LedgerMark(7, "first", 1043),)
 
 
 async def test_many_websockets_need_one_subscription(hub: Hub, settings: Settings) -> None:
@@ -110,14 +110,14 @@ async def test_late_notifications_do_not_decrease_a_position(hub: Hub) -> None:
     await hub.watch((7,), Socket().notified.set)
     await hub.receive({"type": "advanced", "cluster": 7, "seq": 1050})
     await hub.receive({"type": "advanced", "cluster": 7, "seq": 1049})
-    assert hub.position((7,)) == (Mark(7, "first", 1050),)
+    assert hub.position((7,)) == (LedgerMark(7, "first", 1050),)
 
 
 async def test_the_heartbeat_finds_missed_changes_with_one_query(hub: Hub, stored: CountedPositions) -> None:
     sockets = [Socket() for _ in range(20)]
     for socket in sockets:
         await hub.watch((7, 8), socket.notified.set)
-    stored.marks[7], stored.reads = Mark(7, "first", 1099), []
+    stored.marks[7], stored.reads = LedgerMark(7, "first", 1099), []
     await hub.heartbeat()
     assert hub.position((7, 8))[0].seq == 1099
     assert stored.reads == [(7, 8)]
@@ -125,9 +125,9 @@ async def test_the_heartbeat_finds_missed_changes_with_one_query(hub: Hub, store
 
 async def test_a_new_history_replaces_a_higher_position(hub: Hub, stored: CountedPositions) -> None:
     await hub.watch((7,), Socket().notified.set)
-    stored.marks[7] = Mark(7, "second", 3)
+    stored.marks[7] = LedgerMark(7, "second", 3)
     await hub.heartbeat()
-    assert hub.position((7,)) == (Mark(7, "second", 3),)
+    assert hub.position((7,)) == (LedgerMark(7, "second", 3),)
 
 
 async def test_withdrawn_permissions_are_notified_immediately(hub: Hub) -> None:
@@ -162,9 +162,9 @@ async def test_added_and_removed_clusters_are_notified_to_all_pages(hub: Hub) ->
 async def test_a_notification_of_another_history_is_checked_in_the_database(hub: Hub, stored: CountedPositions) -> None:
     await hub.watch((7,), Socket().notified.set)
     await hub.receive({"type": "advanced", "cluster": 7, "seq": 90000, "epoch": "of another console"})
-    assert hub.position((7,)) == (Mark(7, "first", 1042),)
+    assert hub.position((7,)) == (LedgerMark(7, "first", 1042),)
     await hub.receive({"type": "advanced", "cluster": 7, "seq": 1043, "epoch": "first"})
-    assert hub.position((7,)) == (Mark(7, "first", 1043),)
+    assert hub.position((7,)) == (LedgerMark(7, "first", 1043),)
 
 
 class UnreachableLayer(InMemoryChannelLayer):
@@ -192,9 +192,9 @@ async def test_pages_connect_while_redis_is_unreachable(
     monkeypatch.setattr("clusters.live.hub.JOIN_SECONDS", 0.01)
     settings.CHANNEL_LAYERS = {"default": {"BACKEND": "tests.clusters.live.test_hub.UnreachableLayer"}}
     await hub.watch((7,), Socket().notified.set)
-    stored.marks[7] = Mark(7, "first", 1050)
+    stored.marks[7] = LedgerMark(7, "first", 1050)
     await hub.heartbeat()
-    assert hub.position((7,)) == (Mark(7, "first", 1050),)
+    assert hub.position((7,)) == (LedgerMark(7, "first", 1050),)
 
 
 class SlowLayer(InMemoryChannelLayer):

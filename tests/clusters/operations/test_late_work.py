@@ -9,7 +9,7 @@ from channels.db import database_sync_to_async as in_thread
 from django.utils import timezone
 
 from clustermgr.maintenance.domain.patching.run import NodeWork, Run
-from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clustermgr.maintenance.domain.validation.failover import Failover, FailoverMove
 from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import PatchingRun
@@ -130,7 +130,7 @@ def test_a_validation_moves_no_disk_after_a_long_outage(controlled):
     validation.step(row)
     row.refresh_from_db()
     (finding,) = validation.run_of(row).tested[0].findings
-    assert (finding.result, finding.message.code) == (Result.NOT_RUN, "validation-interrupted")
+    assert (finding.result, finding.message.code) == (ValidationVerdict.NOT_RUN, "validation-interrupted")
     assert row.ended_at
     assert not Operation.objects.exists()
 

@@ -9,7 +9,7 @@ from django.core.management import CommandError, call_command
 from clusters.contract.ssh.keys import PrivateKey
 from clusters.credentials import keyring
 from clusters.credentials import of_clusters as credentials
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 from clusters.models import Cluster, Credential
 from clusters.operations import services
 
@@ -37,19 +37,19 @@ def test_a_credential_cannot_be_decrypted_for_another_cluster(lab: Cluster, key:
     other = services.add_cluster("other", "Other", "pacemaker")
     row = credentials.save(lab, credentials.KEY, key)
     Credential.objects.filter(pk=row.pk).update(cluster=other)
-    with pytest.raises(Unreadable):
+    with pytest.raises(UnreadableSecret):
         credentials.decrypt(other, credentials.KEY)
 
 
 def test_a_credential_cannot_be_decrypted_under_another_name(lab: Cluster, key: PrivateKey) -> None:
     credentials.save(lab, credentials.JUMP_KEY, key)
     Credential.objects.update(name=credentials.KEY)
-    with pytest.raises(Unreadable):
+    with pytest.raises(UnreadableSecret):
         credentials.decrypt(lab, credentials.KEY)
 
 
 def test_a_missing_credential_is_an_error(lab: Cluster) -> None:
-    with pytest.raises(Unreadable) as caught:
+    with pytest.raises(UnreadableSecret) as caught:
         credentials.decrypt(lab, credentials.KEY)
     assert caught.value.message.code == "credential-missing"
 

@@ -10,7 +10,7 @@ import pytest
 from pytest_django.fixtures import Settings
 
 from clusters.credentials import keyring
-from clusters.credentials.keyring import KeysInEnvironment, Unreadable
+from clusters.credentials.keyring import KeysInEnvironment, UnreadableSecret
 
 SECRET = "correct horse battery staple"
 
@@ -28,7 +28,7 @@ def test_the_same_text_is_encrypted_differently_each_time() -> None:
 @pytest.mark.parametrize("place", [("lab", "jump-key"), ("other", "key"), ("la", "bkey"), ("lab",)])
 def test_an_encrypted_text_cannot_be_decrypted_for_another_purpose(place: tuple[str, ...]) -> None:
     encrypted = keyring.encrypt(SECRET, "lab", "key")
-    with pytest.raises(Unreadable) as caught:
+    with pytest.raises(UnreadableSecret) as caught:
         keyring.decrypt(encrypted, *place)
     assert caught.value.message.code == "credential-damaged"
 
@@ -38,19 +38,19 @@ def test_a_single_changed_byte_is_detected(byte: int) -> None:
     encrypted = keyring.encrypt(SECRET, "lab")
     changed = bytearray(encrypted.ciphertext)
     changed[byte] ^= 1
-    with pytest.raises(Unreadable):
+    with pytest.raises(UnreadableSecret):
         keyring.decrypt(replace(encrypted, ciphertext=bytes(changed)), "lab")
 
 
 @pytest.mark.parametrize("cut", [b"", b"short", b"x" * 12])
 def test_a_truncated_text_is_detected(cut: bytes) -> None:
-    with pytest.raises(Unreadable):
+    with pytest.raises(UnreadableSecret):
         keyring.decrypt(replace(keyring.encrypt(SECRET, "lab"), ciphertext=cut), "lab")
 
 
 def test_a_setting_without_a_key_is_an_error(settings: Settings) -> None:
     settings.CREDENTIAL_KEYS = " , "
-    with pytest.raises(Unreadable) as caught:
+    with pytest.raises(UnreadableSecret) as caught:
         keyring.encrypt(SECRET, "lab")
     assert caught.value.message.code == "credential-keys-unreadable"
 
@@ -77,7 +77,7 @@ def test_a_new_key_encrypts_and_the_old_one_still_decrypts() -> None:
 def test_a_missing_key_is_an_error_with_its_id(keys_file: Path) -> None:
     encrypted = keyring.encrypt(SECRET, "lab")
     keys_file.unlink()
-    with pytest.raises(Unreadable) as caught:
+    with pytest.raises(UnreadableSecret) as caught:
         keyring.decrypt(encrypted, "lab")
     assert caught.value.message.code == "credential-key-lost"
     assert dict(caught.value.message.params) == {"key": encrypted.key_id}
@@ -86,7 +86,7 @@ def test_a_missing_key_is_an_error_with_its_id(keys_file: Path) -> None:
 def test_decrypting_never_creates_a_key(keys_file: Path) -> None:
     encrypted = keyring.encrypt(SECRET, "lab")
     keys_file.unlink()
-    with pytest.raises(Unreadable):
+    with pytest.raises(UnreadableSecret):
         keyring.decrypt(encrypted, "lab")
     assert not keys_file.exists()
 
@@ -94,7 +94,7 @@ def test_decrypting_never_creates_a_key(keys_file: Path) -> None:
 @pytest.mark.parametrize("text", ["nonsense!", "YWJj", "\N{GRINNING FACE}"])
 def test_an_invalid_key_file_is_an_error_and_is_not_changed(keys_file: Path, text: str) -> None:
     keys_file.write_text(text, encoding="utf-8")
-    with pytest.raises(Unreadable) as caught:
+    with pytest.raises(UnreadableSecret) as caught:
         keyring.encrypt(SECRET, "lab")
     assert dict(caught.value.message.params) == {"place": str(keys_file)}
     assert keys_file.read_text(encoding="utf-8") == text

@@ -12,7 +12,7 @@ from clustermgr.backends.pacemaker.libvirt.checks import access_check
 from clustermgr.backends.pacemaker.observing.queries import CIB, COROSYNC_CONF, MONITOR
 from clustermgr.connections.presenters.connection import CHECKS, checked_machines
 from clustermgr.connections.services import registration
-from clusters.contract.access_checks import JUMP, Finding, HostKey, Verdict
+from clusters.contract.access_checks import JUMP, AccessFinding, AccessVerdict, HostKey
 from clusters.contract.ssh.keys import PrivateKey
 from clusters.contract.ssh.transport import Finished
 from clusters.presenters.words.sentences import CATALOGUE
@@ -21,18 +21,21 @@ from tests.backends.pacemaker.ssh_node import USER, Node, pin
 from tests.connections.ssh_hosts import host
 
 NODES = ("node1", "node2", "node3")
-HEALTHY = {**dict.fromkeys(CHECKS, Verdict.WELL), "check-disks": Verdict.SKIPPED}  # the cluster has no shared volume
+HEALTHY = {
+    **dict.fromkeys(CHECKS, AccessVerdict.WELL),
+    "check-disks": AccessVerdict.SKIPPED,
+}  # the cluster has no shared volume
 REST = tuple(name for name in CHECKS if name not in ("check-reach", "check-host-key", "check-login"))
 
 
-def run_tests(node: Node, **options: Any) -> tuple[Finding, ...]:
+def run_tests(node: Node, **options: Any) -> tuple[AccessFinding, ...]:
     """Return the findings for node1. All three nodes of the cluster are the same machine."""
     keys = {"key": PrivateKey((node.folder / "id").read_text(), "", "")}
     arguments = {"user": USER, "credential": "key", "nodes": dict.fromkeys(NODES, node.options), **options}
     return async_to_sync(registration.tests)("pacemaker", arguments, registration.secrets(keys))["node1"]
 
 
-def verdicts(findings: tuple[Finding, ...]) -> dict[str, Verdict]:
+def verdicts(findings: tuple[AccessFinding, ...]) -> dict[str, AccessVerdict]:
     return {finding.check: finding.verdict for finding in findings}
 
 
@@ -43,13 +46,15 @@ def test_a_healthy_node_passes_every_test(node: Node) -> None:
 def test_an_unreachable_node_fails_the_first_test_and_skips_the_others(node: Node) -> None:
     unreachable = {**node.options, "port": 1}
     findings = run_tests(node, nodes={"node1": unreachable})
-    assert verdicts(findings) == {"check-reach": Verdict.FAILED} | dict.fromkeys(list(CHECKS)[1:], Verdict.SKIPPED)
+    assert verdicts(findings) == {"check-reach": AccessVerdict.FAILED} | dict.fromkeys(
+        list(CHECKS)[1:], AccessVerdict.SKIPPED
+    )
 
 
 def test_a_changed_host_key_fails_the_host_key_test(node: Node) -> None:
     pin(node, asyncssh.generate_private_key("ssh-ed25519"))
     findings = run_tests(node)
-    assert list(verdicts(findings).values())[:3] == [Verdict.WELL, Verdict.FAILED, Verdict.SKIPPED]
+    assert list(verdicts(findings).values())[:3] == [AccessVerdict.WELL, AccessVerdict.FAILED, AccessVerdict.SKIPPED]
     assert findings[1].message.code == "ssh-host-key-changed"
 
 
@@ -59,14 +64,14 @@ def test_a_node_without_a_confirmed_host_key_is_not_shown_as_reachable(node: Nod
         run_tests(node, nodes={"node1": unconfirmed}),
         run_tests(node, credential="no", nodes={"node1": unreachable}),
     ):
-        assert Verdict.WELL not in verdicts(findings).values()
+        assert AccessVerdict.WELL not in verdicts(findings).values()
 
 
 def test_a_refused_key_fails_the_sign_in_test(node: Node) -> None:
     (node.folder / "id").write_bytes(asyncssh.generate_private_key("ssh-ed25519").export_private_key())
     findings = run_tests(node)
-    assert list(verdicts(findings).values())[:3] == [Verdict.WELL, Verdict.WELL, Verdict.FAILED]
-    assert set(list(verdicts(findings).values())[3:]) == {Verdict.SKIPPED}
+    assert list(verdicts(findings).values())[:3] == [AccessVerdict.WELL, AccessVerdict.WELL, AccessVerdict.FAILED]
+    assert set(list(verdicts(findings).values())[3:]) == {AccessVerdict.SKIPPED}
 
 
 @pytest.mark.parametrize(
@@ -86,20 +91,20 @@ def test_a_refused_key_fails_the_sign_in_test(node: Node) -> None:
 )
 def test_the_problem_of_a_node_is_named(node: Node, line: str, answer: Finished, check: str, code: str) -> None:
     node.answers[line] = answer
-    (failed,) = [test for test in run_tests(node) if test.verdict is Verdict.FAILED]
+    (failed,) = [test for test in run_tests(node) if test.verdict is AccessVerdict.FAILED]
     assert (failed.check, failed.message.code) == (check, code)
 
 
 def test_a_node_of_another_cluster_is_named(node: Node) -> None:
     findings = run_tests(node, nodes={"node1": node.options, "stranger": node.options})
     (members,) = [finding for finding in findings if finding.check == "check-members"]
-    assert (members.verdict, dict(members.message.params)) == (Verdict.FAILED, {"nodes": "stranger"})
+    assert (members.verdict, dict(members.message.params)) == (AccessVerdict.FAILED, {"nodes": "stranger"})
 
 
 def test_missing_nodes_are_a_warning(node: Node) -> None:
     findings = run_tests(node, nodes={"node1": node.options})
     (members,) = [finding for finding in findings if finding.check == "check-members"]
-    assert (members.verdict, dict(members.message.params)) == (Verdict.WARNING, {"nodes": "node2, node3"})
+    assert (members.verdict, dict(members.message.params)) == (AccessVerdict.WARNING, {"nodes": "node2, node3"})
 
 
 def test_missing_nodes_are_shown_in_the_format_of_the_node_list(node: Node) -> None:
@@ -111,7 +116,7 @@ def test_missing_nodes_are_shown_in_the_format_of_the_node_list(node: Node) -> N
 def test_a_partition_without_quorum_is_a_warning(node: Node) -> None:
     node.answers[" ".join(MONITOR)] = Finished(0, text("partitioned-minority.crm_mon.xml"), "")
     node.answers[" ".join(CIB)] = Finished(0, text("partitioned-minority.cib.xml"), "")
-    assert verdicts(run_tests(node))["check-quorum"] is Verdict.WARNING
+    assert verdicts(run_tests(node))["check-quorum"] is AccessVerdict.WARNING
 
 
 @pytest.mark.parametrize(
@@ -190,5 +195,7 @@ def test_a_node_whose_programs_hang_does_not_delay_the_other_results(
         arguments = {"user": USER, "credential": "key", "nodes": nodes}
         findings = async_to_sync(registration.tests)("pacemaker", arguments, registration.secrets(keys))
     assert verdicts(findings["node1"]) == HEALTHY
-    failed = {finding.check: finding.message.code for finding in findings["node3"] if finding.verdict is Verdict.FAILED}
+    failed = {
+        finding.check: finding.message.code for finding in findings["node3"] if finding.verdict is AccessVerdict.FAILED
+    }
     assert failed == dict.fromkeys(("check-programs", "check-account", "check-name", "check-libvirt"), "timed-out")

@@ -17,8 +17,8 @@ from clustermgr.connections.models import SelfTestRun
 from clustermgr.connections.services import self_tests
 from clustermgr.connections.worker import SelfTestWorker
 from clustermgr.server.backend_table.real import SELF_TESTS
-from clusters.contract.access_checks import Finding, Verdict
-from clusters.contract.self_tests import Report, Section
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
+from clusters.contract.self_tests import SelfTestReport, SelfTestSection
 from clusters.credentials import of_clusters as credentials
 from clusters.domain.messages import say
 from clusters.ledger.database.threads import in_database_thread
@@ -29,7 +29,7 @@ from tests.winlab.lab import Lab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 HOSTILE = "<img src=x onerror=alert(1)>"
-FINDING = Finding("session", Verdict.FAILED, say("windows-call-refused", node=HOSTILE, reason=HOSTILE))
+FINDING = AccessFinding("session", AccessVerdict.FAILED, say("windows-call-refused", node=HOSTILE, reason=HOSTILE))
 
 
 @pytest.fixture
@@ -59,7 +59,7 @@ def script(monkeypatch):
     def use(body):
         async def run(options, secrets, mark_refused, progress, listen_s):
             await body(progress)
-            return Report((Section(HOSTILE, (FINDING,)),), "{}")
+            return SelfTestReport((SelfTestSection(HOSTILE, (FINDING,)),), "{}")
 
         monkeypatch.setitem(SELF_TESTS, "windows", run)
 

@@ -6,7 +6,7 @@ import pytest
 
 from clustermgr.backends.windows.checks import report
 from clustermgr.backends.windows.checks.access import WindowsAccess
-from clusters.contract.access_checks import Verdict
+from clusters.contract.access_checks import AccessVerdict
 from tests.winlab import ids
 from tests.winlab.lab import READER, Lab
 
@@ -25,7 +25,7 @@ def problems(lab, options=None):
             listed := [
                 (finding.check, finding.verdict.value, finding.message.code)
                 for finding in findings
-                if finding.verdict in (Verdict.FAILED, Verdict.WARNING) and finding.check != "check-clock"
+                if finding.verdict in (AccessVerdict.FAILED, AccessVerdict.WARNING) and finding.check != "check-clock"
             ]
         )
     }

@@ -5,7 +5,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 from django.core.exceptions import ValidationError
 
 from clustermgr.connections.presenters.windows_findings import problem
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import members
 from clustermgr.connections.services.windows.authorities import authority_names, read_authority
 from clustermgr.connections.services.windows.entries import Place, parse_account, parse_place, parse_thumbprint
@@ -94,12 +94,12 @@ def test_an_authority_is_read_from_every_usual_file_and_without_a_private_key():
     [(None, "https", 5986), (5986, "http", 5985), (5985, "https", 5986), (443, "https", 443)],
 )
 def test_the_usual_port_follows_the_protocol(port, protocol, used):
-    assert members.with_first_node(Draft(""), Place("hv01"), protocol, port).nodes()["hv01"]["port"] == used
+    assert members.with_first_node(WizardDraft(""), Place("hv01"), protocol, port).nodes()["hv01"]["port"] == used
 
 
 def test_a_cluster_cannot_name_hosts_elsewhere():
     names = ("HV01", "HV02", "other.example", "127.0.0.9", "2130706433", "0x7f000001", "<b>", "hv03:80")
-    draft = members.with_first_node(Draft(""), Place("hv01"), "https", None)
+    draft = members.with_first_node(WizardDraft(""), Place("hv01"), "https", None)
     found = members.with_membership(draft, Membership("C", tuple(map(Member, names)), "HV01"))
     assert [node["host"] for node in found.nodes().values()] == ["hv01", "hv02"]
 

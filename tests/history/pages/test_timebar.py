@@ -12,7 +12,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
-from clustermgr.alerts.domain.stages import Stage
+from clustermgr.alerts.domain.stages import AlertStage
 from clustermgr.alerts.services import mails
 from clustermgr.alerts.services.report import report
 from clustermgr.history.presenters.timebar import episodes
@@ -163,7 +163,7 @@ def test_the_page_and_the_message_of_an_incident_lead_to_its_moment(client, lab)
     incident = Incident.objects.get(key="n2")
     link = href(client.get(f"/clusters/lab/incidents/{incident.pk}/").text, "incident-moment")
     assert client.get(link).url == f"/clusters/lab/nodes/?sel=n2&at={at(5000)}"
-    assert link in mails.as_text(report(incident, Stage.OVER))
+    assert link in mails.as_text(report(incident, AlertStage.OVER))
 
 
 def test_an_incident_leads_to_the_moment_at_which_the_node_was_declared_down(client, lab):

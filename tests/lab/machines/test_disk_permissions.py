@@ -8,7 +8,7 @@ from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.checks.disk_check import disks_are_usable
 from clustermgr.backends.pacemaker.options import transports
-from clusters.contract.access_checks import Verdict
+from clusters.contract.access_checks import AccessVerdict
 from clusters.domain.commands import StartRole
 from tests.lab.conftest import Closing
 from tests.lab.lab_cluster import Lab
@@ -87,7 +87,7 @@ def connect(lab: Lab, closing: Closing) -> Callable[[], Libvirt]:
 async def test_disks_can_be_changed_after_the_first_run(lab: Lab, volume: str, connect: Callable[[], Libvirt]) -> None:
     for host in connect()._cluster.transports.values():
         found = await disks_are_usable(host)
-        assert found.verdict is Verdict.WELL, found
+        assert found.verdict is AccessVerdict.WELL, found
     create = CreateMachine("web", memory_mb=128, cpus=1, source=DiskSource.TEMPLATE, image=TEMPLATE, volume=volume,
                            size_mb=40)  # fmt: skip
     for command in (create, TurnOffMachine("web")):

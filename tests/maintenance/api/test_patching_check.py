@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 from clustermgr.maintenance.services import patching
 from clusters.domain.commands import ShutDownNode
 from clusters.domain.values.traits import Trait
@@ -49,7 +49,7 @@ def test_a_node_that_the_console_is_about_to_stop_counts_as_down(api, cluster, b
     row = patching.start(cluster, Run((NodeWork("ams-hv02"),), now), api.user, "", now)
     assert refusals(api) == []
     if by == "run":
-        patching.RUNS.change(row, lambda run: run.with_node(run.nodes[0].at(Stage.DRAINED, now)))
+        patching.RUNS.change(row, lambda run: run.with_node(run.nodes[0].at(PatchingStage.DRAINED, now)))
     else:
         services.request(cluster, ShutDownNode("ams-hv02", restart=True), api.user)
     assert (refusals(api), refusals(api, "ams-hv02")) == (["patching-costs-quorum"], [])

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clustermgr.maintenance.domain.patching.run import Stage
+from clustermgr.maintenance.domain.patching.run import PatchingStage
 from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clustermgr.maintenance.services import patching, validation
 from clusters.ledger import windows_reports
@@ -49,7 +49,7 @@ def test_decisions_are_taken_once_and_only_if_they_are_possible(api):
     assert api.post(f"{path}/confirm", node).json()["code"] == "patching-decision-not-possible"
     assert api.post(f"{path}/skip").status_code == api.post(f"{path}/stop", node).status_code == 422
     patching.RUNS.change(
-        PatchingRun.objects.get(), lambda run: run.with_node(run.nodes[0].at(Stage.DRAINED, run.begins_at))
+        PatchingRun.objects.get(), lambda run: run.with_node(run.nodes[0].at(PatchingStage.DRAINED, run.begins_at))
     )
     shown = api.get(path).json()
     assert (shown["status"], shown["nodes"][0]["decisions"]) == ("waiting", ["confirm", "skip"])

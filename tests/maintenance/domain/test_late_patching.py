@@ -5,8 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from clustermgr.maintenance.domain.patching.run import DECISIONS, Stage, hold
-from clustermgr.maintenance.domain.patching.steps import Result, continue_run, continue_unseen, requests
+from clustermgr.maintenance.domain.patching.run import DECISIONS, PatchingStage, hold
+from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, continue_unseen, requests
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clusters.domain.commands import ResumeNode
 from clusters.domain.items import key_of
@@ -125,9 +125,9 @@ def test_a_drain_that_takes_hours_is_no_delay():
     site = Site()
     run = site.pass_minutes(run_of(restarts=True), 1)
     (token,) = site.results
-    site.results[token] = Result(is_open=True)
+    site.results[token] = RequestResult(is_open=True)
     run = site.pass_minutes(run, 120)
-    site.results[token] = Result(is_open=False, succeeded=True)
+    site.results[token] = RequestResult(is_open=False, succeeded=True)
     assert site.pass_minutes(run, 100).has_ended
 
 
@@ -137,7 +137,7 @@ def test_a_person_may_take_hours_to_patch_a_node():
     site.now += NIGHT
     run = site.pass_minutes(run, 1)
     run = site.pass_minutes(DECISIONS["confirm"](run, "N1", site.now), 10)
-    assert [work.stage for work in run.nodes[:2]] == [Stage.DONE, Stage.DRAINED]
+    assert [work.stage for work in run.nodes[:2]] == [PatchingStage.DONE, PatchingStage.DRAINED]
 
 
 def test_a_fast_clock_of_a_simulated_cluster_makes_no_run_late():

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
-from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, NodeWork, PatchingStage, Run
 from clustermgr.maintenance.domain.patching.steps import continue_run
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clusters.domain.items import key_of
@@ -47,7 +47,7 @@ def resumed(run, site):
 
 def test_each_node_begins_after_a_check_of_its_own():
     site = WindowsSite()
-    assert stages(site.pass_minutes(RUN, 60)) == [Stage.DONE, Stage.DONE]
+    assert stages(site.pass_minutes(RUN, 60)) == [PatchingStage.DONE, PatchingStage.DONE]
     assert site.checks == 2
 
 
@@ -57,11 +57,11 @@ def test_a_check_counts_only_if_it_is_recent_and_later_than_the_last_event():
         site.updating = Updating(checked_at)
         return continue_run(run, site.state, {}, now).nodes[0].stage
 
-    assert first_stage(START, START + 30 * SECOND) is Stage.DRAINING
-    assert first_stage(START, START + 31 * SECOND) is Stage.WAITING
-    assert first_stage(START - SECOND, START) is Stage.WAITING
+    assert first_stage(START, START + 30 * SECOND) is PatchingStage.DRAINING
+    assert first_stage(START, START + 31 * SECOND) is PatchingStage.WAITING
+    assert first_stage(START - SECOND, START) is PatchingStage.WAITING
     decided = RUN.with_decision(Decided("resume", "", "alice", START + SECOND))
-    assert first_stage(START, START + SECOND, decided) is Stage.WAITING
+    assert first_stage(START, START + SECOND, decided) is PatchingStage.WAITING
 
 
 def test_the_node_in_work_is_finished_and_the_run_pauses_until_a_person_resumes_it():
@@ -69,32 +69,36 @@ def test_the_node_in_work_is_finished_and_the_run_pauses_until_a_person_resumes_
     run = site.pass_minutes(RUN, 3)
     site.found = {"is_running": True}
     run = site.pass_minutes(run, 60)
-    assert (stages(run), run.paused, needs_check(run)) == ([Stage.DONE, Stage.WAITING], True, False)
+    assert (stages(run), run.paused, needs_check(run)) == ([PatchingStage.DONE, PatchingStage.WAITING], True, False)
     assert [problem.level for problem in waiting_run(run, 1, "C")]
     run = site.pass_minutes(resumed(run, site), 5)
     assert (run.paused, run.message) == (True, say("patching-paused-for-updating"))
     site.found = {}
-    assert stages(site.pass_minutes(resumed(run, site), 60)) == [Stage.DONE, Stage.DONE]
+    assert stages(site.pass_minutes(resumed(run, site), 60)) == [PatchingStage.DONE, PatchingStage.DONE]
 
 
 def test_an_unattended_run_pauses_too_and_lets_no_node_fail():
     run = WindowsSite(is_running=True).pass_minutes(replace(RUN, unattended=True), 60)
-    assert (stages(run), run.paused) == ([Stage.WAITING, Stage.WAITING], True)
+    assert (stages(run), run.paused) == ([PatchingStage.WAITING, PatchingStage.WAITING], True)
 
 
 def test_a_check_that_fails_for_a_moment_only_delays_the_run():
     site = WindowsSite(**UNREAD)
     run = site.pass_minutes(RUN, 2)
-    assert (stages(run), run.paused) == ([Stage.WAITING, Stage.WAITING], False)
+    assert (stages(run), run.paused) == ([PatchingStage.WAITING, PatchingStage.WAITING], False)
     site.found, site.updating = {}, None
-    assert stages(site.pass_minutes(run, 60)) == [Stage.DONE, Stage.DONE]
+    assert stages(site.pass_minutes(run, 60)) == [PatchingStage.DONE, PatchingStage.DONE]
 
 
 def test_a_check_that_keeps_failing_pauses_the_run_once():
     site = WindowsSite(**UNREAD)
     run = site.pass_minutes(RUN, 60)
-    assert (stages(run), run.paused, run.message) == ([Stage.WAITING] * 2, True, say("patching-updating-unread"))
-    assert stages(site.pass_minutes(resumed(run, site), 60)) == [Stage.DONE, Stage.DONE]
+    assert (stages(run), run.paused, run.message) == (
+        [PatchingStage.WAITING] * 2,
+        True,
+        say("patching-updating-unread"),
+    )
+    assert stages(site.pass_minutes(resumed(run, site), 60)) == [PatchingStage.DONE, PatchingStage.DONE]
 
 
 def test_a_run_that_was_seen_still_counts_after_a_failed_check_was_accepted():
@@ -107,4 +111,4 @@ def test_without_any_answer_the_run_asks_a_person():
     site = WindowsSite()
     site.found = None
     run = site.pass_minutes(RUN, 20)
-    assert (stages(run), run.nodes[0].needs_person) == ([Stage.WAITING, Stage.WAITING], True)
+    assert (stages(run), run.nodes[0].needs_person) == ([PatchingStage.WAITING, PatchingStage.WAITING], True)

@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from clustermgr.maintenance.domain.patching.run import DECISIONS, Run, Stage
-from clustermgr.maintenance.domain.patching.steps import Result, continue_run, requests
-from clustermgr.maintenance.domain.patching.updates import Installation, Outcome, Update, with_installation
+from clustermgr.maintenance.domain.patching.run import DECISIONS, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, requests
+from clustermgr.maintenance.domain.patching.updates import Installation, UpdateOutcome, WindowsUpdate, with_installation
 from clusters.domain import codec
 from clusters.domain.commands import PatchNode, PauseNode, ResumeNode
 from clusters.domain.editing.patch_command import MAX_LENGTH, InvalidCommand, arguments
@@ -18,7 +18,7 @@ from clusters.domain.requests.out_of_service import against_command
 from clusters.domain.states import DrainState, NodeState
 from tests.maintenance.domain.test_patching import MINUTE, NAMES, Site, run_of, stages
 
-FAILED = Result(is_open=False, message=say("patch-command-failed", node="N1", exit=100, output="E: no space"))
+FAILED = RequestResult(is_open=False, message=say("patch-command-failed", node="N1", exit=100, output="E: no space"))
 
 
 @pytest.mark.parametrize(("text", "words"), [
@@ -59,7 +59,7 @@ def begun(**settings) -> tuple[Site, Run]:
     return site, run
 
 
-def ended(site: Site, run: Run, result: Result) -> Run:
+def ended(site: Site, run: Run, result: RequestResult) -> Run:
     """Return the run after its patch command has ended."""
     site.results[next(requests(run)).token] = result
     return continue_run(run, site.state, site.results, site.now)
@@ -67,17 +67,17 @@ def ended(site: Site, run: Run, result: Result) -> Run:
 
 def test_a_node_that_needs_no_restart_returns_after_three_minutes():
     site, run = begun()
-    run = ended(site, run, Result(is_open=False, succeeded=True))
-    assert continue_run(run, site.state, site.results, site.now + 2 * MINUTE).nodes[0].stage is Stage.RESTARTING
+    run = ended(site, run, RequestResult(is_open=False, succeeded=True))
+    assert continue_run(run, site.state, site.results, site.now + 2 * MINUTE).nodes[0].stage is PatchingStage.RESTARTING
     run = continue_run(run, site.state, site.results, site.now + 3 * MINUTE)
     assert [type(request.command) for request in requests(run)] == [ResumeNode]
 
 
 def test_a_long_command_is_followed_until_it_ends():
     site, run = begun()
-    site.results[next(requests(run)).token] = Result(is_open=True)
+    site.results[next(requests(run)).token] = RequestResult(is_open=True)
     run = continue_run(run, site.state, site.results, site.now + 59 * MINUTE)
-    assert (run.nodes[0].stage, run.nodes[0].needs_person) == (Stage.PATCHING, False)
+    assert (run.nodes[0].stage, run.nodes[0].needs_person) == (PatchingStage.PATCHING, False)
 
 
 def test_a_failed_command_stops_the_run_at_this_node():
@@ -120,7 +120,7 @@ def test_an_unattended_run_continues_with_the_next_node():
 def test_a_command_without_a_result_is_not_sent_again(code):
     """The console was stopped while the command was running."""
     site, run = begun()
-    run = ended(site, run, Result(is_open=False, message=say(code)))
+    run = ended(site, run, RequestResult(is_open=False, message=say(code)))
     site.restart("N1")
     run = site.pass_minutes(run, 60)
     assert (run.nodes[0].needs_person, run.nodes[0].message) == (True, say("patch-command-unknown", node="N1"))
@@ -130,20 +130,20 @@ def test_a_command_without_a_result_is_not_sent_again(code):
 def test_a_command_that_was_certainly_never_sent_is_requested_again():
     site, run = begun()
     (first,) = requests(run)
-    (again,) = requests(ended(site, run, Result(is_open=False, message=say("windows-never-sent"))))
+    (again,) = requests(ended(site, run, RequestResult(is_open=False, message=say("windows-never-sent"))))
     assert (again.command, again.token != first.token) == (first.command, True)
 
 
 def test_a_node_keeps_the_updates_of_all_attempts_and_returns_when_none_is_missing():
     site, run = begun()
-    a, b = Update("A", Outcome.INSTALLED), Update("B", Outcome.INSTALLED)
-    failed = Installation(updates=(a, Update("B", Outcome.FAILED, "0x800F0922")), restarts=(site.now,))
+    a, b = WindowsUpdate("A", UpdateOutcome.INSTALLED), WindowsUpdate("B", UpdateOutcome.INSTALLED)
+    failed = Installation(updates=(a, WindowsUpdate("B", UpdateOutcome.FAILED, "0x800F0922")), restarts=(site.now,))
     run = ended(site, run, replace(FAILED, message=with_installation(FAILED.message, failed)))
     assert run.nodes[0].message == FAILED.message
     run = DECISIONS["retry"](run, "N1", site.now)
-    run = ended(site, run, Result(False, True, with_installation(say("done"), Installation(updates=(b,)))))
+    run = ended(site, run, RequestResult(False, True, with_installation(say("done"), Installation(updates=(b,)))))
     work = codec.decode(codec.encode(run)).nodes[0]
-    assert (work.stage, work.updates, work.restarted_at) == (Stage.RETURNING, (a, b), failed.restarts[0])
+    assert (work.stage, work.updates, work.restarted_at) == (PatchingStage.RETURNING, (a, b), failed.restarts[0])
 
 
 def test_a_node_that_does_not_return_from_its_patch_command_is_an_incident():

@@ -5,8 +5,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run, Stage
-from clustermgr.maintenance.domain.patching.steps import Result, continue_run, requests
+from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, requests
 from clusters.domain.commands import PatchNode, PauseNode, ResumeNode, ShutDownNode
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.messages import NOTHING, say
@@ -27,7 +27,7 @@ class Site:
         self.nodes = {name: Node(name, name, memory_mb=64_000) for name in NAMES}
         self.lost, self.roles, self.confirms = lost, roles, confirms
         self.returns_at: dict[str, datetime] = {}
-        self.results: dict[str, Result] = {}
+        self.results: dict[str, RequestResult] = {}
         self.now = START
         self.least_up = len(NAMES)
         self.traits, self.profile = ClusterInfo("self", "C").traits, ""
@@ -58,7 +58,7 @@ class Site:
                     self.set(name, paused=False, state=NodeState.UP, drain=DrainState.NONE)
                 case ShutDownNode(node=name) | PatchNode(node=name):
                     self.restart(name)
-            self.results[request.token] = Result(is_open=False, succeeded=True)
+            self.results[request.token] = RequestResult(is_open=False, succeeded=True)
 
     def pass_minutes(self, run: Run, minutes: int) -> Run:
         """Continue the run each minute until it ends."""
@@ -68,7 +68,7 @@ class Site:
                 break
             self.carry_out(run)
             for work in run.nodes:
-                if self.confirms and work.stage is Stage.DRAINED:
+                if self.confirms and work.stage is PatchingStage.DRAINED:
                     self.restart(work.node)
                     run = DECISIONS["confirm"](run, work.node, self.now)
             self.now += MINUTE
@@ -161,7 +161,7 @@ def test_nobody_has_to_patch_a_node_whose_drain_ends_after_the_run_was_stopped()
     run = DECISIONS["stop"](continue_run(run_of(), site.state, {}, site.now), "", site.now)
     run = site.pass_minutes(run, 5)
     assert run.has_ended
-    assert Stage.DRAINED not in {step.stage for step in run.nodes[0].reached}
+    assert PatchingStage.DRAINED not in {step.stage for step in run.nodes[0].reached}
     assert site.nodes["N1"].state is NodeState.UP
 
 
@@ -190,9 +190,9 @@ def test_a_node_that_is_confirmed_without_a_restart_has_no_time_of_a_restart() -
 def test_a_skipped_node_is_put_back_and_does_not_count_as_patched() -> None:
     site = Site()
     run = site.pass_minutes(run_of(), 3)
-    assert run.nodes[0].stage is Stage.DRAINED
+    assert run.nodes[0].stage is PatchingStage.DRAINED
     run = site.pass_minutes(DECISIONS["skip"](run, "N1", site.now), 2)
-    assert run.nodes[0].stage is Stage.DONE
+    assert run.nodes[0].stage is PatchingStage.DONE
     assert not run.nodes[0].was_patched
     assert site.nodes["N1"].state is NodeState.UP
 
@@ -202,7 +202,7 @@ def test_a_node_whose_drain_fails_can_be_tried_again() -> None:
     run = continue_run(run_of(), site.state, {}, site.now)
     (request,) = requests(run)
     reason = say("no-quorum")
-    run = continue_run(run, site.state, {request.token: Result(is_open=False, message=reason)}, site.now)
+    run = continue_run(run, site.state, {request.token: RequestResult(is_open=False, message=reason)}, site.now)
     assert (run.nodes[0].needs_person, run.nodes[0].message) == (True, reason)
     assert not list(requests(run))
     (again,) = requests(DECISIONS["retry"](run, "N1", site.now))
@@ -213,7 +213,7 @@ def test_a_node_whose_drain_fails_stays_in_service_if_the_run_continues_without_
     site = Site()
     run = continue_run(run_of(restarts=True), site.state, {}, site.now)
     site.set("N1", paused=True, state=NodeState.PAUSED, drain=DrainState.FAILED)
-    site.results[next(requests(run)).token] = Result(is_open=False, message=say("drain-failed"))
+    site.results[next(requests(run)).token] = RequestResult(is_open=False, message=say("drain-failed"))
     run = continue_run(run, site.state, site.results, site.now)
     run = site.pass_minutes(DECISIONS["go-on"](run, "N1", site.now), 60)
     assert run.has_ended
@@ -228,7 +228,7 @@ def test_an_unattended_run_returns_nodes_whose_drain_fails_and_pauses_after_a_th
         for request in requests(run):
             if isinstance(request.command, PauseNode):
                 site.set(request.node, paused=True, state=NodeState.PAUSED, drain=DrainState.FAILED)
-                site.results[request.token] = Result(is_open=False, message=say("drain-failed"))
+                site.results[request.token] = RequestResult(is_open=False, message=say("drain-failed"))
         site.carry_out(run)
     assert run.paused
     assert stages(run) == ["done", "done", "waiting", "waiting", "waiting", "waiting"]
@@ -318,7 +318,7 @@ def test_a_node_that_a_user_has_resumed_is_drained_again_before_its_restart() ->
     run = continue_run(run_of(restarts=True), site.state, {}, site.now)
     site.carry_out(run)
     run = continue_run(run, site.state, site.results, site.now)
-    assert run.nodes[0].stage is Stage.RESTARTING
+    assert run.nodes[0].stage is PatchingStage.RESTARTING
     site.set("N1", paused=False, state=NodeState.UP, drain=DrainState.NONE)
     run = continue_run(run, site.state, site.results, site.now)
     assert [type(request.command) for request in requests(run)] == [PauseNode]
@@ -330,10 +330,10 @@ def test_a_failed_restart_waits_for_a_decision() -> None:
     site.carry_out(run)
     run = continue_run(run, site.state, site.results, site.now)
     (request,) = requests(run)
-    results = {**site.results, request.token: Result(is_open=False, message=say("no-quorum"))}
+    results = {**site.results, request.token: RequestResult(is_open=False, message=say("no-quorum"))}
     run = continue_run(run, site.state, results, site.now)
     run = continue_run(run, site.state, results, site.now + 60 * MINUTE)
-    assert (run.nodes[0].stage, run.nodes[0].message) == (Stage.RESTARTING, say("no-quorum"))
+    assert (run.nodes[0].stage, run.nodes[0].message) == (PatchingStage.RESTARTING, say("no-quorum"))
 
 
 def test_a_user_who_drains_or_resumes_the_node_does_not_stop_the_run() -> None:
@@ -341,10 +341,10 @@ def test_a_user_who_drains_or_resumes_the_node_does_not_stop_the_run() -> None:
     run = continue_run(run_of(), site.state, {}, site.now)
     site.set("N1", paused=True, state=NodeState.PAUSED, drain=DrainState.DRAINED)
     run = continue_run(run, site.state, {}, site.now)
-    assert run.nodes[0].stage is Stage.DRAINED
+    assert run.nodes[0].stage is PatchingStage.DRAINED
     run = DECISIONS["skip"](run, "N1", site.now)
     site.set("N1", paused=False, state=NodeState.UP, drain=DrainState.NONE)
-    assert continue_run(run, site.state, {}, site.now).nodes[0].stage is Stage.DONE
+    assert continue_run(run, site.state, {}, site.now).nodes[0].stage is PatchingStage.DONE
 
 
 def test_a_node_that_fails_before_its_drain_waits_again() -> None:
@@ -352,7 +352,7 @@ def test_a_node_that_fails_before_its_drain_waits_again() -> None:
     run = continue_run(run_of(), site.state, {}, site.now)
     site.set("N1", state=NodeState.DOWN)
     run = continue_run(run, site.state, {}, site.now)
-    assert (run.nodes[0].stage, run.nodes[0].message.code) == (Stage.WAITING, "node-down")
+    assert (run.nodes[0].stage, run.nodes[0].message.code) == (PatchingStage.WAITING, "node-down")
 
 
 def test_a_failed_resumption_is_requested_once() -> None:
@@ -360,10 +360,10 @@ def test_a_failed_resumption_is_requested_once() -> None:
     run = DECISIONS["skip"](site.pass_minutes(run_of(unattended=True), 3), "N1", site.now)
     run = run.with_node(replace(run.nodes[0], has_left=True))
     (request,) = requests(run)
-    results = {**site.results, request.token: Result(is_open=False, message=say("no-quorum"))}
+    results = {**site.results, request.token: RequestResult(is_open=False, message=say("no-quorum"))}
     for _ in range(3):
         run = continue_run(replace(run, paused=True), site.state, results, site.now)
-    assert run.nodes[0].stage is Stage.FAILED
+    assert run.nodes[0].stage is PatchingStage.FAILED
     assert run.nodes[0].message == say("no-quorum")
 
 

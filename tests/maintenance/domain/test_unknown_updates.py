@@ -3,7 +3,7 @@
 import pytest
 
 from clustermgr.maintenance.domain.patching.run import DECISIONS
-from clustermgr.maintenance.domain.patching.steps import Result, continue_run
+from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run
 from clustermgr.maintenance.domain.patching.updates import Installation, with_installation
 from clusters.domain.messages import say
 from tests.maintenance.domain.test_patch_command import begun, ended
@@ -13,8 +13,10 @@ from tests.maintenance.domain.test_patching import stages
 @pytest.mark.parametrize("code", ["windows-result-unread", "windows-node-still-running", "deadline-passed"])
 def test_an_unattended_run_begins_no_other_node_while_one_may_still_restart_for_its_updates(code):
     site, run = begun(unattended=True)
-    run = ended(site, run, Result(True, message=with_installation(say("windows-updates-installing"), Installation())))
-    run = site.pass_minutes(ended(site, run, Result(is_open=False, message=say(code))), 60)
+    run = ended(
+        site, run, RequestResult(True, message=with_installation(say("windows-updates-installing"), Installation()))
+    )
+    run = site.pass_minutes(ended(site, run, RequestResult(is_open=False, message=say(code))), 60)
     assert stages(run) == ["patching", *["waiting"] * 5]
     assert run.nodes[0].waits_for_person
     run = continue_run(DECISIONS["go-on"](run, "N1", site.now), site.state, site.results, site.now)

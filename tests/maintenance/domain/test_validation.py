@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clustermgr.maintenance.domain.validation.registry import TESTS, applicable, run_test
 from clustermgr.maintenance.words.advice import ADVICE
 from clustermgr.maintenance.words.test_names import TESTS as NAMES
@@ -55,7 +55,7 @@ from tests.maintenance.domain.windows_findings import FOUND, USUAL, WINDOWS
 from vms.domain.hardware import Checkpoint, Firmware, VirtualDisk
 from vms.domain.items import Heartbeat, HostOffer, OfflineAction, UnclusteredMachine, VirtualMachine
 
-FAILED, WARNING, NOT_RUN = Result.FAILED, Result.WARNING, Result.NOT_RUN
+FAILED, WARNING, NOT_RUN = ValidationVerdict.FAILED, ValidationVerdict.WARNING, ValidationVerdict.NOT_RUN
 GUEST = replace(N3, remarks=(say("node-is-remote"),), hardware="", cpus=0, memory_mb=0, assigned_vote=0)
 
 
@@ -279,7 +279,7 @@ ELSEWHERE = {
 """Messages that other tests check."""
 
 
-def find(name: str, state: State) -> list[tuple[Result, str]]:
+def find(name: str, state: State) -> list[tuple[ValidationVerdict, str]]:
     return [(finding.result, finding.message.code) for finding in run_test(TESTS[name], state, NOON)]
 
 

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clusters.domain.items import Disk, Node, Resource, Witness
 from clusters.domain.messages import say
 from clusters.domain.states import (
@@ -35,7 +35,7 @@ from tests.maintenance.domain.validated_cluster import (
 from vms.domain.hardware import NetworkAdapter, VirtualDisk
 from vms.domain.items import Heartbeat
 
-FAILED, WARNING, NOT_RUN = Result.FAILED, Result.WARNING, Result.NOT_RUN
+FAILED, WARNING, NOT_RUN = ValidationVerdict.FAILED, ValidationVerdict.WARNING, ValidationVerdict.NOT_RUN
 WINDOWS = replace(INFO, traits=(Trait.WINDOWS,))
 SHARE = Witness("witness", "\\\\files.contoso.com\\witness", WitnessKind.SHARE)
 CARD = NetworkAdapter("a", "Production", "00:15:5d:00:00:01")

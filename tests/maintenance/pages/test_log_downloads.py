@@ -13,7 +13,7 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 from django.utils import timezone
 
-from clustermgr.maintenance.domain.log_downloads import Stage, file_name
+from clustermgr.maintenance.domain.log_downloads import DownloadStage, file_name
 from clustermgr.maintenance.services.logs import collector, downloads, sending
 from clusters.contract.backend import Unreachable
 from clusters.contract.log_sources import LogPart
@@ -126,7 +126,7 @@ async def test_nodes_wait_for_a_slow_browser_and_stop_when_it_has_gone(alice, cl
     chunks = sending.chunks(cluster, await begin(cluster), "en")
     for _ in range(4):
         await anext(chunks)
-    while Stage.SENDING not in {logs.stage for logs in (await latest(cluster)).nodes}:
+    while DownloadStage.SENDING not in {logs.stage for logs in (await latest(cluster)).nodes}:
         pass
     assert (len(nodes.reading), nodes.parts) == (2, 4)
     await chunks.aclose()

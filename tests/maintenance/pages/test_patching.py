@@ -12,7 +12,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, Stage
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching as runs
 from clustermgr.maintenance.services.patching import run_of
@@ -157,7 +157,7 @@ def test_the_report_names_a_failed_node_that_is_still_paused(alice: Client, node
     row = start(alice, nodes)
     run = run_of(row)
     failed = replace(
-        run.nodes[0].at(Stage.FAILED, run.begins_at), message=say("patching-node-not-returned", node=nodes[0])
+        run.nodes[0].at(PatchingStage.FAILED, run.begins_at), message=say("patching-node-not-returned", node=nodes[0])
     )
     changed = codec.encode(replace(run.with_node(failed), stopping=True))
     PatchingRun.objects.update(run=changed, ended_at=timezone.now())
@@ -191,7 +191,7 @@ def test_the_output_of_a_failed_command_is_shown_as_text(alice: Client, nodes: l
     row = start(alice, nodes[:1], how="command")
     run = run_of(row)
     why = say("patch-command-failed", node=nodes[0], exit=100, output="<script>alert(1)</script>, 100%s")
-    failed = replace(run.nodes[0].at(Stage.PATCHING, run.begins_at), needs_person=True, message=why)
+    failed = replace(run.nodes[0].at(PatchingStage.PATCHING, run.begins_at), needs_person=True, message=why)
     PatchingRun.objects.update(run=codec.encode(run.with_node(failed)))
     page = alice.get(f"{PLAN}{row.pk}/").content.decode()
     assert "exit code 100" in page
@@ -219,11 +219,11 @@ def ended_run(client: Client, nodes: list[str]) -> PatchingRun:
     """Return a run that has patched its first node in 20 minutes, while the second one did not come back."""
     row = start(client, nodes[:2], reason="December updates")
     run, began = run_of(row), timezone.now() - timedelta(hours=1)
-    stages = Stage.DRAINING, Stage.RESTARTING, Stage.RETURNING, Stage.DONE
+    stages = PatchingStage.DRAINING, PatchingStage.RESTARTING, PatchingStage.RETURNING, PatchingStage.DONE
     patched, failed = run.nodes
     for minutes, stage in zip((0, 10, 15, 20), stages, strict=True):
         patched = patched.at(stage, began + timedelta(minutes=minutes))
-    for minutes, stage in ((20, Stage.DRAINING), (25, Stage.RESTARTING), (40, Stage.FAILED)):
+    for minutes, stage in ((20, PatchingStage.DRAINING), (25, PatchingStage.RESTARTING), (40, PatchingStage.FAILED)):
         failed = failed.at(stage, began + timedelta(minutes=minutes))
     failed = replace(failed, message=say("patching-node-not-returned", node=failed.node))
     row.run, row.ended_at = codec.encode(replace(run, nodes=(patched, failed))), timezone.now()
@@ -265,7 +265,7 @@ def test_a_run_says_how_long_the_other_nodes_will_take(alice: Client, nodes: lis
     row = ended_run(alice, nodes)
     run = run_of(row)
     patched, waiting = run.nodes[0], tuple(NodeWork(node) for node in nodes[2:4])
-    draining = NodeWork(nodes[1]).at(Stage.DRAINING, patched.reached[-1].at)
+    draining = NodeWork(nodes[1]).at(PatchingStage.DRAINING, patched.reached[-1].at)
     row.ended_at = None
     for second, is_known in ((draining, True), (NodeWork(nodes[1]), False)):
         row.run = codec.encode(replace(run, nodes=(patched, second, *waiting), at_once=2))
@@ -286,7 +286,7 @@ def test_every_page_of_the_cluster_links_to_the_open_run(alice: Client, nodes: l
         assert "Patching 0/2" in html
         assert "waiting for you" not in html
     run = run_of(row)
-    drained = run.nodes[0].at(Stage.DRAINED, timezone.now())
+    drained = run.nodes[0].at(PatchingStage.DRAINED, timezone.now())
     row.run, row.seq = codec.encode(run.with_node(drained)), ledger.next_seq(row.cluster_id)
     row.save()
     assert "Patching 0/2: waiting for you" in alice.get("/").content.decode()

@@ -9,7 +9,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, Reached, Run, Stage
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Reached, Run
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching as runs
 from clustermgr.maintenance.services.patching import run_of
@@ -24,10 +24,10 @@ from tests.support.responses import text
 __all__ = ["nodes"]
 
 
-def at_stage(row: PatchingRun, stage: Stage, **changes: object) -> Run:
+def at_stage(row: PatchingRun, stage: PatchingStage, **changes: object) -> Run:
     """Store the run with its first node at this stage."""
     run = run_of(row)
-    work = replace(run.nodes[0].at(Stage.DRAINING, run.begins_at).at(stage, run.begins_at), **changes)
+    work = replace(run.nodes[0].at(PatchingStage.DRAINING, run.begins_at).at(stage, run.begins_at), **changes)
     PatchingRun.objects.filter(pk=row.pk).update(run=codec.encode(run.with_node(work)))
     return run.with_node(work)
 
@@ -44,7 +44,7 @@ def decide(client: Client, row: PatchingRun, decision: str, node: str = "") -> N
 
 def test_a_run_that_waits_for_a_person_says_at_once_that_it_stops(alice: Client, nodes: list[str]) -> None:
     row = start(alice, nodes[:2])
-    at_stage(row, Stage.DRAINED)
+    at_stage(row, PatchingStage.DRAINED)
     name = row.cluster.nodes.get(key=nodes[0]).name
     assert f"Install the updates on {name}" in page_of(alice, row)
     decide(alice, row, "stop")
@@ -55,15 +55,24 @@ def test_a_run_that_waits_for_a_person_says_at_once_that_it_stops(alice: Client,
     assert "Return this node now" in page
     assert "Patching 0/2: stopping" in alice.get("/").content.decode()
     decide(alice, row, "skip", nodes[0])
-    assert run_of(PatchingRun.objects.get()).nodes[0].stage is Stage.RETURNING
+    assert run_of(PatchingRun.objects.get()).nodes[0].stage is PatchingStage.RETURNING
 
 
-@pytest.mark.parametrize("stage", [Stage.DRAINING, Stage.DRAINED, Stage.PATCHING, Stage.RESTARTING, Stage.RETURNING])
+@pytest.mark.parametrize(
+    "stage",
+    [
+        PatchingStage.DRAINING,
+        PatchingStage.DRAINED,
+        PatchingStage.PATCHING,
+        PatchingStage.RESTARTING,
+        PatchingStage.RETURNING,
+    ],
+)
 def test_a_new_run_is_possible_whatever_the_stopped_one_waits_for(
-    stage: Stage, alice: Client, nodes: list[str]
+    stage: PatchingStage, alice: Client, nodes: list[str]
 ) -> None:
     row = start(alice, nodes[:2])
-    at_stage(row, stage, needs_person=stage is not Stage.DRAINED)
+    at_stage(row, stage, needs_person=stage is not PatchingStage.DRAINED)
     decide(alice, row, "stop")
     decide(alice, row, "end")
     row.refresh_from_db()
@@ -74,7 +83,7 @@ def test_a_new_run_is_possible_whatever_the_stopped_one_waits_for(
 
 def test_another_operator_can_stop_the_run_of_a_deleted_user(alice: Client, nodes: list[str]) -> None:
     row = start(alice, nodes[:1])
-    at_stage(row, Stage.RETURNING)
+    at_stage(row, PatchingStage.RETURNING)
     row.cluster.nodes.filter(key=nodes[0]).update(state="paused", paused=True, drain="drained")
     snapshots._snapshots.clear()
     PatchingRun.objects.update(requested_by=None)
@@ -88,12 +97,12 @@ def test_another_operator_can_stop_the_run_of_a_deleted_user(alice: Client, node
 def test_the_report_says_that_no_restart_was_seen(how: str, words: str, alice: Client, nodes: list[str]) -> None:
     row = start(alice, nodes[:1], how=how)
     if how == "wait":
-        at_stage(row, Stage.DRAINED)
+        at_stage(row, PatchingStage.DRAINED)
         decide(alice, row, "confirm", nodes[0])
     run, began = run_of(PatchingRun.objects.get()), timezone.now() - timedelta(hours=1)
-    stages = Stage.DRAINING, Stage.RESTARTING, Stage.RETURNING, Stage.DONE
+    stages = PatchingStage.DRAINING, PatchingStage.RESTARTING, PatchingStage.RETURNING, PatchingStage.DONE
     reached = tuple(Reached(stage, began + timedelta(minutes=number)) for number, stage in enumerate(stages))
-    work = replace(run.nodes[0], stage=Stage.DONE, reached=reached)
+    work = replace(run.nodes[0], stage=PatchingStage.DONE, reached=reached)
     for seen in (False, True):
         done = codec.encode(run.with_node(replace(work, has_left=seen)))
         PatchingRun.objects.update(run=done, ended_at=timezone.now())

@@ -12,7 +12,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone, translation
 
-from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clustermgr.maintenance.domain.validation.failover import NAME as FAILOVER
 from clustermgr.maintenance.models import ValidationRun
 from clustermgr.maintenance.services import validation as runs
@@ -126,7 +126,11 @@ def test_a_cancelled_run_keeps_its_results(alice: Client) -> None:
     assert alice.post(f"{PLAN}{row.pk}/cancel/").status_code == 204
     row.refresh_from_db()
     assert row.ended_at
-    assert [outcome.result for outcome in run_of(row).tested] == [Result.PASSED, Result.PASSED, Result.NOT_RUN]
+    assert [outcome.result for outcome in run_of(row).tested] == [
+        ValidationVerdict.PASSED,
+        ValidationVerdict.PASSED,
+        ValidationVerdict.NOT_RUN,
+    ]
     assert "The run was cancelled before this test." in page_of(alice, row)
     assert runs.step(row) is False or run_of(row).cancelled
 
@@ -151,13 +155,13 @@ def test_another_process_continues_the_run(alice: Client, cluster: Cluster) -> N
         pass
     row.refresh_from_db()
     assert row.ended_at
-    assert run_of(row).count(Result.PASSED) == len(TESTS)
+    assert run_of(row).count(ValidationVerdict.PASSED) == len(TESTS)
 
 
 def test_a_cluster_that_does_not_respond_has_no_results(alice: Client, cluster: Cluster) -> None:
     row = start(alice)
     Source.objects.update(failing_since=timezone.now(), error=codec.encode(state_of(cluster).cluster.hint))
-    assert run_of(finish(row)).count(Result.NOT_RUN) == len(TESTS)
+    assert run_of(finish(row)).count(ValidationVerdict.NOT_RUN) == len(TESTS)
     assert alice.post(PLAN, {"test": TESTS}).status_code == 409
 
 
@@ -199,7 +203,7 @@ def test_a_cancelled_failover_returns_the_disk(alice: Client) -> None:
     while not finish(row).ended_at:
         targets.append(end_move())
     assert targets == ["ams-hv01", "ams-hv02"]
-    assert run_of(row).count(Result.NOT_RUN) == 1
+    assert run_of(row).count(ValidationVerdict.NOT_RUN) == 1
 
 
 def test_a_failover_that_has_not_begun_is_simply_left_out(alice: Client) -> None:
@@ -250,7 +254,7 @@ def test_a_deleted_user_cannot_move_disks_any_more(alice: Client) -> None:
     User.objects.get(username="alice").delete()
     finish(row)
     assert row.ended_at
-    assert run_of(row).count(Result.FAILED) == 1
+    assert run_of(row).count(ValidationVerdict.FAILED) == 1
 
 
 @pytest.mark.parametrize("language", ["en", "nl"])

@@ -20,7 +20,7 @@ from clusters.domain.times.moments import write_moment
 from clusters.ledger import stored_states
 from clusters.ledger.past import states as past
 from clusters.models import AuditEntry, Change, Cluster, Copy, Grant, GroupGrant
-from clusters.presenters.board.names import Names
+from clusters.presenters.board.names import WallNames
 from tests.rehearsals.copies.originals import SETUP, add_original, browser_of, observe, start, user_of
 from tests.support.api_client import ApiClient
 
@@ -195,8 +195,8 @@ def test_a_copy_cannot_be_reset_from_an_earlier_moment(original, root):
 def test_tree_and_walls_mark_a_copy(original, root):
     copy, browser = create_copy(original, root, "Trial"), browser_of(root)
     assert [item.tag for item in browser.get("/clusters/trial/").context["tree"]] == ["copy"]
-    assert Names(copy, masked=False).of_cluster == "Trial (copy)"
-    assert Names(copy, masked=True).of_cluster.endswith(" (copy)")
+    assert WallNames(copy, masked=False).of_cluster == "Trial (copy)"
+    assert WallNames(copy, masked=True).of_cluster.endswith(" (copy)")
 
 
 def test_a_copy_alerts_only_addresses_that_name_it_and_has_no_metrics(original, root):

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from vms.domain.migration import MAX_ROUNDS, Copied, Plan, phase_starts, plan
+from vms.domain.migration import MAX_ROUNDS, Copied, MigrationPlan, phase_starts, plan
 
 CONNECTIONS_LIVE_MS = 20_000
 """A TCP connection outlives a shorter blackout (F02)."""
@@ -58,13 +58,13 @@ def test_without_a_network_there_is_no_migration() -> None:
 
 
 @given(PLANS)
-def test_rounds_come_to_an_end(course: Plan) -> None:
+def test_rounds_come_to_an_end(course: MigrationPlan) -> None:
     assert 1 <= len(course.rounds) <= MAX_ROUNDS
     assert course.left_mb <= course.memory_mb
 
 
 @given(PLANS)
-def test_the_phases_add_up_to_the_duration(course: Plan) -> None:
+def test_the_phases_add_up_to_the_duration(course: MigrationPlan) -> None:
     found = phase_starts(course)
     assert list(found) == sorted(found)
     assert found[-1] == pytest.approx(course.seconds)

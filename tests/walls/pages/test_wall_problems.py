@@ -9,7 +9,7 @@ from django.test import Client
 from django.utils import timezone
 
 from clustermgr.walls.models import Wall
-from clusters.domain.incidents.incident import AffectedRole, Incident, Outcome
+from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.keys import Key
@@ -57,7 +57,7 @@ def add(
 
 def lost_node(cluster: Cluster) -> None:
     """A node with 40 roles: 36 restart, 3 wait and 1 fails."""
-    outcomes = [Outcome.RESTARTED] * 36 + [Outcome.WAITING] * 3 + [Outcome.FAILED]
+    outcomes = [IncidentOutcome.RESTARTED] * 36 + [IncidentOutcome.WAITING] * 3 + [IncidentOutcome.FAILED]
     roles = tuple(
         AffectedRole(f"r{place}", f"R-{place}", outcome, "ams-hv01", NOON, say("no-free-node", role="R"))
         for place, outcome in enumerate(outcomes)
@@ -79,14 +79,14 @@ def test_a_lost_node_is_one_problem_with_the_roles_that_do_not_run(cluster: Clus
 
 
 def test_a_row_for_several_roles_has_their_number(cluster: Cluster, browser: Client) -> None:
-    roles = tuple(AffectedRole(f"r{place}", f"R-{place}", Outcome.WAITING, "", NOON) for place in range(9))
+    roles = tuple(AffectedRole(f"r{place}", f"R-{place}", IncidentOutcome.WAITING, "", NOON) for place in range(9))
     add(cluster, "node-down", "ams-hv03", say("incident-node-down"), roles=roles)
     assert rows(browser)[-1].startswith("5 more roles")
     assert 'data-count="5"' in browser.get("/wall/room/").content.decode()
 
 
 def test_a_lost_quorum_is_not_only_at_risk(cluster: Cluster, browser: Client) -> None:
-    roles = (AffectedRole("r1", "R-1", Outcome.WAITING, "", NOON),)
+    roles = (AffectedRole("r1", "R-1", IncidentOutcome.WAITING, "", NOON),)
     add(cluster, "no-quorum", "self", say("incident-no-quorum", present=1, votes=3), roles=roles)
     assert "No quorum. 0 of 1 role restarted" in rows(browser)[0]
 

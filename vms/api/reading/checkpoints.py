@@ -8,7 +8,7 @@ from ninja import Query
 from pydantic import Field
 
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading import unchanged
 from clusters.api.reading.fields import Identity
 from clusters.api.reading.finding import find
@@ -49,7 +49,7 @@ def list_checkpoints(request: ApiRequest, cluster: str, machine: str, query: Que
     refuse_unknown_parameters(request, query)
     vm = cast(VirtualMachine, find(moment.state, VirtualMachine.kind, machine))
     if not vm.is_hardware_known:
-        raise Problem(409, say("machine-not-read"))
+        raise ApiProblem(409, say("machine-not-read"))
     later = sorted((one for one in vm.checkpoints if one.id > query.after), key=lambda one: one.id)
     found, after = page_of(later, query.limit, lambda one: one.id)
     values = (_describe(one, vm) for one in found)

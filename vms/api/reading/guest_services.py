@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
 from vms.domain.items import GuestService, VirtualMachine
@@ -42,6 +42,6 @@ def describe_service(service: GuestService, others: References) -> GuestServiceD
 
 
 STATES = ("online", "pending", "failed", "offline")
-GUEST_SERVICES = Kind(
+GUEST_SERVICES = ObjectKind(
     GuestService, "guest-services", "guest service", GuestServiceData, describe_service, ("state",), STATES
 )

@@ -11,11 +11,11 @@ from pydantic import BaseModel, Field
 
 from clusters.access import selectors
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading import unchanged
 from clusters.api.reading.filters import Values
 from clusters.api.reading.lists import refuse_unknown_parameters
-from clusters.api.reading.moments import Moment, moments_of
+from clusters.api.reading.moments import LatestMoment, moments_of
 from clusters.api.reading.texts import texts_of
 from clusters.api.reading.unchanged import digest, tag_of, unless_unchanged
 from clusters.api.routes import route
@@ -73,14 +73,14 @@ def get_inventory(request: ApiRequest, query: Query[InventoryQuery]) -> HttpResp
     readable = selectors.clusters(request.caller.audience).order_by("slug")
     found = load_states_once(readable.filter(slug__in=query.cluster) if query.cluster else readable)
     if set(query.cluster) - {cluster.slug for cluster in found}:
-        raise Problem(404, say("not-found"), field="cluster")
+        raise ApiProblem(404, say("not-found"), field="cluster")
     # A copy has the names of real machines, which would get other names here.
     moments = moments_of(found if query.cluster else all_clusters(found))
     tag = digest(" ".join(f"{moment.cluster.slug} {tag_of(moment)}" for moment in moments))
     return unless_unchanged(request, tag, lambda: _response(moments, inventory_of(moments, query.nodes)))
 
 
-def inventory_of(moments: Sequence[Moment], with_nodes: bool) -> Inventory:
+def inventory_of(moments: Sequence[LatestMoment], with_nodes: bool) -> Inventory:
     """Return the hosts of these clusters."""
     hosts: list[tuple[str, Host]] = []
     places: defaultdict[str, list[int]] = defaultdict(list, machines=[])
@@ -106,7 +106,7 @@ def _own_group(kind: str, slug: str) -> str:
     return "cluster_nodes_" if slug == "nodes" else group_name("cluster", slug)
 
 
-def _response(moments: Sequence[Moment], inventory: Inventory) -> HttpResponse:
+def _response(moments: Sequence[LatestMoment], inventory: Inventory) -> HttpResponse:
     endings = {
         moment.cluster.slug: json_text(
             ClusterVariables(console_cluster=moment.cluster.slug, console_stale=moment.stale)

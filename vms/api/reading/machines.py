@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.objects.roles import ROLE_STATES, RoleSummary, summarize_role
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
@@ -81,7 +81,7 @@ def _unknown_role(machine: VirtualMachine) -> Role:
 
 FILTERS = ("state", "node", "tag")
 STATES = {*ROLE_STATES, *Power}
-MACHINES = Kind(
+MACHINES = ObjectKind(
     item=VirtualMachine,
     address="machines",
     singular="machine",

@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.domain.items import Disk, Node
 from vms.domain.items import FileType, Power, StoredFile, UnclusteredMachine
@@ -61,8 +61,8 @@ def describe_unclustered(found: UnclusteredMachine, others: References) -> Unclu
     }
 
 
-FILES = Kind(StoredFile, "files", "file", FileData, describe_file, ("type",))
-UNCLUSTERED_MACHINES = Kind(
+FILES = ObjectKind(StoredFile, "files", "file", FileData, describe_file, ("type",))
+UNCLUSTERED_MACHINES = ObjectKind(
     UnclusteredMachine,
     "unclustered-machines",
     "unclustered machine",

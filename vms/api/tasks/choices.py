@@ -17,7 +17,7 @@ def amount_text(megabytes: int | None) -> str:
 
 
 def file_id(state: State, text: str, field: str) -> str:
-    """Return the path of the file with this path or name; "" for no text. Raises Problem."""
+    """Return the path of the file with this path or name; "" for no text. Raises ApiProblem."""
     return find(state, "file", text, field=field).id if text else ""
 
 

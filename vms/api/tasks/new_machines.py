@@ -8,12 +8,12 @@ from django.views.decorators.debug import sensitive_variables
 from pydantic import Field
 
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import find
 from clusters.api.routes import route
 from clusters.api.schemas import Input
 from clusters.api.tasks.form_problems import require_valid
-from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_form
+from clusters.api.tasks.form_requests import FORM_ROUTE, ChangeLine, Wanted, request_form
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
@@ -68,17 +68,17 @@ def new_machine(request: ApiRequest, cluster: str, body: NewMachine, check: bool
 
 def _wanted(slug: str, body: NewMachine, state: State) -> Wanted:
     if (name := body.name.strip()).casefold() in sizing.names_in_use(state):
-        raise Problem(409, say("name-in-use", name=name, free=sizing.free_name(state, name)), field="name")
+        raise ApiProblem(409, say("name-in-use", name=name, free=sizing.free_name(state, name)), field="name")
     form = NewMachineForm(state, _entered(state, body))
     require_valid(form, lambda field: FIELDS.get(field, field))
     command = form.command()
     if not command.user and (field := "ssh_key" if body.ssh_key else "password" if body.password else ""):
-        raise Problem(422, say("account-needs-cloud-image"), field=field)
-    return command, [Line(label, text) for label, text in present_new_machine(slug, form).facts]
+        raise ApiProblem(422, say("account-needs-cloud-image"), field=field)
+    return command, [ChangeLine(label, text) for label, text in present_new_machine(slug, form).facts]
 
 
 def _entered(state: State, body: NewMachine) -> dict[str, Any]:
-    """Return the data of the form. Raises Problem."""
+    """Return the data of the form. Raises ApiProblem."""
     switches = dict(choices_of(state)["switch"])
     return {
         **body.model_dump(include={"name", "cpus", "priority", "user", "ssh_key", "password", "start"}),
@@ -96,8 +96,10 @@ def _entered(state: State, body: NewMachine) -> dict[str, Any]:
 
 
 def _source(body: NewMachine) -> DiskSource:
-    """Return what the disk is made from. Raises Problem for fields that the page would hide, and the form ignore."""
+    """Return what the disk is made from. Raises ApiProblem for fields that the page would hide, and the form ignore."""
     excluded = ("template", "medium", "size_mb", "volume") if body.file else ("medium",) if body.template else ()
     if field := next((name for name in excluded if getattr(body, name)), ""):
-        raise Problem(422, say("fields-exclude", field=field, other="file" if body.file else "template"), field=field)
+        raise ApiProblem(
+            422, say("fields-exclude", field=field, other="file" if body.file else "template"), field=field
+        )
     return DiskSource.EXISTING if body.file else DiskSource.TEMPLATE if body.template else DiskSource.EMPTY

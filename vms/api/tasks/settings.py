@@ -6,12 +6,12 @@ from django.http import HttpResponse
 
 from clusters.access import permissions
 from clusters.api.caller import ApiRequest
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import find
 from clusters.api.routes import route
 from clusters.api.schemas import json_response
 from clusters.api.tasks.form_problems import require_valid
-from clusters.api.tasks.form_requests import FORM_ROUTE, Line, Wanted, request_form
+from clusters.api.tasks.form_requests import FORM_ROUTE, ChangeLine, Wanted, request_form
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
@@ -59,11 +59,11 @@ def change_machine_settings(
 
 
 def _machine(cluster: Cluster, state: State, name: str) -> tuple[VirtualMachine, Role]:
-    """Return a machine and its role. As when its page is opened, Windows then reads it again. Raises Problem."""
+    """Return a machine and its role. As when its page is opened, Windows then reads it again. Raises ApiProblem."""
     vm = find(state, VirtualMachine.kind, name)
     role = state.find(Role, vm.id)
     if role is None or not isinstance(vm, VirtualMachine):
-        raise Problem(404, say("not-found"))
+        raise ApiProblem(404, say("not-found"))
     if is_real_windows(state):
         notify.role_opened(cluster.pk, vm.id)
     return vm, role
@@ -72,9 +72,11 @@ def _machine(cluster: Cluster, state: State, name: str) -> tuple[VirtualMachine,
 def _wanted(cluster: Cluster, name: str, body: ChangedSettings, state: State) -> Wanted:
     vm, role = _machine(cluster, state, name)
     if unknown_settings(vm):
-        raise Problem(409, say("machine-settings-not-read", name=vm.name), retry_seconds=RETRY_SECONDS)
+        raise ApiProblem(409, say("machine-settings-not-read", name=vm.name), retry_seconds=RETRY_SECONDS)
     form = filled_form(state, vm, role, body)
     require_valid(form, name_in_api)
     changes = present_changes(form)
-    lines = [Line(change.label, change.text, change.waits) for change in (*changes.at_once, *changes.at_next_start)]
+    lines = [
+        ChangeLine(change.label, change.text, change.waits) for change in (*changes.at_once, *changes.at_next_start)
+    ]
     return command(form) if lines else Key(Role.kind, role.id), lines

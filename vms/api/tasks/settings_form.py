@@ -5,7 +5,7 @@ from typing import Any
 
 from django.http import QueryDict
 
-from clusters.api.problems import Problem
+from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import find
 from clusters.domain.items import Role
 from clusters.domain.messages import say
@@ -18,7 +18,7 @@ from vms.domain.windows_settings import mac_digits
 from vms.forms.hyperv_options import MAC, SERVICE
 from vms.forms.new_machine import choices_of
 from vms.forms.settings import DETACH, DISK_SIZE, SEEN, SWITCH, UNPLUG, VLAN, MachineSettingsForm
-from vms.presenters.machine_settings import SETTINGS, Setting
+from vms.presenters.machine_settings import SETTINGS, MachineSetting
 
 Entries = Iterator[tuple[str, Any]]
 """Fields of the form with their values."""
@@ -41,19 +41,19 @@ class _PartialForm(MachineSettingsForm):
 
     named: frozenset[str] = frozenset()
 
-    def changed(self) -> tuple[Setting, ...]:
+    def changed(self) -> tuple[MachineSetting, ...]:
         return tuple(setting for setting in super().changed() if setting.field in self.named)
 
 
 def filled_form(state: State, vm: VirtualMachine, role: Role, body: ChangedSettings) -> MachineSettingsForm:
-    """Return the form with the present values, and those of the request. Raises Problem."""
+    """Return the form with the present values, and those of the request. Raises ApiProblem."""
     shown = MachineSettingsForm(state, vm, role)
     entered = dict((*_settings(shown, body), *_memory(shown, body), *_disks(shown, body), *_adapters(shown, body)))
     # The page does not offer these, and its form would ignore them.
     hidden = {*(("tags", "services") if shown.hyperv else ()), *(("name",) if shown.has_definition_file else ())}
     for field, value in entered.items():
         if field not in shown.fields or (field in hidden and value != shown.stored[field]):
-            raise Problem(422, say("setting-not-offered", field=name_in_api(field)), field=name_in_api(field))
+            raise ApiProblem(422, say("setting-not-offered", field=name_in_api(field)), field=name_in_api(field))
     present = {field: shown[field].initial for field in shown.fields}
     seen = {SEEN + field: text for field, text in shown.seen_devices.items()}
     data = QueryDict(mutable=True)
@@ -109,7 +109,7 @@ def _disks(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
     for disk in body.disks:
         found = ids.get(spelled_as(disk.id, ids))
         if found is None and not disk.detach:
-            raise Problem(422, say("no-such-disk", disk=disk.id), field="disks")
+            raise ApiProblem(422, say("no-such-disk", disk=disk.id), field="disks")
         if found is not None:
             yield DETACH + found, disk.detach
             yield from [(DISK_SIZE + found, amount_text(disk.size_mb))] if disk.size_mb else []
@@ -117,7 +117,7 @@ def _disks(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
     if new is None or any(_is_same_disk(new.name, new.file, disk.name, disk.path) for disk in shown.vm.disks):
         return
     if not new.name.strip() and not new.file:
-        raise Problem(422, say("name-missing"), field="new_disk")
+        raise ApiProblem(422, say("name-missing"), field="new_disk")
     yield from (("new_disk", new.name), ("new_size", amount_text(new.size_mb)))
     yield "new_file", file_id(shown.state, new.file, "new_disk")
     yield "new_volume", find(shown.state, "disk", new.volume, field="new_disk").id if new.volume else ""
@@ -136,7 +136,7 @@ def _adapters(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
         if adapter is None:
             if wanted.remove:
                 continue
-            raise Problem(422, say("no-such-adapter", adapter=wanted.id), field="adapters")
+            raise ApiProblem(422, say("no-such-adapter", adapter=wanted.id), field="adapters")
         yield UNPLUG + adapter.id, wanted.remove
         if wanted.switch is not None:
             yield SWITCH + adapter.id, spelled_as(wanted.switch, switches)

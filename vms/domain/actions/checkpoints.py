@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, Answer, Group, Question, Risk, first
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first
 from clusters.domain.actions.submenus import CHECKPOINTS
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
@@ -12,7 +12,7 @@ from vms.domain import conditions as vm
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 
-WHICH = Question("checkpoint", Answer.TEXT)
+WHICH = Question("checkpoint", AnswerKind.TEXT)
 HAS_CHECKPOINTS = first(when.has_quorum, when.role_not_moving, vm.has_checkpoints)
 
 
@@ -32,7 +32,10 @@ ACTIONS = (
         make=create,
         check=first(when.has_quorum, when.role_not_moving, vm.at_rest),
         effects=lambda state, key: (say("checkpoint-takes-space"),),
-        questions=(Question("label", Answer.TEXT, optional=True), Question("memory", Answer.FLAG, optional=True)),
+        questions=(
+            Question("label", AnswerKind.TEXT, optional=True),
+            Question("memory", AnswerKind.FLAG, optional=True),
+        ),
         applies=is_machine,
         submenu=CHECKPOINTS,
     ),
@@ -47,7 +50,7 @@ ACTIONS = (
         make=lambda key, answers: ApplyCheckpoint(key.id, answers["checkpoint"], answers.get("keep_as", "").strip()),
         check=HAS_CHECKPOINTS,
         effects=lambda state, key: (say("present-state-is-lost"), say("loses-connections")),
-        questions=(WHICH, Question("keep_as", Answer.TEXT, optional=True)),
+        questions=(WHICH, Question("keep_as", AnswerKind.TEXT, optional=True)),
         applies=is_machine,
         submenu=CHECKPOINTS,
     ),
@@ -61,7 +64,7 @@ ACTIONS = (
         command=RenameCheckpoint,
         make=lambda key, answers: RenameCheckpoint(key.id, answers["checkpoint"], answers["label"].strip()),
         check=HAS_CHECKPOINTS,
-        questions=(WHICH, Question("label", Answer.TEXT)),
+        questions=(WHICH, Question("label", AnswerKind.TEXT)),
         applies=is_machine,
         submenu=CHECKPOINTS,
     ),
@@ -76,7 +79,7 @@ ACTIONS = (
         make=lambda key, answers: DeleteCheckpoint(key.id, answers["checkpoint"], answers.get("with_later") == "on"),
         check=HAS_CHECKPOINTS,
         effects=lambda state, key: (say("checkpoint-is-deleted"),),
-        questions=(WHICH, Question("with_later", Answer.FLAG, optional=True)),
+        questions=(WHICH, Question("with_later", AnswerKind.FLAG, optional=True)),
         applies=is_machine,
         submenu=CHECKPOINTS,
     ),

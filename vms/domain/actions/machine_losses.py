@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.dependents import dependent_roles
-from clusters.domain.actions.field_effects import Effect
+from clusters.domain.actions.field_effects import CommandEffect
 from clusters.domain.actions.role_interruptions import may_run
 from clusters.domain.items import Role, key_of
 from clusters.domain.limits import Refusals
@@ -29,75 +29,77 @@ def moves_live(state: State, role: Role) -> bool:
     return not threshold.isdecimal() or drain_method(role.priority, int(threshold)) is MoveMethod.LIVE
 
 
-def turned_off(state: State, role: str) -> Iterator[Effect]:
+def turned_off(state: State, role: str) -> Iterator[CommandEffect]:
     """Yield that the offline action of a machine turns it off."""
     machine = _in_use(state, role)
     if machine and machine.offline_action is OfflineAction.TURN_OFF and machine.power is not Power.SAVED:
-        yield Effect(Risk.DESTROYS, say("offline-action-turns-off", names=machine.name))
+        yield CommandEffect(Risk.DESTROYS, say("offline-action-turns-off", names=machine.name))
 
 
-def turned_off_later(command: SetMachine | SetOfflineAction, state: State) -> Iterator[Effect]:
+def turned_off_later(command: SetMachine | SetOfflineAction, state: State) -> Iterator[CommandEffect]:
     """With this offline action, *Stop* and *Move* turn the machine off."""
     wanted = command.action if isinstance(command, SetOfflineAction) else _wanted(command, "offline_action")
     machine = state.find(VirtualMachine, command.role)
     if wanted in (OfflineAction.TURN_OFF, None) and not (machine and machine.offline_action is OfflineAction.TURN_OFF):
-        yield Effect(Risk.DESTROYS, say("offline-action-will-turn-off", names=_name(state, command)), is_later=True)
+        yield CommandEffect(
+            Risk.DESTROYS, say("offline-action-will-turn-off", names=_name(state, command)), is_later=True
+        )
 
 
-def turned_off_with_host(command: SetMachine, state: State) -> Iterator[Effect]:
+def turned_off_with_host(command: SetMachine, state: State) -> Iterator[CommandEffect]:
     machine = state.find(VirtualMachine, command.role)
     is_new = not (machine and machine.stop_action is StopAction.TURN_OFF)
     if is_new and _wanted(command, "stop_action") in (StopAction.TURN_OFF, None):
-        yield Effect(Risk.DESTROYS, say("stop-action-will-turn-off", names=_name(state, command)), is_later=True)
+        yield CommandEffect(Risk.DESTROYS, say("stop-action-will-turn-off", names=_name(state, command)), is_later=True)
 
 
-def memory_taken(command: SetMachine, state: State) -> Iterator[Effect]:
+def memory_taken(command: SetMachine, state: State) -> Iterator[CommandEffect]:
     machine = _in_use(state, command.role)
     wanted = _wanted(command, "memory_mb")
     if machine is None or not isinstance(wanted, int) or waits_for_start(state, machine, "memory_mb", str(wanted)):
         return
     if machine.memory_mb is None or wanted < machine.memory_mb:
-        yield Effect(Risk.INTERRUPTS, say("running-machine-loses-memory", names=machine.name))
+        yield CommandEffect(Risk.INTERRUPTS, say("running-machine-loses-memory", names=machine.name))
 
 
-def tpm_removed(command: SetMachine, state: State) -> Iterator[Effect]:
+def tpm_removed(command: SetMachine, state: State) -> Iterator[CommandEffect]:
     machine = state.find(VirtualMachine, command.role)
     if machine and machine.has_tpm is not False and not _wanted(command, "has_tpm"):
-        yield Effect(Risk.INTERRUPTS, say("machine-loses-tpm", names=machine.name))
+        yield CommandEffect(Risk.INTERRUPTS, say("machine-loses-tpm", names=machine.name))
 
 
-def disks_detached(command: SetMachine, state: State) -> Iterator[Effect]:
+def disks_detached(command: SetMachine, state: State) -> Iterator[CommandEffect]:
     if machine := _in_use(state, command.role):
         names = {disk.id: disk.name for disk in machine.disks}
         for disk in command.detached_disks:
             lost = say("running-machine-loses-disk", names=machine.name, name=names.get(disk, disk))
-            yield Effect(Risk.INTERRUPTS, lost)
+            yield CommandEffect(Risk.INTERRUPTS, lost)
 
 
-def network_lost(command: SetMachine, state: State) -> Iterator[Effect]:
+def network_lost(command: SetMachine, state: State) -> Iterator[CommandEffect]:
     """An adapter that is not connected has no connections to lose."""
     if machine := _in_use(state, command.role):
         known = {adapter.id: adapter for adapter in machine.adapters}
         changed = {*command.removed_adapters, *dict((*command.switches, *command.vlans, *command.macs))}
         if any(adapter not in known or _loses_connections(known[adapter], command) for adapter in changed):
-            yield Effect(Risk.INTERRUPTS, say("running-machine-loses-network", names=machine.name))
+            yield CommandEffect(Risk.INTERRUPTS, say("running-machine-loses-network", names=machine.name))
 
 
-def present_state_lost(command: ApplyCheckpoint, state: State) -> Iterator[Effect]:
+def present_state_lost(command: ApplyCheckpoint, state: State) -> Iterator[CommandEffect]:
     if not command.keep_as.strip():
-        yield Effect(Risk.DESTROYS, say("present-state-not-kept", names=_name(state, command)))
+        yield CommandEffect(Risk.DESTROYS, say("present-state-not-kept", names=_name(state, command)))
 
 
-def checkpoint_lost(command: DeleteCheckpoint, state: State) -> Iterator[Effect]:
+def checkpoint_lost(command: DeleteCheckpoint, state: State) -> Iterator[CommandEffect]:
     """Otherwise, keeping the present state and then deleting that checkpoint would destroy it without a guard."""
-    yield Effect(
+    yield CommandEffect(
         Risk.DESTROYS, say("checkpoints-not-restorable" if command.with_later else "checkpoint-not-restorable")
     )
 
 
-def dependents_moved(command: LiveMigrate, state: State) -> Iterator[Effect]:
+def dependents_moved(command: LiveMigrate, state: State) -> Iterator[CommandEffect]:
     if Trait.PLACES_CONTINUOUSLY in state.cluster.traits:  # others have no such rules
-        yield from (Effect(Risk.INTERRUPTS, message) for message in dependent_roles(state, command.subject))
+        yield from (CommandEffect(Risk.INTERRUPTS, message) for message in dependent_roles(state, command.subject))
 
 
 def _in_use(state: State, identity: str) -> VirtualMachine | None:

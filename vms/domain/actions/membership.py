@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, Answer, Group, Question, Risk, first
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first
 from clusters.domain.actions.submenus import ADD, REMOVE
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
@@ -22,7 +22,7 @@ from vms.domain.actions.effects import (
 )
 from vms.domain.commands import AddMachine, CreateMachine, DeleteMachine, DiscardMachine, RemoveMachine
 
-NAME = Question("machine", Answer.TEXT)
+NAME = Question("machine", AnswerKind.TEXT)
 
 
 def create(key: Key, answers: Mapping[str, str]) -> Command:
@@ -46,8 +46,8 @@ ACTIONS = (
         effects=lambda state, key: (say("machine-is-created"),),
         questions=(
             NAME,
-            *(Question(name, Answer.NUMBER, optional=True, least=1) for name in ("memory_mb", "cpus")),
-            Question("size_mb", Answer.NUMBER, least=1),
+            *(Question(name, AnswerKind.NUMBER, optional=True, least=1) for name in ("memory_mb", "cpus")),
+            Question("size_mb", AnswerKind.NUMBER, least=1),
         ),
         refuses=admission.refusal,
         applies=is_known,
@@ -78,7 +78,7 @@ ACTIONS = (
         make=lambda key, answers: AddMachine(answers["config"].strip()),
         check=first(when.has_quorum, vm.any_outside_cluster),
         effects=addition_effects,
-        questions=(Question("config", Answer.TEXT),),
+        questions=(Question("config", AnswerKind.TEXT),),
         applies=is_known,
         submenu=ADD,
     ),

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, Answer, Group, Question, Risk, first
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first
 from clusters.domain.actions.submenus import MOVES
 from clusters.domain.commands import Command, MoveRole
 from clusters.domain.editing.networks import migration_refusal
@@ -18,7 +18,7 @@ from vms.domain.commands import CancelMigration, LiveMigrate, QuickMigrate
 from vms.domain.items import Power, VirtualMachine
 from vms.domain.offline import Occasion
 
-TARGET = Question("target", Answer.NODE)
+TARGET = Question("target", AnswerKind.NODE)
 SAVED_AND_RESTORED = (say("saved-and-restored"), say("loses-connections"))
 PLANNED = first(when.has_quorum, when.owner_in_service, when.role_not_moving)
 LIVE_MIGRATABLE = first(PLANNED, vm.can_live_migrate, vm.has_migration_network, when.another_node_fits)

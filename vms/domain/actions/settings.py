@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from clusters.domain.actions.definition import Action, ActionContext, Answer, Group, Question, Risk, always
+from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, always
 from clusters.domain.actions.submenus import PROPERTIES, REPORTS
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
@@ -59,7 +59,7 @@ ACTIONS = (
         icon="settings",
         command=commands.SetMachine,
         make=lambda key, answers: commands.SetMachine(key.id, values(answers, TEXTS)),
-        questions=tuple(Question(name, Answer.TEXT, clears=True) for name in TEXTS),
+        questions=tuple(Question(name, AnswerKind.TEXT, clears=True) for name in TEXTS),
         refuses=settings.refusal,
         applies=is_machine,
         submenu=PROPERTIES,
@@ -76,7 +76,7 @@ ACTIONS = (
         check=always,
         effects=lambda state, key: (say("offline-action-scope"),),
         # In the order of FCM's tab: the default (save) first, turning off last.
-        questions=(Question("action", Answer.CHOICE, tuple(str(int(action)) for action in (1, 2, 3, 0))),),
+        questions=(Question("action", AnswerKind.CHOICE, tuple(str(int(action)) for action in (1, 2, 3, 0))),),
         applies=is_machine,
         submenu=PROPERTIES,
     ),
@@ -91,7 +91,7 @@ ACTIONS = (
         make=lambda key, answers: commands.SetMachine(key.id, values(answers, SETTINGS)),
         check=always,
         effects=lambda state, key: (say("no-refresh-needed"),),
-        questions=tuple(Question(name, Answer.NUMBER, optional=True, least=1) for name in SETTINGS),
+        questions=tuple(Question(name, AnswerKind.NUMBER, optional=True, least=1) for name in SETTINGS),
         applies=is_machine,
         submenu=PROPERTIES,
     ),
@@ -105,9 +105,9 @@ ACTIONS = (
         command=commands.SetMachine,
         make=lambda key, answers: commands.SetMachine(key.id, values(answers, MONITORING)),
         questions=(
-            Question("monitor_heartbeat", Answer.FLAG, optional=True),
-            Question("monitor_applications", Answer.FLAG, optional=True),
-            Question("protected_network", Answer.TEXT, optional=True, clears=True),
+            Question("monitor_heartbeat", AnswerKind.FLAG, optional=True),
+            Question("monitor_applications", AnswerKind.FLAG, optional=True),
+            Question("protected_network", AnswerKind.TEXT, optional=True, clears=True),
         ),
         applies=is_machine,
         submenu=PROPERTIES,
@@ -165,7 +165,7 @@ ACTIONS = (
         make=lambda key, answers: commands.ChangeOutside(key.id, values(answers, SETTINGS)),
         check=always,
         effects=lambda state, key: (say("changed-outside-cluster"),),
-        questions=tuple(Question(name, Answer.NUMBER, optional=True, least=1) for name in SETTINGS),
+        questions=tuple(Question(name, AnswerKind.NUMBER, optional=True, least=1) for name in SETTINGS),
         applies=is_machine,
     ),
 )

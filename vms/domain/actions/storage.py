@@ -1,7 +1,7 @@
 """The actions that move the disks of virtual machines to another volume."""
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, Answer, Group, Question, Risk, first, kinds
+from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first, kinds
 from clusters.domain.actions.storage import is_shared
 from clusters.domain.actions.submenus import MOVES
 from clusters.domain.keys import Key
@@ -43,7 +43,7 @@ ACTIONS = (
         make=lambda key, answers: MoveStorage(key.id, answers["volume"]),
         check=first(when.has_quorum, when.role_not_moving, vm.at_rest, vm.another_volume),
         effects=move_effects,
-        questions=(Question("volume", Answer.TEXT),),
+        questions=(Question("volume", AnswerKind.TEXT),),
         refuses=refusal,
         applies=is_machine,
         submenu=MOVES,
@@ -59,7 +59,7 @@ ACTIONS = (
         make=lambda key, answers: EvacuateVolume(key.id, answers.get("volume", "")),
         check=first(when.has_quorum, when.disk_shared, vm.volume_has_machines, vm.another_volume),
         effects=evacuation_effects,
-        questions=(Question("volume", Answer.TEXT, optional=True),),
+        questions=(Question("volume", AnswerKind.TEXT, optional=True),),
         applies=is_shared,
     ),
 )

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.views.decorators.debug import sensitive_variables
 
 from clustermgr.accounts.models import Directory
-from clustermgr.accounts.services.directory.problems import DirectoryError, Problem
+from clustermgr.accounts.services.directory.problems import DirectoryError, DirectoryProblem
 from clustermgr.accounts.services.ways import CompanyWay
 from clusters.access import company_accounts
 from clusters.audit.recording import record
@@ -32,8 +32,8 @@ def search_password() -> str:
     """Return the password of the search account. Raises DirectoryError."""
     try:
         return stored_secrets.read(STORED_AS)
-    except keyring.Unreadable as unreadable:
-        raise DirectoryError(Problem.UNREADABLE) from unreadable
+    except keyring.UnreadableSecret as unreadable:
+        raise DirectoryError(DirectoryProblem.UNREADABLE) from unreadable
 
 
 @sensitive_variables()

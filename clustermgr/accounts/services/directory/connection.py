@@ -12,7 +12,7 @@ from django.views.decorators.debug import sensitive_variables
 
 from clustermgr.accounts.domain.directories import Server, parse_server
 from clustermgr.accounts.models import Directory
-from clustermgr.accounts.services.directory.problems import DirectoryError, Problem
+from clustermgr.accounts.services.directory.problems import DirectoryError, DirectoryProblem
 
 LIMIT_SECONDS = 3  # for connecting, and for each request
 Entry = tuple[str, dict[str, list[bytes]]]
@@ -24,7 +24,7 @@ def library(name: str = "ldap") -> Any:
     try:
         return import_module(name)
     except ImportError as error:
-        raise DirectoryError(Problem.NOT_INSTALLED, str(error)) from error
+        raise DirectoryError(DirectoryProblem.NOT_INSTALLED, str(error)) from error
 
 
 @contextmanager
@@ -34,13 +34,13 @@ def directory_errors(base: str = "") -> Iterator[None]:
     try:
         yield
     except ldap.TIMEOUT as error:
-        raise DirectoryError(Problem.NO_RESPONSE) from error
+        raise DirectoryError(DirectoryProblem.NO_RESPONSE) from error
     except (ldap.SERVER_DOWN, ldap.CONNECT_ERROR) as error:
-        raise DirectoryError(Problem.NO_CONNECTION, _detail(error)) from error
+        raise DirectoryError(DirectoryProblem.NO_CONNECTION, _detail(error)) from error
     except (ldap.NO_SUCH_OBJECT, ldap.REFERRAL) as error:
-        raise DirectoryError(Problem.NO_BASE, base) from error
+        raise DirectoryError(DirectoryProblem.NO_BASE, base) from error
     except ldap.LDAPError as error:
-        raise DirectoryError(Problem.FAILED, _detail(error)) from error
+        raise DirectoryError(DirectoryProblem.FAILED, _detail(error)) from error
 
 
 class Connection:
@@ -86,7 +86,7 @@ class Connection:
     def use_search_account(self, name: str, password: str) -> None:
         """Sign in for searches."""
         if refusal := self.refusal(name, password):
-            raise DirectoryError(Problem.SEARCH_ACCOUNT_REFUSED, refusal)
+            raise DirectoryError(DirectoryProblem.SEARCH_ACCOUNT_REFUSED, refusal)
 
     def search(self, base: str, query: str, attributes: Sequence[str]) -> list[Entry]:
         """Return the matching entries below the base."""
@@ -107,7 +107,7 @@ class Connection:
         """Return attributes of one entry."""
         entries = self._search(name, self._ldap.SCOPE_BASE, "(objectClass=*)", attributes)
         if not entries:
-            raise DirectoryError(Problem.NO_BASE, name)
+            raise DirectoryError(DirectoryProblem.NO_BASE, name)
         return entries[0][1]
 
     def _search(self, base: str, scope: int, query: str, attributes: Sequence[str]) -> list[Entry]:
@@ -137,20 +137,20 @@ class Connection:
             try:
                 raw.set_option(ldap.OPT_X_TLS_NEWCTX, 0)  # applies the options above, and reads the file
             except ValueError as error:
-                raise DirectoryError(Problem.NO_CONNECTION, "the CA certificate cannot be loaded") from error
+                raise DirectoryError(DirectoryProblem.NO_CONNECTION, "the CA certificate cannot be loaded") from error
 
 
 @sensitive_variables()
 def connect(directory: Directory, password: str) -> Connection:
     """Return a connection of the search account to the first server that works. Raises DirectoryError."""
-    failure = DirectoryError(Problem.NO_CONNECTION)
+    failure = DirectoryError(DirectoryProblem.NO_CONNECTION)
     for address in directory.servers:
         try:
             connection = Connection(parse_server(address), directory.ca_certificate)
             connection.use_search_account(directory.search_account, password)
         except DirectoryError as error:
             failure = error
-            if error.problem is Problem.SEARCH_ACCOUNT_REFUSED:
+            if error.problem is DirectoryProblem.SEARCH_ACCOUNT_REFUSED:
                 break  # each further attempt brings the account closer to being locked
         else:
             return connection
@@ -161,7 +161,7 @@ def _open(server: Server) -> socket.socket:
     try:
         return socket.create_connection((server.host.strip("[]"), server.port), LIMIT_SECONDS)
     except (OSError, UnicodeError) as error:
-        raise DirectoryError(Problem.NO_CONNECTION, str(error)) from error
+        raise DirectoryError(DirectoryProblem.NO_CONNECTION, str(error)) from error
 
 
 def _detail(error: Exception) -> str:

@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 MAX_DETAIL_LENGTH = 300
 
 
-class Problem(StrEnum):
+class DirectoryProblem(StrEnum):
     """The values are stored."""
 
     NOT_INSTALLED = "not-installed"
@@ -21,23 +21,27 @@ class Problem(StrEnum):
 
 
 TEXTS = {
-    Problem.NOT_INSTALLED: _("The package for directories is not installed."),
-    Problem.NO_CONNECTION: _("No encrypted connection to the directory is possible."),
-    Problem.NO_RESPONSE: _("The directory did not respond within 3 seconds."),
-    Problem.UNREADABLE: _("The stored password of the search account cannot be read. Enter it again."),
-    Problem.SEARCH_ACCOUNT_REFUSED: _("The directory refuses the search account. Check its name and password."),
-    Problem.NO_BASE: _("The search base does not exist on this server, or the search account may not read it."),
-    Problem.ATTRIBUTE_HIDDEN: _(
+    DirectoryProblem.NOT_INSTALLED: _("The package for directories is not installed."),
+    DirectoryProblem.NO_CONNECTION: _("No encrypted connection to the directory is possible."),
+    DirectoryProblem.NO_RESPONSE: _("The directory did not respond within 3 seconds."),
+    DirectoryProblem.UNREADABLE: _("The stored password of the search account cannot be read. Enter it again."),
+    DirectoryProblem.SEARCH_ACCOUNT_REFUSED: _(
+        "The directory refuses the search account. Check its name and password."
+    ),
+    DirectoryProblem.NO_BASE: _(
+        "The search base does not exist on this server, or the search account may not read it."
+    ),
+    DirectoryProblem.ATTRIBUTE_HIDDEN: _(
         "The search account cannot read a required attribute. Check its permissions and the kind of directory."
     ),
-    Problem.FAILED: _("The directory reports an error."),
+    DirectoryProblem.FAILED: _("The directory reports an error."),
 }
 
 
 class DirectoryError(Exception):
     """The directory gave no usable answer. This says nothing about a person or a password."""
 
-    def __init__(self, problem: Problem, detail: str = "") -> None:
+    def __init__(self, problem: DirectoryProblem, detail: str = "") -> None:
         self.problem = problem
         self.detail = " ".join(detail.replace("\0", "").split())[:MAX_DETAIL_LENGTH]
         super().__init__(f"{problem}: {self.detail}")
@@ -45,5 +49,5 @@ class DirectoryError(Exception):
 
 def explanation(problem: str, detail: str) -> str:
     """Return the text of a problem, followed by what the server said."""
-    text = str(TEXTS[Problem(problem)])
+    text = str(TEXTS[DirectoryProblem(problem)])
     return f"{text} ({detail})" if detail else text

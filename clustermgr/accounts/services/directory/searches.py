@@ -10,7 +10,7 @@ from clustermgr.accounts.domain import directories
 from clustermgr.accounts.domain.directories import SCHEMAS, DirectoryKind, Schema, escaped
 from clustermgr.accounts.models import Directory
 from clustermgr.accounts.services.directory.connection import Connection, Entry, directory_errors, library
-from clustermgr.accounts.services.directory.problems import DirectoryError, Problem
+from clustermgr.accounts.services.directory.problems import DirectoryError, DirectoryProblem
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,14 +95,14 @@ def _person(directory: Directory, entry: Entry, now: datetime) -> Person:
     status = ("userAccountControl",) if directory.kind == DirectoryKind.ACTIVE_DIRECTORY else ()
     for required in (schema.identifier, schema.name, *status):
         if not attributes.get(required.lower()):
-            raise DirectoryError(Problem.ATTRIBUTE_HIDDEN, required)
+            raise DirectoryError(DirectoryProblem.ATTRIBUTE_HIDDEN, required)
     if not (identifier := _identifier(directory, attributes[schema.identifier.lower()][0])):
-        raise DirectoryError(Problem.ATTRIBUTE_HIDDEN, schema.identifier)
+        raise DirectoryError(DirectoryProblem.ATTRIBUTE_HIDDEN, schema.identifier)
     texts = {key: [value.decode(errors="replace") for value in values] for key, values in attributes.items()}
     try:
         is_disabled = directories.is_disabled(texts, now)
     except ValueError as error:
-        raise DirectoryError(Problem.ATTRIBUTE_HIDDEN, ", ".join(schema.status)) from error
+        raise DirectoryError(DirectoryProblem.ATTRIBUTE_HIDDEN, ", ".join(schema.status)) from error
     name = texts[schema.name.lower()][0]
     email = next(iter(texts.get("mail", ())), "")
     return Person(identifier, distinguished_name, name, email, is_disabled)
@@ -123,7 +123,7 @@ def _short_domain(connection: Connection, directory: Directory) -> str:
         return directories.domain_of(directory.base).partition(".")[0]
     root = connection.read("", ("configurationNamingContext", "defaultNamingContext"))
     if not {"configurationnamingcontext", "defaultnamingcontext"} <= root.keys():
-        raise DirectoryError(Problem.ATTRIBUTE_HIDDEN, "configurationNamingContext")
+        raise DirectoryError(DirectoryProblem.ATTRIBUTE_HIDDEN, "configurationNamingContext")
     partitions = f"CN=Partitions,{root['configurationnamingcontext'][0].decode()}"
     entries = connection.search(partitions, f"(nCName={escaped(root['defaultnamingcontext'][0])})", ("nETBIOSName",))
     return next((name.decode() for _name, entry in entries for name in entry.get("netbiosname", ())), "")

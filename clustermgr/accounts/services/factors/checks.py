@@ -7,7 +7,7 @@ from django.views.decorators.debug import sensitive_variables
 
 from clustermgr.accounts.services.factors import codes, recovery
 from clusters.access import failed_logins, signin, throttle
-from clusters.access.throttle import Attempt
+from clusters.access.throttle import SignInAttempt
 
 # Stored in sessions.
 CODE = "code"
@@ -21,14 +21,14 @@ class WrongCode(Exception):
 
 @sensitive_variables()
 def check_code(request: HttpRequest, user: User, code: str) -> str:
-    """Return CODE or RECOVERY_CODE. Raises WrongCode, MustWait, Unreadable.
+    """Return CODE or RECOVERY_CODE. Raises WrongCode, MustWait, UnreadableSecret.
 
     Wrong codes are counted for the account, so that neither another address nor a new sign-in gives more attempts.
     Confirmations have a counter of their own, so that somebody who knows the password cannot block them.
     """
     now = timezone.now()
     purpose = "confirmation" if request.user.is_authenticated else "sign-in"
-    attempt = Attempt(user.username, signin.address_of(request), f"code for {purpose} of {user.pk}")
+    attempt = SignInAttempt(user.username, signin.address_of(request), f"code for {purpose} of {user.pk}")
     is_recovery = recovery.has_length(code)
     if not is_recovery:
         throttle.count_attempt(attempt, now)

@@ -30,7 +30,7 @@ class Purpose(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Attempt:
+class ProviderAttempt:
     """What the session keeps meanwhile. `client` tells whether the provider's settings were changed."""
 
     purpose: str
@@ -61,23 +61,23 @@ def begin(request: HttpRequest, provider: OpenIdProvider, purpose: Purpose, next
         parameters.pop("access_type", None)
         parameters |= {"prompt": "login", "max_age": "0"}
     url, verifier = client.authorization_url(provider, back, scopes, state, {**parameters, "nonce": nonce})
-    attempt = Attempt(purpose.value, _client(provider), back, verifier, nonce, _now(), next_url)
+    attempt = ProviderAttempt(purpose.value, _client(provider), back, verifier, nonce, _now(), next_url)
     earlier = list(request.session.get(ATTEMPTS, {}).items())[1 - MAX_ATTEMPTS :]
     request.session[ATTEMPTS] = {**dict(earlier), state: asdict(attempt)}
     return url
 
 
-def take(request: HttpRequest, provider: OpenIdProvider) -> Attempt | None:
+def take(request: HttpRequest, provider: OpenIdProvider) -> ProviderAttempt | None:
     """Return the attempt from which this browser returns, and forget it."""
     waiting = dict(request.session.get(ATTEMPTS, {}))
     if (stored := waiting.pop(request.GET.get("state", ""), None)) is None:
         return None
     request.session[ATTEMPTS] = waiting
-    attempt = Attempt(**stored)
+    attempt = ProviderAttempt(**stored)
     return attempt if attempt.client == _client(provider) and abs(_now() - attempt.began) < MAX_SECONDS else None
 
 
-def finish(request: HttpRequest, provider: OpenIdProvider, attempt: Attempt) -> tuple[Tokens, dict[str, Any]]:
+def finish(request: HttpRequest, provider: OpenIdProvider, attempt: ProviderAttempt) -> tuple[Tokens, dict[str, Any]]:
     """Return the tokens, and the claims of the ID token. Raises NotConfirmed."""
     answer = request.GET
     if "error" in answer or not answer.get("code"):

@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from clustermgr.accounts.domain.openid_claims import Person
+from clustermgr.accounts.domain.openid_claims import ProviderPerson
 from clustermgr.accounts.models import OpenIdLinkRequest, OpenIdProvider, OpenIdRenewal
 from clustermgr.accounts.services import administrators
 from clustermgr.accounts.services.openid import provider_secrets
@@ -23,7 +23,7 @@ class NotLinked(Exception):
     """The accounts cannot be linked. The text says why."""
 
 
-def must_wait(provider: OpenIdProvider, person: Person, now: datetime) -> bool:
+def must_wait(provider: OpenIdProvider, person: ProviderPerson, now: datetime) -> bool:
     """Whether a superuser has to decide before this new person gets an account. If so, store the request."""
     own = provider.link_requests.filter(subject=person.subject)
     if own.filter(is_separate=True).exists() or not accounts_with(person.email).exists():

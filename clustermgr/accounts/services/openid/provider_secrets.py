@@ -39,7 +39,7 @@ def read(name: str) -> str:
     """Return the secret, or "". Raises NotConfirmed."""
     try:
         return stored_secrets.read(name)
-    except keyring.Unreadable as error:
+    except keyring.UnreadableSecret as error:
         raise NotConfirmed(Problem.SECRET_UNREADABLE) from error
 
 
@@ -48,7 +48,7 @@ def save(name: str, secret: str) -> None:
     """Raises NotConfirmed."""
     try:
         stored_secrets.save(name, secret)
-    except keyring.Unreadable as error:
+    except keyring.UnreadableSecret as error:
         raise NotConfirmed(Problem.SECRET_UNREADABLE) from error
 
 
@@ -57,7 +57,7 @@ def give_up(provider: OpenIdProvider, subject: str, token: str) -> None:
     """Keep a refresh token only to revoke it, with the client secret, because the provider may be deleted first."""
     if not token or not provider.offers_revocation:
         return
-    with suppress(keyring.Unreadable), transaction.atomic():  # without the key, the token is only forgotten
+    with suppress(keyring.UnreadableSecret), transaction.atomic():  # without the key, the token is only forgotten
         names = {"issuer": provider.issuer, "client_id": provider.client_id, "subject": subject[:MAX_SUBJECT_LENGTH]}
         row = OpenIdRevocation.objects.create(**names, created_at=timezone.now())
         stored_secrets.save(revocation_name(row), json.dumps([token, stored_secrets.read(client_name(provider))]))
@@ -76,7 +76,7 @@ def give_up_stored(account: CompanyAccount) -> None:
     name = refresh_name(account)
     provider = next((own for own in OpenIdProvider.objects.all() if own.source == account.source), None)
     if provider:
-        with suppress(keyring.Unreadable):
+        with suppress(keyring.UnreadableSecret):
             give_up(provider, account.identifier, stored_secrets.read(name))
     stored_secrets.delete(name)
 

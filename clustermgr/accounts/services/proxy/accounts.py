@@ -9,7 +9,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 
-from clustermgr.accounts.domain.proxy_sign_in import Person
+from clustermgr.accounts.domain.proxy_sign_in import ProxyPerson
 from clustermgr.accounts.services import entrance
 from clustermgr.accounts.services.factors import stored
 from clustermgr.accounts.services.proxy.headers import NAME, proxy_settings
@@ -21,7 +21,7 @@ SOURCE = "proxy"
 DETAILS = "proxy_details"  # in sessions: a digest of the mail address and the groups that were last applied
 
 
-def sign_in(request: HttpRequest, person: Person, next_url: str) -> HttpResponse:
+def sign_in(request: HttpRequest, person: ProxyPerson, next_url: str) -> HttpResponse:
     """Return the redirect to `next_url` or to the second factor, or the page that says why the person is refused."""
     user = _admitted(person)
     if user is None:
@@ -34,7 +34,7 @@ def sign_in(request: HttpRequest, person: Person, next_url: str) -> HttpResponse
     return response
 
 
-def follow_changes(request: HttpRequest, person: Person) -> bool:
+def follow_changes(request: HttpRequest, person: ProxyPerson) -> bool:
     """Apply changed groups to the signed-in person. Return whether the person still has access."""
     if request.session.get(DETAILS) == _digest(person):
         return True
@@ -46,12 +46,12 @@ def follow_changes(request: HttpRequest, person: Person) -> bool:
     return True
 
 
-def refusal(request: HttpRequest, person: Person) -> HttpResponse:
+def refusal(request: HttpRequest, person: ProxyPerson) -> HttpResponse:
     """Return the page for a person without access. It does not say whether the account is disabled."""
     return render(request, "accounts/proxy/refused.html", {"person": person}, status=403)
 
 
-def _admitted(person: Person) -> User | None:
+def _admitted(person: ProxyPerson) -> User | None:
     try:
         user = company_accounts.admit(SOURCE, person.name, person.name, person.email, person.groups, timezone.now())
     except company_accounts.NoMappedGroup:
@@ -63,5 +63,5 @@ def _admitted(person: Person) -> User | None:
     return user
 
 
-def _digest(person: Person) -> str:
+def _digest(person: ProxyPerson) -> str:
     return sha256(json.dumps([person.email, person.groups]).encode()).hexdigest()

@@ -8,14 +8,14 @@ from django.conf import settings
 from django.contrib.sessions.backends.base import SessionBase
 from django.http import HttpRequest
 
-from clustermgr.accounts.domain.proxy_sign_in import Flaw, Headers, Person, ProxySettings, read_person
+from clustermgr.accounts.domain.proxy_sign_in import Flaw, Headers, ProxyPerson, ProxySettings, read_person
 from clusters.access.signin import WAY, SignInWay
 
 log = logging.getLogger(__name__)
 
 NAME = "proxy_name"  # in sessions: the name with which they were first used through the proxy
 
-Named = Person | Flaw | None
+Named = ProxyPerson | Flaw | None
 """None for requests that do not come from the proxy."""
 
 
@@ -41,7 +41,7 @@ def named_in_scope(scope: Mapping[str, Any]) -> Named:
 def fits(session: SessionBase, named: Named) -> bool:
     """Return whether the session may be used for this request. One that the proxy began needs the proxy."""
     is_of_proxy = session.get(WAY) == SignInWay.PROXY
-    if not isinstance(named, Person):
+    if not isinstance(named, ProxyPerson):
         return named is None and not is_of_proxy
     return bool(session.get(NAME, None if is_of_proxy else named.name) == named.name)
 

@@ -79,7 +79,7 @@ def remove(request: UserRequest) -> HttpResponse:
 
 
 @sensitive_variables()
-def _test(form: DirectoryForm) -> dict[str, list[connection_test.Step]]:
+def _test(form: DirectoryForm) -> dict[str, list[connection_test.DirectoryTestStep]]:
     if not form.is_valid():
         return {}
     try:

@@ -22,7 +22,7 @@ from clustermgr.accounts.services.factors import checks, codes, passkeys, recove
 from clustermgr.accounts.services.openid import sign_in_time
 from clustermgr.accounts.views.factors.entering import refuse
 from clusters.access import sessions, signin
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.confirmation import password_error
 from clusters.views.frame import Crumb, UserRequest, themes
@@ -83,7 +83,7 @@ def add_app(request: UserRequest) -> HttpResponse:
             if codes.activate(request.user, secret, request.POST.get("code", ""), timezone.now()):
                 return _added(request, checks.CODE)
             error = _("The code is wrong. Enter the current code, and check the clock of your phone.")
-        except Unreadable as unreadable:
+        except UnreadableSecret as unreadable:
             error = sentence(unreadable.message)
     app = {
         "signed": signer.sign(secret),

@@ -16,8 +16,8 @@ from clustermgr.accounts.forms import provider as provider_form
 from clustermgr.accounts.forms.provider import NameForm, ProviderForm
 from clustermgr.accounts.models import OpenIdProvider
 from clustermgr.accounts.services.openid import attempts, diagnosis, linking
-from clustermgr.accounts.services.openid.attempts import Attempt, Purpose
-from clustermgr.accounts.services.openid.diagnosis import Step
+from clustermgr.accounts.services.openid.attempts import ProviderAttempt, Purpose
+from clustermgr.accounts.services.openid.diagnosis import ProviderTestStep
 from clustermgr.accounts.services.openid.sentences import SENTENCES
 from clustermgr.accounts.views.access.mapped_groups import suggest
 from clusters.access import signin
@@ -74,7 +74,7 @@ def run_test(request: UserRequest, number: int) -> HttpResponse:
 
 
 @manages_access
-def show_test_sign_in(request: UserRequest, provider: OpenIdProvider, attempt: Attempt) -> HttpResponse:
+def show_test_sign_in(request: UserRequest, provider: OpenIdProvider, attempt: ProviderAttempt) -> HttpResponse:
     """Show what the provider has sent. The superuser stays signed in as before."""
     steps = list(diagnosis.sign_in_steps(request, provider, attempt))
     suggest(request, provider.source, (group for step in steps for group in step.groups))
@@ -135,7 +135,10 @@ def _tested(request: UserRequest, provider: OpenIdProvider) -> HttpResponse:
 
 
 def _settings_page(
-    request: UserRequest, provider: OpenIdProvider, steps: Iterable[Step] = (), form: ProviderForm | None = None
+    request: UserRequest,
+    provider: OpenIdProvider,
+    steps: Iterable[ProviderTestStep] = (),
+    form: ProviderForm | None = None,
 ) -> HttpResponse:
     content = {
         "provider": provider,

@@ -14,7 +14,7 @@ from clustermgr.accounts.domain.openid_claims import Claims, NotConfirmed, Probl
 from clustermgr.accounts.models import OpenIdProvider
 from clustermgr.accounts.services import entrance
 from clustermgr.accounts.services.openid import admission, attempts, client, provider_secrets, sign_in_time, sign_out
-from clustermgr.accounts.services.openid.attempts import Attempt, Purpose
+from clustermgr.accounts.services.openid.attempts import ProviderAttempt, Purpose
 from clustermgr.accounts.services.openid.client import Tokens
 from clustermgr.accounts.services.openid.sentences import SENTENCES
 from clustermgr.accounts.views.openid import providers
@@ -93,7 +93,7 @@ def _begin(request: HttpRequest, provider: OpenIdProvider, purpose: Purpose, nex
 
 
 def _finish_sign_in(
-    request: HttpRequest, provider: OpenIdProvider, attempt: Attempt, tokens: Tokens, identity: Claims
+    request: HttpRequest, provider: OpenIdProvider, attempt: ProviderAttempt, tokens: Tokens, identity: Claims
 ) -> HttpResponse:
     now = timezone.now()
     try:
@@ -116,7 +116,7 @@ def _finish_sign_in(
 
 
 def _finish_confirmation(
-    request: HttpRequest, provider: OpenIdProvider, attempt: Attempt, identity: Claims
+    request: HttpRequest, provider: OpenIdProvider, attempt: ProviderAttempt, identity: Claims
 ) -> HttpResponse:
     own = CompanyAccount.objects.filter(user=request.user.pk, source=provider.source).first()
     if own is None or own.identifier != identity["sub"]:

@@ -17,7 +17,7 @@ from clustermgr.auditlog.domain.formats import SEAL, link_in
 from clustermgr.auditlog.services.checking import check_all
 from clustermgr.auditlog.words import finding_text
 from clusters.domain.audit.events import AuditEvent
-from clusters.domain.audit.seals import Link
+from clusters.domain.audit.seals import ChainLink
 from clusters.domain.text.text_files import BEGINNING_BYTES, encoding_of
 from clusters.domain.values.legible import legible
 from clusters.models import AuditEntry
@@ -78,13 +78,13 @@ class Command(BaseCommand):
         )
 
 
-def _link(text: str) -> Link:
+def _link(text: str) -> ChainLink:
     if found := re.fullmatch(rf"(\d{{1,18}}):({SEAL})", text.strip().lower()):
-        return Link(int(found[1]), found[2])
+        return ChainLink(int(found[1]), found[2])
     raise CommandError(f"--seal: {legible(text)} is not a number and a seal, such as 1042:5d41402a.7c211433f0…")
 
 
-def _links(path: Path) -> Iterator[Link]:
+def _links(path: Path) -> Iterator[ChainLink]:
     """Yield the seals in the file. Raises CommandError if it has none."""
     is_empty = True
     try:

@@ -27,7 +27,7 @@ from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.state import drained_roles, emptying, nodes, overrides
 from clustermgr.backends.pacemaker.state.departures import outgoing_migrations
 from clustermgr.backends.pacemaker.state.instances import MIGRATING
-from clustermgr.backends.pacemaker.state.moves import Move
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint
 from clustermgr.backends.pacemaker.state.overrides import Argv, Override
 from clustermgr.backends.pacemaker.state.placement_reasons import without_quorum
 from clustermgr.backends.pacemaker.state.roles import is_wanted
@@ -41,7 +41,7 @@ from clusters.domain.states import DrainState, NodeState
 LOST = frozenset({NodeState.DOWN, NodeState.UNKNOWN})
 
 
-def create_moves(planned: Sequence[tuple[Move, Sequence[Override]]], cib: Cib) -> Argv:
+def create_moves(planned: Sequence[tuple[MoveConstraint, Sequence[Override]]], cib: Cib) -> Argv:
     """Return the program that writes moves and their overrides in one change. A single move without overrides fails if
     its key exists already."""
     (move, stop_overrides), *more = planned
@@ -50,7 +50,7 @@ def create_moves(planned: Sequence[tuple[Move, Sequence[Override]]], cib: Cib) -
     return overrides.create([(move.id, changes, move.until, move.constraint()) for move, changes in planned], cib)
 
 
-def withdraw_move(move: Move) -> Argv:
+def withdraw_move(move: MoveConstraint) -> Argv:
     """Return the program that makes a move's constraint ineffective. It stays as a record of the withdrawal."""
     withdrawn = replace(move, withdrawn=True)
     return ("cibadmin", "--modify", "--sync-call", "-o", "constraints", "--xml-text", withdrawn.xml())

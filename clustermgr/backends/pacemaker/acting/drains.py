@@ -18,7 +18,7 @@ from clustermgr.backends.pacemaker.state import drained_roles, overrides
 from clustermgr.backends.pacemaker.state.departures import outgoing_migrations
 from clustermgr.backends.pacemaker.state.moves import (
     EXPIRES_AFTER,
-    Move,
+    MoveConstraint,
     MoveKind,
     continuation_key,
     failback_key,
@@ -32,7 +32,7 @@ from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import RUNNING, Phase, Task
 
 
-def plan_failbacks(key: str, command: ResumeNode, view: View, now: datetime) -> list[Move]:
+def plan_failbacks(key: str, command: ResumeNode, view: View, now: datetime) -> list[MoveConstraint]:
     """Return the moves of the roles that can fail back in this step."""
     if command.failback is not Failback.IMMEDIATE or needs_second_step(command, view):
         return []
@@ -49,21 +49,21 @@ def _numbers(view: View) -> dict[str, int]:
     return {unit.id: place for place, unit in enumerate(view.monitor.units)}
 
 
-def unwritten(moves: Iterable[Move], view: View) -> list[Move]:
+def unwritten(moves: Iterable[MoveConstraint], view: View) -> list[MoveConstraint]:
     """Return the moves without those that were written before a restart of the console."""
     written = {move.key for move in read_moves(view.cib)}
     return [move for move in moves if move.key not in written]
 
 
 def resume(
-    key: str, command: ResumeNode, failbacks: Sequence[Move], view: View, now: datetime, ended: Container[str]
+    key: str, command: ResumeNode, failbacks: Sequence[MoveConstraint], view: View, now: datetime, ended: Container[str]
 ) -> Iterator[Argv]:
     """Return the programs of the next step, also if some ran before a restart of the console. `ended` are keys of ended
     moves."""
     numbers = _numbers(view)
     if leaving := outgoing_migrations(command.node, view):
         onward_moves = (
-            Move(continuation_key(numbers[role], key), role, target, MoveKind.LIVE, until=now + EXPIRES_AFTER)
+            MoveConstraint(continuation_key(numbers[role], key), role, target, MoveKind.LIVE, until=now + EXPIRES_AFTER)
             for role, target in leaving.items()
         )
         yield commands.create_moves([(move, ()) for move in onward_moves], view.cib)

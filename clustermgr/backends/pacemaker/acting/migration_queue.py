@@ -16,7 +16,7 @@ from clustermgr.backends.pacemaker.acting.move_results import find_unit, has_arr
 from clustermgr.backends.pacemaker.parsing.monitor import Instance, Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES, MIGRATING
-from clustermgr.backends.pacemaker.state.moves import Move, read_moves
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, read_moves
 from clustermgr.backends.pacemaker.state.staying_roles import roles_on
 from clusters.contract.backend import Refused, Unreachable
 from clusters.domain import commands
@@ -35,7 +35,7 @@ MOVES_OTHERS = (
 )  # fmt: skip
 CHANGES_ITS_ROLE = (commands.StopRole, commands.TakeOffline, commands.ManageRole)
 
-PlannedMove = tuple[Move, Mapping[str, str]]
+PlannedMove = tuple[MoveConstraint, Mapping[str, str]]
 """A move, and parameters for the stop of its virtual machines."""
 
 
@@ -50,7 +50,7 @@ class QueuedRequest:
     key: str
     role: str
     send: Callable[[], Awaitable[None]] | None = None
-    move: Move | None = None
+    move: MoveConstraint | None = None
     plan: Callable[[], PlannedMove | None] | None = None
     ignored: tuple[str, ...] = ()
     command: Command | None = None
@@ -73,7 +73,7 @@ class MigrationQueue:
         """Record that a request was refused after all, so that others need not wait for its roles."""
         self._sent.pop(key, None)
 
-    def record_planned(self, planned: Iterable[Move], within_s: float) -> None:
+    def record_planned(self, planned: Iterable[MoveConstraint], within_s: float) -> None:
         """Record moves that will be sent after a forecast, so that later requests wait for them."""
         self._sent |= {move.key: ((move.role,), self._now() + within_s) for move in planned}
 
@@ -209,7 +209,7 @@ def _plan_again(
         return None
 
 
-def _queued_live_moves(requests: Mapping[str, QueuedRequest]) -> Iterator[Move]:
+def _queued_live_moves(requests: Mapping[str, QueuedRequest]) -> Iterator[MoveConstraint]:
     moves = (request.move for request in requests.values())
     return (move for move in moves if move and move.live and not move.away)
 

@@ -13,7 +13,7 @@ from clustermgr.backends.pacemaker.acting import commands, maintenance, move_res
 from clustermgr.backends.pacemaker.acting.stalls import Stalled
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import overrides
-from clustermgr.backends.pacemaker.state.moves import Move, read_moves
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, read_moves
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.domain.items import Resource, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
@@ -24,7 +24,7 @@ from clusters.domain.states import ResourceState, RoleState
 CANCELLED = Task(Phase.CANCELLED)
 
 
-def next_step(move: Move, requested: bool, view: View, now: datetime) -> Argv | None:
+def next_step(move: MoveConstraint, requested: bool, view: View, now: datetime) -> Argv | None:
     """Return the program of the next step at cluster time `now`. `requested`: a user has cancelled the move."""
     if move_results.is_aborted(move, view):
         if not move.withdrawn:
@@ -66,14 +66,14 @@ def _with_running_state(old: Role | Resource) -> Role | Resource:
     return replace(old, state=ResourceState.ONLINE, information=NOTHING)
 
 
-def against(role: str, move: Move | None, view: View) -> Message:
+def against(role: str, move: MoveConstraint | None, view: View) -> Message:
     """Return why the move of a role cannot be cancelled, or NOTHING. `move` is None for those of other programs."""
     if move is None:
         return say("move-not-from-console", role=role)
     return move_results.against_cancelling(move, view)
 
 
-def cancellable_task(move: Move, requested: bool, view: View, now: datetime) -> Task:
+def cancellable_task(move: MoveConstraint, requested: bool, view: View, now: datetime) -> Task:
     """Return the task of a move. If a user has cancelled it (`requested`) but it continues, the message says why."""
     task = move_results.move_task(move, view, now)
     if isinstance(task, Stalled):  # applies for a moment to every move that is not live

@@ -14,7 +14,7 @@ from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import failure_causes
 from clustermgr.backends.pacemaker.state.failure_policy import MIGRATION_WITHOUT_RESTART, on_fail
 from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES, MIGRATING
-from clustermgr.backends.pacemaker.state.moves import Move, parent_key
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, parent_key
 from clustermgr.backends.pacemaker.state.nodes import node_state
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import SUCCEEDED, Phase, Task
@@ -23,7 +23,7 @@ from clusters.domain.states import NodeState
 MOVING_TASKS = frozenset({"migrate_to", "migrate_from", "stop", "start"})
 
 
-def move_task(move: Move, view: View, now: datetime) -> Task:
+def move_task(move: MoveConstraint, view: View, now: datetime) -> Task:
     """Return the task of a move at cluster time `now`."""
     unit = find_unit(view, move.role)
     if unit is None:
@@ -45,20 +45,20 @@ def move_task(move: Move, view: View, now: datetime) -> Task:
     return _stopped_task(move, unit, view) or _pending_task(move, unit, view, now)
 
 
-def has_started(move: Move, view: View) -> bool:
+def has_started(move: MoveConstraint, view: View) -> bool:
     """Return whether the move has started. For a live migration: whether memory is being copied."""
     unit = find_unit(view, move.role)
     return unit is not None and any(member.role == MIGRATING for member in unit.members)
 
 
-def is_aborted(move: Move, view: View) -> bool:
+def is_aborted(move: MoveConstraint, view: View) -> bool:
     """Return whether the hypervisor has aborted a migration. Pacemaker records this as a failure."""
     unit = find_unit(view, move.role)
     blocked = unit is not None and any(member.blocked for member in unit.members)
     return move.cancelled and unit is not None and blocked and bool(_failure(move, unit, view))
 
 
-def against_aborting(move: Move, view: View) -> Message:
+def against_aborting(move: MoveConstraint, view: View) -> Message:
     """Return why a live migration in progress cannot be aborted, or NOTHING."""
     unit = find_unit(view, move.role)
     if unit is None or not move.live:
@@ -66,7 +66,7 @@ def against_aborting(move: Move, view: View) -> Message:
     return NOTHING if keeps_guest_running(unit, view.cib, "block") else say("cancel-would-reboot", role=move.role)
 
 
-def against_cancelling(move: Move, view: View) -> Message:
+def against_cancelling(move: MoveConstraint, view: View) -> Message:
     """Return why a move cannot be cancelled, or NOTHING. A role that was stopped must start on its target."""
     if has_started(move, view):
         return against_aborting(move, view)
@@ -75,7 +75,7 @@ def against_cancelling(move: Move, view: View) -> Message:
     return say("move-has-begun", role=move.role) if is_restarting else NOTHING
 
 
-def is_delayed(move: Move, view: View, now: datetime) -> bool:
+def is_delayed(move: MoveConstraint, view: View, now: datetime) -> bool:
     """Return whether Pacemaker delays the move."""
     unit = find_unit(view, move.role)
     has_moved = unit is None or not is_settled(unit)
@@ -111,13 +111,13 @@ def keeps_guest_running(unit: Unit, cib: Cib, *settings: str) -> bool:
     return all(on_fail(member, "migrate_to", cib) in (settings or MIGRATION_WITHOUT_RESTART) for member in members)
 
 
-def _restart_risk(move: Move, unit: Unit, view: View) -> Message:
+def _restart_risk(move: MoveConstraint, unit: Unit, view: View) -> Message:
     if not move.live or keeps_guest_running(unit, view.cib):
         return NOTHING
     return say("failed-migration-would-reboot", role=move.role)
 
 
-def _aborted_task(move: Move, unit: Unit, view: View) -> Task:
+def _aborted_task(move: MoveConstraint, unit: Unit, view: View) -> Task:
     """Return the task of a cancelled migration. It ends when the failure is cleaned up and the role is running."""
     failure = _failure(move, unit, view)
     if failure and not is_aborted(move, view):
@@ -126,7 +126,7 @@ def _aborted_task(move: Move, unit: Unit, view: View) -> Task:
     return Task(Phase.CANCELLED) if is_finished else Task(Phase.RUNNING, message=say("migration-being-cancelled"))
 
 
-def _recent_operations(move: Move, unit: Unit, view: View) -> Iterator[ResourceOperation]:
+def _recent_operations(move: MoveConstraint, unit: Unit, view: View) -> Iterator[ResourceOperation]:
     """Return the operations on the role since the request."""
     for member in dict.fromkeys(member.id for member in unit.members):
         for done in view.cib.operations.get(member, ()):
@@ -134,7 +134,7 @@ def _recent_operations(move: Move, unit: Unit, view: View) -> Iterator[ResourceO
                 yield done
 
 
-def _arrived_task(move: Move, unit: Unit, view: View) -> Task:
+def _arrived_task(move: MoveConstraint, unit: Unit, view: View) -> Task:
     succeeded = [done for done in _recent_operations(move, unit, view) if done.rc == 0]
     live = any(done.task == "migrate_from" for done in succeeded)
     started = [done.node for done in succeeded if done.task == "start"]
@@ -143,7 +143,7 @@ def _arrived_task(move: Move, unit: Unit, view: View) -> Task:
     return SUCCEEDED
 
 
-def _failure(move: Move, unit: Unit, view: View) -> Message:
+def _failure(move: MoveConstraint, unit: Unit, view: View) -> Message:
     recent = _recent_operations(move, unit, view)
     failed = [done for done in recent if done.task in MOVING_TASKS and done.rc not in (0, RC_PENDING)]
     if not failed:
@@ -160,13 +160,13 @@ def _failure(move: Move, unit: Unit, view: View) -> Message:
     return say("live-migration-failed-blocked" if blocked else "live-migration-failed-recovered", **params)
 
 
-def _pending_task(move: Move, unit: Unit, view: View, now: datetime) -> Task:
+def _pending_task(move: MoveConstraint, unit: Unit, view: View, now: datetime) -> Task:
     if reason := waiting.waiting_reason(move, unit, view, now):
         return Task(Phase.WAITING, message=reason)
     return Task(Phase.RUNNING, message=_restart_risk(move, unit, view))
 
 
-def _stopped_task(move: Move, unit: Unit, view: View) -> Task | None:
+def _stopped_task(move: MoveConstraint, unit: Unit, view: View) -> Task | None:
     """Return a failure if the role stopped, because no other node can run it."""
     stopped = [member for member in unit.members if not member.nodes]
     if not move.away or not stopped or waiting.work_in_progress(stopped, view):
@@ -174,7 +174,7 @@ def _stopped_task(move: Move, unit: Unit, view: View) -> Task | None:
     return Stalled(Phase.RUNNING, message=say("stopped-instead", role=move.role))
 
 
-def _against_target(move: Move, view: View) -> Message:
+def _against_target(move: MoveConstraint, view: View) -> Message:
     """Return why the target no longer accepts roles."""
     if move.away:
         return NOTHING

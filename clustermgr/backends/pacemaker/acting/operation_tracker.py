@@ -7,7 +7,7 @@ from dataclasses import replace
 from clustermgr.backends.pacemaker.acting.move_results import is_restart
 from clustermgr.backends.pacemaker.acting.stalls import Stalls
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state.moves import Move, parent_key
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, parent_key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import ENDINGS, RUNNING, SUCCEEDED, Phase, Task
 
@@ -92,7 +92,7 @@ class OperationTracker:
             for key in self.goals
         }
 
-    def confirm_live_migrations(self, roles: Container[str], known_moves: Iterable[Move]) -> dict[str, Task]:
+    def confirm_live_migrations(self, roles: Container[str], known_moves: Iterable[MoveConstraint]) -> dict[str, Task]:
         """Correct the results of moves of these roles from restart to live migration (docs/pacemaker.md). Return those
         that are operations of their own."""
         corrected = [move.key for move in known_moves if move.role in roles and is_restart(self.ended.get(move.key))]

@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING
 from clustermgr.backends.pacemaker.parsing.monitor import Instance, Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES, MIGRATING
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, read_moves
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, read_moves
 from clustermgr.backends.pacemaker.state.remarks import CHANGING_STATES, busy_roles
 from clustermgr.backends.pacemaker.state.staying_roles import roles_on
 from clusters.domain.messages import NOTHING, Message, say
@@ -20,7 +20,7 @@ START_GRACE = timedelta(seconds=4)  # within this time after a request, Pacemake
 BUSY = frozenset({MIGRATING, "Starting", "Stopping"})
 
 
-def waiting_reason(move: Move, unit: Unit, view: View, now: datetime) -> Message:
+def waiting_reason(move: MoveConstraint, unit: Unit, view: View, now: datetime) -> Message:
     """Return what the move of a role waits for, or NOTHING."""
     if any(member.role not in ACTIVE_STATES for member in unit.members):
         return NOTHING
@@ -31,7 +31,7 @@ def waiting_reason(move: Move, unit: Unit, view: View, now: datetime) -> Message
     return say("move-not-started") if now - requested_at(move, now) >= START_GRACE else NOTHING
 
 
-def migration_limit_reason(move: Move, unit: Unit, view: View) -> Message:
+def migration_limit_reason(move: MoveConstraint, unit: Unit, view: View) -> Message:
     """Return that source or target have the maximum number of migrations, or NOTHING."""
     nodes = _source_and_target(unit, view) | ({_node_id(move.node, view)} if not move.away else set())
     migrating = [other for other in view.monitor.units if other.id != unit.id and _has_state(other, {MIGRATING})]
@@ -43,7 +43,7 @@ def migration_limit_reason(move: Move, unit: Unit, view: View) -> Message:
     return say("migration-limit", node=node, limit=limit, behind=_names(on_same_nodes))
 
 
-def requested_at(move: Move, now: datetime) -> datetime:
+def requested_at(move: MoveConstraint, now: datetime) -> datetime:
     """Return the time of the request, in cluster time."""
     return move.until - EXPIRES_AFTER if move.until else now
 

@@ -20,13 +20,13 @@ from clustermgr.backends.pacemaker.acting import (
     targets,
 )
 from clustermgr.backends.pacemaker.forecasting import probed_history
-from clustermgr.backends.pacemaker.parsing.document import Element, Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import Element, UnreadableOutput, parse_xml
 from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.parsing.votes import Votes
 from clustermgr.backends.pacemaker.state import emptying
 from clustermgr.backends.pacemaker.state.instances import real_owners
-from clustermgr.backends.pacemaker.state.moves import Move, MoveKind, read_moves
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, read_moves
 from clustermgr.backends.pacemaker.state.nodes import votes_of
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.staying_roles import held_roles
@@ -106,7 +106,7 @@ class Draft:
 
 
 def draft_commands(cib: str, commands: Iterable[Command], view: View, at: datetime) -> Draft:
-    """Return the configuration after these commands. Raises NotPredictable or Unreadable."""
+    """Return the configuration after these commands. Raises NotPredictable or UnreadableOutput."""
     draft = Draft(parse_xml(cib, "cib"), view, at)
     for command in commands:
         change = CHANGES.get(type(command))
@@ -117,7 +117,12 @@ def draft_commands(cib: str, commands: Iterable[Command], view: View, at: dateti
 
 
 def draft_moves(
-    cib: str, planned: Iterable[Move], ended: Container[str], view: View, at: datetime, commands: Iterable[Command] = ()
+    cib: str,
+    planned: Iterable[MoveConstraint],
+    ended: Container[str],
+    view: View,
+    at: datetime,
+    commands: Iterable[Command] = (),
 ) -> Draft:
     """Return the configuration after the commands, with these moves, and without `ended` ones. Raises the same as
     `draft_commands`."""
@@ -200,7 +205,7 @@ def _maintain_node(command: MaintainNode, draft: Draft) -> None:
 def _maintain_cluster(command: MaintainCluster, draft: Draft) -> None:
     options = draft.top.find("configuration/crm_config")
     if options is None:
-        raise Unreadable("no <crm_config>")
+        raise UnreadableOutput("no <crm_config>")
     _set_pair(options, "cluster_property_set", "maintenance-mode", "true" if command.on else None)
 
 
@@ -228,7 +233,7 @@ def _start_or_stop(programs: Callable[[str, View], Iterable[Argv]], command: Com
 def _constraints(draft: Draft) -> Element:
     constraints = draft.top.find("configuration/constraints")
     if constraints is None:
-        raise Unreadable("no <constraints>")
+        raise UnreadableOutput("no <constraints>")
     return constraints
 
 
@@ -248,7 +253,7 @@ def _move(command: MoveRole | MoveLive, draft: Draft, kind: MoveKind) -> None:
     _add_move(move, (), draft)
 
 
-def _add_move(move: Move, ended: Container[str], draft: Draft) -> None:
+def _add_move(move: MoveConstraint, ended: Container[str], draft: Draft) -> None:
     unit = move_results.find_unit(draft.view, move.role)
     constraints = _constraints(draft)
     if unit is None:

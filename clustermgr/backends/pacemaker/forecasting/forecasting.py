@@ -7,7 +7,7 @@ from functools import partial
 
 from clustermgr.backends.pacemaker.forecasting import drafts, scheduler
 from clustermgr.backends.pacemaker.observing.queries import CIB, DEADLINE_SECONDS, OK, program_error
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clusters.contract.backend import Answer, Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError
@@ -19,7 +19,7 @@ from clusters.domain.requests.next_loss import remaining_nodes, worst_next_loss
 from clusters.domain.state import State
 
 MOVE_CHECK_SECONDS = 8.0  # short, because commands that need a forecast must still be sent in time
-NO_PLAN = (TimeoutError, TransportError, Refused, drafts.NotPredictable, Unreadable)
+NO_PLAN = (TimeoutError, TransportError, Refused, drafts.NotPredictable, UnreadableOutput)
 MAX_NODES_TRIED = 8
 NEXT_LOSS_SECONDS = 8.0
 """Limits for the forecast of a further node failure: number of nodes, and seconds of work on a node of the cluster."""
@@ -40,7 +40,7 @@ async def forecast(
         draft, plan = await plan_commands(cib.out, commands, transport, view, at)
     except TransportError as error:
         raise Unreachable(error.message) from error
-    except (drafts.NotPredictable, Unreadable) as error:
+    except (drafts.NotPredictable, UnreadableOutput) as error:
         return Answer((error.message,))
     after = scheduler.predicted_state(plan, draft, chosen, answers, before)
 

@@ -24,7 +24,7 @@ from clustermgr.backends.pacemaker.hypervisor import Hypervisor, NoHypervisor
 from clustermgr.backends.pacemaker.observing.queries import CIB
 from clustermgr.backends.pacemaker.parsing.node_views import View, node_name
 from clustermgr.backends.pacemaker.state.mounts import folders_of
-from clustermgr.backends.pacemaker.state.moves import Move
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint
 from clustermgr.backends.pacemaker.state.staying_roles import resources_to_stop, roles_on, staying_roles
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import Command, PauseNode, ResumeNode
@@ -69,7 +69,7 @@ class HarmChecks:
         return await self._against(replace(effects, restarted={}) if draining and may_restart else effects)
 
     async def against_moves(
-        self, planned: Sequence[Move], ended: Container[str], view: View, at: datetime
+        self, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime
     ) -> dict[str, Message]:
         """Return the moves that Pacemaker would not carry out, or only by stopping other machines, by operation key.
 
@@ -96,13 +96,13 @@ class HarmChecks:
         return refused | {move.key: reason for move in remaining if reason}
 
     async def against_failbacks(
-        self, command: ResumeNode, planned: Sequence[Move], ended: Container[str], view: View, at: datetime
+        self, command: ResumeNode, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime
     ) -> dict[str, Message]:
         """Return why roles must not return to the node that is being resumed, by role.
 
         Moves that do harm together are halved until the harmful ones are found. The others were checked together.
         """
-        accepted: list[Move] = []
+        accepted: list[MoveConstraint] = []
         refused: dict[str, Message] = {}
         groups = [planned] if planned else []
         has_plan = False
@@ -128,7 +128,7 @@ class HarmChecks:
         }
 
     async def _against_returning(
-        self, moves: Sequence[Move], plan: Plan, cib: str, view: View, at: datetime
+        self, moves: Sequence[MoveConstraint], plan: Plan, cib: str, view: View, at: datetime
     ) -> Message:
         # The reasons are those after the resume, so the pause is not among them.
         bans = tuple(ban for ban in view.cib.node_bans if ban.node != moves[0].node)

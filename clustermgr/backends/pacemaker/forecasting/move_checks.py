@@ -12,7 +12,7 @@ from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.forecasting.scheduler import Plan
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state.moves import Move
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint
 from clustermgr.backends.pacemaker.state.placement_reasons import explain_refusal
 from clustermgr.backends.pacemaker.state.roles import is_wanted
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -21,13 +21,13 @@ POSSIBLE = frozenset({"why-node-possible", "why-node-unknown"})  # no reason aga
 MAX_REASONS = 6
 
 
-def refusals(planned: Sequence[Move], plan: Plan, view: View) -> dict[str, Message]:
+def refusals(planned: Sequence[MoveConstraint], plan: Plan, view: View) -> dict[str, Message]:
     """Return why moves would not reach their target, by operation key. Only the final node counts."""
     reasons = ((move.key, _refusal(move, plan, view)) for move in planned)
     return {key: message for key, message in reasons if message}
 
 
-def refusals_without_plan(planned: Iterable[Move]) -> dict[str, Message]:
+def refusals_without_plan(planned: Iterable[MoveConstraint]) -> dict[str, Message]:
     """Return the refused moves if the scheduler gave no plan. Moves to the best node are refused, because they could
     stop the role."""
     return {move.key: say("best-node-unknown", role=move.role) for move in planned if move.away}
@@ -67,7 +67,7 @@ def _against_other_nodes(unit: Unit, view: View, planned_view: View) -> list[Mes
     return list(dict.fromkeys(reason for node in others for reason in explain_refusal(unit, node, view, planned_view)))
 
 
-def _refusal(move: Move, plan: Plan, view: View) -> Message:
+def _refusal(move: MoveConstraint, plan: Plan, view: View) -> Message:
     unit = find_unit(view, move.role)
     if unit is None or not _reaches_target(move, plan, view):
         code = "no-better-node" if move.away else "would-not-be-placed-there"
@@ -78,14 +78,14 @@ def _refusal(move: Move, plan: Plan, view: View) -> Message:
     return say("would-be-restarted", role=move.role) if move.live and not is_live else NOTHING
 
 
-def _reaches_target(move: Move, plan: Plan, view: View) -> bool:
+def _reaches_target(move: MoveConstraint, plan: Plan, view: View) -> bool:
     unit = next((unit for unit in plan.units if unit.id == move.role), None)
     target_ids = {node.id for node in view.monitor.nodes if node.name == move.node}
     owners = [set(member.nodes) for member in unit.members] if unit else []
     return bool(owners) and all(nodes and bool(nodes & target_ids) is not move.away for nodes in owners)
 
 
-def _reasons(move: Move, unit: Unit, plan: Plan, view: View) -> Iterable[Message]:
+def _reasons(move: MoveConstraint, unit: Unit, plan: Plan, view: View) -> Iterable[Message]:
     others = [node for node in view.monitor.nodes if node.id not in unit.nodes]
     nodes = others if move.away else [node for node in others if node.name == move.node]
     planned_view = replace(view, monitor=replace(view.monitor, units=plan.units))

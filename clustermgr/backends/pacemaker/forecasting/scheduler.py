@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from clustermgr.backends.pacemaker.forecasting.drafts import Draft, remaining_votes
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode, Unit, read_nodes, read_units
 from clustermgr.backends.pacemaker.parsing.node_bans import read_node_bans
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
@@ -38,12 +38,12 @@ class Plan:
 
 
 def read_plan(text: str) -> Plan:
-    """Read the output of `crm_simulate`. Raises Unreadable if it is incomplete."""
+    """Read the output of `crm_simulate`. Raises UnreadableOutput if it is incomplete."""
     result = parse_xml(text, "pacemaker-result")
     status = result.find("status")
     nodes = result.find("revised_cluster_status/nodes")
     if status is None or status.get("code") != "0" or nodes is None:
-        raise Unreadable(str(status.get("message") if status is not None else "cut off"))
+        raise UnreadableOutput(str(status.get("message") if status is not None else "cut off"))
     units = read_units(result.find("revised_cluster_status/resources"))
     actions = result.iterfind("transition/rsc_action")
     operations = [(action.get("resource", ""), action.get("op", "")) for action in actions]

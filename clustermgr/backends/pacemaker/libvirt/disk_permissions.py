@@ -10,7 +10,7 @@ Disks that the console creates therefore belong to its account and to QEMU's gro
 from xml.etree.ElementTree import Element, SubElement
 
 from clustermgr.backends.pacemaker.libvirt import hosts
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clusters.contract.ssh.transport import Transport
 
 # Succeeds if the group can use the file or folder then. New files in a folder get its group.
@@ -31,7 +31,7 @@ def qemu_group(capabilities: str) -> str:
     """Return the number of the group with which libvirt runs QEMU, or ""."""
     try:
         top = parse_xml(capabilities, "capabilities")
-    except Unreadable:
+    except UnreadableOutput:
         return ""
     for model in top.iterfind("host/secmodel"):
         if model.findtext("model") == "dac":

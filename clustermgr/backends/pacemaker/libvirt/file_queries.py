@@ -7,7 +7,7 @@ from typing import TypeVar
 
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.xml.named_files import STAT, FileFacts, read_facts
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.ssh.transport import Transport
 
 T = TypeVar("T")
@@ -33,13 +33,13 @@ class Examined:
 
 
 async def examine(host: Transport, paths: Collection[str]) -> Examined:
-    """Return the facts of files. Raises Refused, Unreachable or Unreadable."""
+    """Return the facts of files. Raises Refused, Unreachable or UnreadableOutput."""
     examined = Examined()
     for part in _parts(sorted(paths), FILES_AT_ONCE):
         argv = ("realpath", "--canonicalize-missing", "--zero", "--", *part)
         real = (await hosts.output_of(host, argv)).split("\0")[:-1]
         if len(real) != len(part):
-            raise Unreadable("realpath")
+            raise UnreadableOutput("realpath")
         examined.real |= zip(part, real, strict=True)
         finished = await hosts.run(host, (*STAT, *part))
         examined.found |= read_facts(finished.out, examined.real)
@@ -54,13 +54,13 @@ async def examine(host: Transport, paths: Collection[str]) -> Examined:
 async def read_texts(host: Transport, paths: Collection[str]) -> dict[str, str | None]:
     """Return the contents of files, and None for one that does not exist. One that cannot be read is left out.
 
-    Raises Refused, Unreachable or Unreadable.
+    Raises Refused, Unreachable or UnreadableOutput.
     """
     texts: dict[str, str | None] = {}
     for part in _parts(sorted(paths), FILES_AT_ONCE):
         words = (await hosts.output_of(host, ("sh", "-c", READ, "read", *part))).split("\0")[:-1]
         if len(words) != 2 * len(part):
-            raise Unreadable("cat")
+            raise UnreadableOutput("cat")
         for path, code, text in zip(part, words[::2], words[1::2], strict=True):
             if code == "0" or hosts.NO_SUCH_FILE.search(text):
                 texts[path] = text if code == "0" else None

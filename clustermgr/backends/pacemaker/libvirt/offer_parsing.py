@@ -126,7 +126,7 @@ def read_image(text: str) -> Image | None:
 
 
 def read_capabilities(host: str, domain: str, descriptions: str = "", shares_tpm: bool = False) -> Capabilities:
-    """Read the output of `virsh capabilities`, and of `virsh domcapabilities` if there is one. Raises Unreadable.
+    """Read the output of `virsh capabilities`, and of `virsh domcapabilities` if there is one. Raises UnreadableOutput.
 
     `descriptions` are those of the firmware packages. `shares_tpm`: all nodes have the keys of emulated TPMs.
     """

@@ -30,7 +30,7 @@ from clustermgr.backends.pacemaker.libvirt.pools import Pools, common_pools, rea
 from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO, domain_in, read_machine
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import TPM_FOLDER, Domain
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import DESCRIPTIONS
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.errors import ProgramMissing, TransportError
 from clusters.contract.ssh.transport import Transport
@@ -135,7 +135,7 @@ class Offers:
             del self.nodes[gone]
 
     async def _read_node(self, host: Transport) -> None:
-        with contextlib.suppress(TransportError, Unreadable):
+        with contextlib.suppress(TransportError, UnreadableOutput):
             supported = await _output(host, (*VIRSH_READ, "capabilities"))
             # Only accounts with write access may query this. Without a machine type, libvirt describes i440fx, which
             # may have other firmware.

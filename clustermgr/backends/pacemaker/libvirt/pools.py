@@ -4,7 +4,7 @@ import contextlib
 from collections.abc import Iterable, Mapping
 
 from clustermgr.backends.pacemaker.libvirt import hosts
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.transport import Transport
 
@@ -42,6 +42,6 @@ def common_pools(of_hosts: Iterable[Pools]) -> dict[str, str]:
 async def _folder(host: Transport, name: str) -> str:
     try:
         top = parse_xml(await hosts.output_of(host, (*hosts.VIRSH_READ, "pool-dumpxml", "--pool", name)), "pool")
-    except Unreadable as unreadable:
+    except UnreadableOutput as unreadable:
         raise Refused(unreadable.message) from unreadable
     return top.findtext("target/path", "").strip().rstrip("/") if top.get("type") in WITH_PATHS else ""

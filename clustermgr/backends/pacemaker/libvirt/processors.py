@@ -5,7 +5,7 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 
 BASELINE = (*hosts.VIRSH, "hypervisor-cpu-baseline", "--migratable", "/dev/stdin")
 COMPARE = (*hosts.VIRSH, "hypervisor-cpu-compare", "--error", "/dev/stdin")
@@ -52,5 +52,5 @@ async def _baseline(cluster: ManagedCluster) -> str:
 def _model(cpu: str) -> str:
     try:
         return parse_xml(cpu, "cpu").findtext("model", "").strip()
-    except Unreadable:
+    except UnreadableOutput:
         return ""

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.libvirt.hosts import DEADLINE_SECONDS, VIRSH_READ
-from clustermgr.backends.pacemaker.parsing.document import Element, Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import Element, UnreadableOutput, parse_xml
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 
@@ -54,7 +54,7 @@ async def _may_use(node: Transport, name: str, folders: Collection[str]) -> bool
     """Return False only if every file of the machine is known, and lies outside the folders."""
     try:
         definition = parse_xml(await _output(node, (*VIRSH_READ, "dumpxml", "--domain", name)) or "", "domain")
-    except Unreadable:
+    except UnreadableOutput:
         return True
     if definition.find(".//source[@pool]") is not None:
         return True

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from clustermgr.backends.pacemaker.libvirt import hosts
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_number, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_number, parse_xml
 from clusters.contract.backend import Refused, Stream
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
@@ -37,7 +37,7 @@ def vnc_port(definition: str) -> int | None:
     """Return the port of the VNC server in the definition of a running machine, or None if it has no such port."""
     try:
         displays = parse_xml(definition, "domain").iterfind("devices/graphics[@type='vnc']")
-    except Unreadable:
+    except UnreadableOutput:
         return None
     ports = (parse_number(display.get("port")) for display in displays)
     return next((port for port in ports if port and 0 < port < 65536), None)

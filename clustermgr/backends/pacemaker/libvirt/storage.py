@@ -16,7 +16,7 @@ from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Source
 from clusters.contract.ssh.errors import TimedOut, TransportError
 from clusters.contract.ssh.transport import Transport
@@ -223,5 +223,5 @@ def domain_in(text: str) -> Domain | None:
     """Return the definition in a text, or None if it is none."""
     try:
         return read_domain(text)
-    except Unreadable:
+    except UnreadableOutput:
         return None

@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 from clustermgr.backends.pacemaker.parsing.cib import ResourceOperation
 from clustermgr.backends.pacemaker.parsing.monitor import Failure, Fencing
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state.moves import Move, parent_key, read_moves
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, parent_key, read_moves
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Level, LogEntry, Transition
@@ -202,7 +202,7 @@ def _role_of(resource: str, view: View) -> str:
     return resource
 
 
-def _cause_of_move(move: Move) -> tuple[Cause, Message, str]:
+def _cause_of_move(move: MoveConstraint) -> tuple[Cause, Message, str]:
     """Return the cause of one of the console's moves: a user's request, a failback, or a drain."""
     if move.key.startswith("onward-"):
         return Cause.DRAIN, REQUESTED, ""

@@ -20,7 +20,7 @@ from clustermgr.backends.pacemaker.observing.queries import (
     successful_output,
 )
 from clustermgr.backends.pacemaker.parsing.cib import Cib, Stamp, read_configuration, stamp_of, with_operations
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, decode_names, parse_epoch
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, decode_names, parse_epoch
 from clustermgr.backends.pacemaker.parsing.excerpts import Excerpt, excerpt_path, nodes_path, read_excerpt, size_path
 from clustermgr.backends.pacemaker.parsing.histories import History, deleted_since, read_histories
 from clustermgr.backends.pacemaker.parsing.monitor import Monitor, read_fencings, read_monitor
@@ -46,7 +46,7 @@ SHORT_MONITOR = ("env", "CIB_file=-", *MONITOR)
 FENCINGS = ("stonith_admin", "--history=*", "--verbose", "--output-as=xml")
 CLOCK = ("date", "+%s")
 TIMED_OUT = "rc 124"
-REFUSALS = (AnswerUnreadable, ProgramFailed, ProgramForbidden, ProgramMissing, Unreadable)
+REFUSALS = (AnswerUnreadable, ProgramFailed, ProgramForbidden, ProgramMissing, UnreadableOutput)
 
 
 @dataclass(frozen=True, slots=True)

@@ -26,7 +26,7 @@ from clustermgr.backends.pacemaker.observing.queries import (
     run_or_error,
 )
 from clustermgr.backends.pacemaker.parsing.cib import Cib, Stamp, read_stamp
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.links import Addresses, Links, read_addresses, read_links
 from clustermgr.backends.pacemaker.parsing.monitor import Monitor
 from clustermgr.backends.pacemaker.parsing.node_views import View
@@ -270,7 +270,7 @@ def _group_by_stamp(answers: Iterable[NodeAnswer], is_large: bool) -> tuple[Grou
 
 
 def _parse_stamp(finished: Finished) -> Stamp | None:
-    with contextlib.suppress(Unreadable):
+    with contextlib.suppress(UnreadableOutput):
         return read_stamp(finished.out) if finished.code == OK else None
     return None
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from typing import TypeVar
 
 from clustermgr.backends.pacemaker.parsing.cib import Cib, read_cib
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.links import read_addresses, read_links
 from clustermgr.backends.pacemaker.parsing.monitor import Monitor, read_monitor
 from clustermgr.backends.pacemaker.parsing.node_views import View
@@ -124,5 +124,5 @@ async def parse_in_thread(transport: Transport, reader: Callable[[str], T], text
     """Parse the output in another thread, because large ones take long."""
     try:
         return await asyncio.to_thread(reader, text)
-    except Unreadable as unreadable:
+    except UnreadableOutput as unreadable:
         raise AnswerUnreadable(transport.node, reason=str(unreadable)) from unreadable

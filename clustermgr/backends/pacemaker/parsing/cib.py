@@ -16,7 +16,7 @@ from clustermgr.backends.pacemaker.parsing.attributes import (
 from clustermgr.backends.pacemaker.parsing.constraints import Constraints, read_aliases, read_constraints
 from clustermgr.backends.pacemaker.parsing.document import (
     Element,
-    Unreadable,
+    UnreadableOutput,
     bool_attribute,
     parse_epoch,
     parse_number,
@@ -154,12 +154,12 @@ class Cib:
 
 
 def read_stamp(text: str) -> Stamp:
-    """Read the output of `cibadmin --query --no-children`. Raises Unreadable."""
+    """Read the output of `cibadmin --query --no-children`. Raises UnreadableOutput."""
     return stamp_of(parse_xml(text, "cib"))
 
 
 def stamp_of(top: Element) -> Stamp:
-    """Return the stamp of a <cib> element. Raises Unreadable."""
+    """Return the stamp of a <cib> element. Raises UnreadableOutput."""
     permanent = {name: value for name, value in top.items() if name not in VOLATILE_ATTRIBUTES}
     return Stamp(
         _version(top),
@@ -170,7 +170,7 @@ def stamp_of(top: Element) -> Stamp:
 
 
 def with_status(cib: Cib, stamp: Stamp, text: str) -> Cib:
-    """Return the configuration with a new <status> element. Raises Unreadable."""
+    """Return the configuration with a new <status> element. Raises UnreadableOutput."""
     top = parse_xml(text, "status")
     return with_operations(cib, stamp, top, tuple(_operations(top)))
 
@@ -188,17 +188,17 @@ def with_operations(cib: Cib, stamp: Stamp, status: Element, operations: Sequenc
 
 
 def read_configuration(text: str) -> Cib:
-    """Read a <configuration> element as a CIB without version and status. Raises Unreadable."""
+    """Read a <configuration> element as a CIB without version and status. Raises UnreadableOutput."""
     return read_cib(f'<cib admin_epoch="0" epoch="0" num_updates="0">{text}<status/></cib>')
 
 
 def read_cib(text: str) -> Cib:
-    """Read a CIB. Raises Unreadable if it is incomplete."""
+    """Read a CIB. Raises UnreadableOutput if it is incomplete."""
     top = parse_xml(text, "cib")
     status = top.find("status")
     configuration = top.find("configuration")
     if configuration is None or status is None:
-        raise Unreadable("no <configuration> or no <status>")
+        raise UnreadableOutput("no <configuration> or no <status>")
     resolve_references(configuration)
     crm_config = configuration.find("crm_config")
     options = read_values(crm_config, "cluster_property_set")
@@ -235,7 +235,7 @@ def read_cib(text: str) -> Cib:
 def _version(top: Element) -> Version:
     version = [parse_number(top.get(part)) for part in ("admin_epoch", "epoch", "num_updates")]
     if None in version:
-        raise Unreadable("no version")
+        raise UnreadableOutput("no version")
     admin, main, updates = (part or 0 for part in version)
     return admin, main, updates
 

@@ -24,7 +24,7 @@ MAX_DEPTH = 64  # a CIB is about ten levels deep
 MAX_ID_LENGTH = 255  # longest id that can be stored
 
 
-class Unreadable(Exception):
+class UnreadableOutput(Exception):
     """The output of a program does not have the expected format."""
 
     def __init__(self, reason: str) -> None:
@@ -33,17 +33,17 @@ class Unreadable(Exception):
 
 
 def parse_xml(text: str, *roots: str) -> Element:
-    """Return the root element, which must have one of these tags. Raises Unreadable."""
+    """Return the root element, which must have one of these tags. Raises UnreadableOutput."""
     if _DECLARATION.search(text):
-        raise Unreadable("document type declaration")
+        raise UnreadableOutput("document type declaration")
     try:
         root_element = ElementTree.fromstring(decode_names(text.strip()))  # noqa: S314 nothing declares an entity, see above
     except (ElementTree.ParseError, ValueError) as error:
-        raise Unreadable(str(error)) from error
+        raise UnreadableOutput(str(error)) from error
     if root_element.tag not in roots:
-        raise Unreadable(f"no <{roots[0]}>")
+        raise UnreadableOutput(f"no <{roots[0]}>")
     if _deeper_than(root_element, MAX_DEPTH):
-        raise Unreadable("nested too deeply")
+        raise UnreadableOutput("nested too deeply")
     return root_element
 
 

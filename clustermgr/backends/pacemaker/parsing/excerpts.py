@@ -7,7 +7,7 @@ Pacemaker appends new records, so none of a node was deleted if the last known o
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from clustermgr.backends.pacemaker.parsing.document import Element, Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import Element, UnreadableOutput, parse_xml
 from clustermgr.backends.pacemaker.parsing.histories import NOT_RUNNING, History, read_records
 
 MAX_CHANGED = 100  # records of one node in an excerpt; with more, it is cheaper for Pacemaker to send the whole node
@@ -45,12 +45,12 @@ def size_path(records: int) -> str:
 
 
 def nodes_path(nodes: Iterable[str]) -> str:
-    """Return the XPath of the status of these nodes. Raises Unreadable."""
+    """Return the XPath of the status of these nodes. Raises UnreadableOutput."""
     return f"{STATES}[{' or '.join(f'@id={_literal(node)}' for node in nodes)}]"
 
 
 def excerpt_path(known: Mapping[str, History]) -> str:
-    """Return the XPath of the excerpt. Raises Unreadable."""
+    """Return the XPath of the excerpt. Raises UnreadableOutput."""
     frame = (
         "/cib|/cib/status",
         f"/cib/status/*[not(self::node_state)]/{WITH_CONTENT}",
@@ -82,30 +82,30 @@ def _limit(history: History) -> int:
 def _literal(text: str) -> str:
     """Return a text for an XPath, which has no escape character."""
     if '"' in text:
-        raise Unreadable("quotation mark in an id")
+        raise UnreadableOutput("quotation mark in an id")
     return f'"{text}"'
 
 
 def read_excerpt(text: str, known: Mapping[str, History]) -> Excerpt:
-    """Read the answer to the query for these histories. Raises Unreadable."""
+    """Read the answer to the query for these histories. Raises UnreadableOutput."""
     top = _nested(parse_xml(text, "xpath-query"))
     states = top.findall("status/node_state")
     found = {state.get("id", ""): _history(state, known.get(state.get("id", ""))) for state in states}
     if len(found) != len(states):
-        raise Unreadable("two states of one node")
+        raise UnreadableOutput("two states of one node")
     histories = {node: history for node, history in found.items() if history is not None}
     return Excerpt(top, histories, tuple(node for node in found if node not in histories))
 
 
 def _nested(answer: Element) -> Element:
     if len(answer) < 2 or (answer[0].tag, answer[1].tag) != ("cib", "status"):
-        raise Unreadable("no <status>")
+        raise UnreadableOutput("no <status>")
     path = [answer[0]]
     for element in answer[1:]:
         while path and path[-1].tag != PARENTS.get(element.tag):
             path.pop()
         if not path or len(element):
-            raise Unreadable(f"unexpected <{element.tag}>")
+            raise UnreadableOutput(f"unexpected <{element.tag}>")
         path[-1].append(element)
         path.append(element)
     return answer[0]

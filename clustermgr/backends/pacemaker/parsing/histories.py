@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from xml.sax.saxutils import quoteattr
 
 from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, ResourceOperation, read_operations
-from clustermgr.backends.pacemaker.parsing.document import Element, Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import Element, UnreadableOutput, parse_xml
 
 NOT_RUNNING = "7"  # exit code of an agent
 _SPECIAL = re.compile('[&<>"\n\r\t]')
@@ -64,18 +64,18 @@ def deleted_since(old: History, new: History) -> set[str]:
 
 
 def read_histories(text: str) -> dict[str, History]:
-    """Read one or several complete <node_state> elements. Return the histories by node id. Raises Unreadable."""
+    """Read one or several complete <node_state> elements. Return the histories by node id. Raises UnreadableOutput."""
     top = parse_xml(text, "node_state", "xpath-query")
     return {state.get("id", ""): History(read_records(state)) for state in top.iter("node_state")}
 
 
 def read_records(state: Element) -> dict[str, Record]:
-    """Return the records in a <node_state> element by resource. Raises Unreadable."""
+    """Return the records in a <node_state> element by resource. Raises UnreadableOutput."""
     elements = state.findall("lrm/lrm_resources/lrm_resource")
     node = state.get("uname", "")
     records = {element.get("id", ""): _record(element, node) for element in elements}
     if len(records) != len(elements):
-        raise Unreadable("two records of one resource")
+        raise UnreadableOutput("two records of one resource")
     return records
 
 

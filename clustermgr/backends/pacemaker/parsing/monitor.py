@@ -9,7 +9,7 @@ from datetime import datetime
 
 from clustermgr.backends.pacemaker.parsing.document import (
     Element,
-    Unreadable,
+    UnreadableOutput,
     bool_attribute,
     children_with_id,
     parse_number,
@@ -179,12 +179,12 @@ class Monitor:
 
 
 def read_monitor(text: str) -> Monitor:
-    """Read the output. Raises Unreadable if it is incomplete."""
+    """Read the output. Raises UnreadableOutput if it is incomplete."""
     top = _successful_result(text)
     nodes = top.find("nodes")
     resources = top.find("resources")
     if nodes is None:
-        raise Unreadable("no <nodes>")
+        raise UnreadableOutput("no <nodes>")
     units = read_units(resources)
     dc = _first(top, "summary/current_dc")
     updated = _first(top, "summary/last_update")
@@ -208,7 +208,7 @@ def read_monitor(text: str) -> Monitor:
 
 
 def read_fencings(text: str) -> tuple[Fencing, ...]:
-    """Read the history of the fencing program. Raises Unreadable if it is incomplete."""
+    """Read the history of the fencing program. Raises UnreadableOutput if it is incomplete."""
     return tuple(_fencing(event) for event in _successful_result(text).iter("fence_event"))
 
 
@@ -216,7 +216,7 @@ def _successful_result(text: str) -> Element:
     top = parse_xml(text, "pacemaker-result")
     status = top.find("status")
     if status is None or status.get("code") != "0":
-        raise Unreadable(str(status.get("message") if status is not None else "cut off"))
+        raise UnreadableOutput(str(status.get("message") if status is not None else "cut off"))
     return top
 
 

@@ -31,7 +31,7 @@ class MoveKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Move:
+class MoveConstraint:
     """Moves a role to a node (by name) or, with `away`, off that node. `until` is the expiry of its constraint."""
 
     key: str
@@ -88,7 +88,7 @@ def parent_key(key: str) -> str:
     return child[1] if child else ""
 
 
-def cancel_mark(move: Move) -> str:
+def cancel_mark(move: MoveConstraint) -> str:
     """Return the id of the mark for a cancelled migration. It is deleted together with the constraint."""
     return f"{move.id}--cancel-0"
 
@@ -98,17 +98,17 @@ def is_console_move(constraint: str) -> bool:
     return LABEL.fullmatch(constraint) is not None
 
 
-def read_moves(cib: Cib) -> tuple[Move, ...]:
+def read_moves(cib: Cib) -> tuple[MoveConstraint, ...]:
     """Return the moves in the configuration."""
     moves = filter(None, map(_read_move, cib.locations))
     return tuple(replace(move, cancelled=cancel_mark(move) in cib.temporary) for move in moves)
 
 
-def _read_move(location: Location) -> Move | None:
+def _read_move(location: Location) -> MoveConstraint | None:
     label = LABEL.fullmatch(location.id)
     if not label or not location.node:
         return None
-    return Move(
+    return MoveConstraint(
         key=label[3],
         role=location.resource,
         node=location.node,

@@ -17,7 +17,7 @@ from clustermgr.backends.pacemaker.parsing.document import format_time, parse_bo
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state.moves import Move, cancel_mark, read_moves
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, cancel_mark, read_moves
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 
 LABEL = re.compile(r"(console-(?:live|move|quick|off|keep)-(?:to|from|at)-([A-Za-z0-9_.-]{1,100}))--[a-z]+-\d+")
@@ -37,7 +37,7 @@ class Override:
     stop: Mapping[str, str] = field(default_factory=dict)
 
 
-def of_move(move: Move, unit: Unit, cib: Cib, stopping: Mapping[str, str]) -> tuple[Override, ...]:
+def of_move(move: MoveConstraint, unit: Unit, cib: Cib, stopping: Mapping[str, str]) -> tuple[Override, ...]:
     """Return the overrides for a move without live migration. `stopping` are parameters for virtual machines."""
     created = []
     for member in unit.members if not move.live else ():
@@ -85,7 +85,7 @@ def delete(label: str) -> Argv:
     return ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path)
 
 
-def cancel(move: Move, cib: Cib) -> Argv:
+def cancel(move: MoveConstraint, cib: Cib) -> Argv:
     """Return the program that marks a move as cancelled. Pacemaker ignores the mark; the hypervisor then cancels the
     live migration."""
     top = Element("configuration")

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
-from clustermgr.backends.simulator.engine.records import Job, RoleChange
+from clustermgr.backends.simulator.engine.records import RoleChange, SimulatedJob
 from clustermgr.backends.simulator.roles import dependent_facts, placing, role_changes, role_commands, status
 from clustermgr.backends.simulator.roles.role_commands import by_user, first_refusal
 from clustermgr.backends.simulator.storage import volumes
@@ -36,7 +36,7 @@ def remove(engine: Engine, key: str, command: RemoveRole | RemoveResource) -> No
     if reason := reason or role_commands.busy(engine, role):
         engine.finish(key, reason)
         return
-    engine.jobs[f"role/{role}"] = Job(key, WORK, current=resource.id if resource else "")
+    engine.jobs[f"role/{role}"] = SimulatedJob(key, WORK, current=resource.id if resource else "")
     if all(part.state in STOPPED for part in ([resource] if resource else engine.facts.resources_of(role))):
         continue_removal(engine, role)
     elif resource:

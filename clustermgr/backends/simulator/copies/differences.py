@@ -20,7 +20,7 @@ from clusters.domain.versions.windows_versions import windows_version
 
 
 @dataclass(frozen=True, slots=True)
-class Difference:
+class CopyDifference:
     """If it `matters`, a rehearsal can end differently from the same failure in the real cluster."""
 
     what: Message
@@ -28,53 +28,57 @@ class Difference:
     matters: bool = True
 
 
-def of_cluster(state: State, tables: Tables) -> Iterator[Difference]:
+def of_cluster(state: State, tables: Tables) -> Iterator[CopyDifference]:
     """Yield the differences that do not concern virtual machines."""
     if Trait.SIMULATED not in state.cluster.traits:
         yield from _of_rules(state)
         yield from _of_real_objects(state, tables)
     yield from _of_moment(state)
-    yield Difference(say("copy-without-history"), matters=False)
-    yield Difference(say("copy-without-console-settings"), matters=False)
-    yield Difference(say("copy-without-remarks"), matters=False)
+    yield CopyDifference(say("copy-without-history"), matters=False)
+    yield CopyDifference(say("copy-without-console-settings"), matters=False)
+    yield CopyDifference(say("copy-without-remarks"), matters=False)
 
 
-def _of_rules(state: State) -> Iterator[Difference]:
+def _of_rules(state: State) -> Iterator[CopyDifference]:
     info = state.cluster
     version = windows_version(info)
     if version is None:
-        yield Difference(say("copy-follows-windows", version=NEWEST.label), say("copy-may-choose-other-nodes"))
-        yield Difference(say("copy-without-constraints"), say("copy-ignores-constraints"))
+        yield CopyDifference(say("copy-follows-windows", version=NEWEST.label), say("copy-may-choose-other-nodes"))
+        yield CopyDifference(say("copy-without-constraints"), say("copy-ignores-constraints"))
     elif version.name != info.profile:
-        yield Difference(say("copy-of-nearest-version", version=version.name), say("copy-lacks-newer-behaviour"))
+        yield CopyDifference(say("copy-of-nearest-version", version=version.name), say("copy-lacks-newer-behaviour"))
     if Trait.FENCING in info.traits:
-        yield Difference(say("copy-without-fencing"), say("copy-restarts-without-fencing"))
+        yield CopyDifference(say("copy-without-fencing"), say("copy-restarts-without-fencing"))
     if needs_one_of_two_nodes(state):
-        yield Difference(say("copy-has-witness-for-two-nodes"), say("copy-can-lose-that-witness"))
+        yield CopyDifference(say("copy-has-witness-for-two-nodes"), say("copy-can-lose-that-witness"))
     if any(witness.type is WitnessKind.DEVICE for witness in state.all(Witness)):
-        yield Difference(say("copy-has-share-for-device"), say("copy-may-choose-other-side"))
+        yield CopyDifference(say("copy-has-share-for-device"), say("copy-may-choose-other-side"))
 
 
-def _of_real_objects(state: State, tables: Tables) -> Iterator[Difference]:
-    yield Difference(say("copy-has-usual-durations"), say("copy-times-differ"))
+def _of_real_objects(state: State, tables: Tables) -> Iterator[CopyDifference]:
+    yield CopyDifference(say("copy-has-usual-durations"), say("copy-times-differ"))
     roles = state.all(Role)
     if nodes := [node for node in state.all(Node) if not node.memory_mb]:
-        yield Difference(say("copy-without-memory-of-nodes", names=listed(nodes)), say("copy-finds-enough-memory"))
+        yield CopyDifference(say("copy-without-memory-of-nodes", names=listed(nodes)), say("copy-finds-enough-memory"))
     if unknown := [role for role in roles if role.memory_mb is None]:
-        yield Difference(say("copy-without-memory-of-roles", names=listed(unknown)), say("copy-finds-enough-memory"))
+        yield CopyDifference(
+            say("copy-without-memory-of-roles", names=listed(unknown)), say("copy-finds-enough-memory")
+        )
     if unread := [role for role in roles if has_unread_owners(state, role.id)]:
-        yield Difference(say("copy-without-possible-owners", names=listed(unread)), say("copy-allows-every-node"))
+        yield CopyDifference(say("copy-without-possible-owners", names=listed(unread)), say("copy-allows-every-node"))
     if others := [resource for resource in state.all(Resource) if resource.type not in tables.resource_types]:
-        yield Difference(say("copy-has-generic-resources", names=listed(others)), say("copy-starts-resources-anywhere"))
+        yield CopyDifference(
+            say("copy-has-generic-resources", names=listed(others)), say("copy-starts-resources-anywhere")
+        )
     if state.all(StoragePool):
-        yield Difference(say("copy-without-pool-disks"), say("copy-keeps-pool-volumes"))
+        yield CopyDifference(say("copy-without-pool-disks"), say("copy-keeps-pool-volumes"))
     if not _share_a_network(state):
-        yield Difference(say("copy-has-routed-network"), say("copy-keeps-routed-contact"))
+        yield CopyDifference(say("copy-has-routed-network"), say("copy-keeps-routed-contact"))
     if partial := _partly_mounted(state):
-        yield Difference(say("copy-redirects-volumes", names=listed(partial)), say("copy-starts-without-volume"))
+        yield CopyDifference(say("copy-redirects-volumes", names=listed(partial)), say("copy-starts-without-volume"))
     if ownerless := [role for role in roles if state.find(Node, role.owner) is None]:
-        yield Difference(say("copy-gives-owners", names=listed(ownerless)), matters=False)
-    yield Difference(say("copy-without-accounts"), matters=False)
+        yield CopyDifference(say("copy-gives-owners", names=listed(ownerless)), matters=False)
+    yield CopyDifference(say("copy-without-accounts"), matters=False)
 
 
 def _share_a_network(state: State) -> bool:
@@ -94,12 +98,12 @@ def _partly_mounted(state: State) -> list[Disk]:
     return [disk for disk in state.all(Disk) if disk.id in ids]
 
 
-def _of_moment(state: State) -> Iterator[Difference]:
+def _of_moment(state: State) -> Iterator[CopyDifference]:
     if changing := [role for role in state.all(Role) if role.state is RoleState.PENDING or is_leaving(role)]:
-        yield Difference(say("copy-repeats-changes", names=listed(changing)), say("copy-ends-changes-differently"))
+        yield CopyDifference(say("copy-repeats-changes", names=listed(changing)), say("copy-ends-changes-differently"))
     if failed := [role for role in state.all(Role) if role.state is RoleState.FAILED]:
-        yield Difference(say("copy-without-failure-causes", names=listed(failed)), say("copy-starts-failed-roles"))
+        yield CopyDifference(say("copy-without-failure-causes", names=listed(failed)), say("copy-starts-failed-roles"))
     if unknown := [node for node in state.all(Node) if node.state is NodeState.UNKNOWN]:
-        yield Difference(say("copy-with-unknown-nodes", names=listed(unknown)), say("copy-counts-nodes-as-down"))
+        yield CopyDifference(say("copy-with-unknown-nodes", names=listed(unknown)), say("copy-counts-nodes-as-down"))
     if not state.cluster.has_quorum:
-        yield Difference(say("copy-without-quorum"), say("copy-must-be-started"))
+        yield CopyDifference(say("copy-without-quorum"), say("copy-must-be-started"))

@@ -17,7 +17,7 @@ from typing import Any, Union, get_args, get_origin, get_type_hints
 from clustermgr.backends.simulator.engine.engine import Engine, Tables
 from clustermgr.backends.simulator.engine.facts import Facts
 from clustermgr.backends.simulator.engine.journal import Journal
-from clustermgr.backends.simulator.engine.records import Drain, Job, RoleChange, Service, Transfer
+from clustermgr.backends.simulator.engine.records import Drain, RoleChange, Service, SimulatedJob, Transfer
 from clustermgr.backends.simulator.engine.timeline import Scalar, Timeline
 from clustermgr.backends.simulator.engine.world import World
 from clusters.domain import codec
@@ -39,7 +39,7 @@ FIELDS: Mapping[str, Any] = {
     "awaiting_providers": dict[str, RoleChange],
     "transfers": dict[str, Transfer],
     "drains": dict[str, Drain],
-    "jobs": dict[str, Job],
+    "jobs": dict[str, SimulatedJob],
     "wanted": dict[str, bool],
     "waiting": set[str],
     "reserved": dict[str, str],
@@ -60,7 +60,7 @@ STORED_NAMES = {
 """The names of fields in checkpoints, if they differ. They must not change, because older checkpoints contain them."""
 
 
-class Unreadable(ValueError):
+class UnreadableCheckpoint(ValueError):
     """The checkpoint is damaged, or from another version; the message says which."""
 
     def __init__(self, message: Message) -> None:
@@ -82,20 +82,20 @@ def save(engine: Engine) -> bytes:
 
 
 def restore(saved: bytes, tables: Tables) -> Engine:
-    """Return an engine that continues as the saved one would have. Raises Unreadable."""
+    """Return an engine that continues as the saved one would have. Raises UnreadableCheckpoint."""
     try:
         body = json.loads(zlib.decompress(saved))
     except (zlib.error, ValueError) as error:
-        raise Unreadable(say("checkpoint-damaged", reason=error)) from error
+        raise UnreadableCheckpoint(say("checkpoint-damaged", reason=error)) from error
     if body["version"] != VERSION:
-        raise Unreadable(say("checkpoint-of-another-version", version=body["version"], ours=VERSION))
+        raise UnreadableCheckpoint(say("checkpoint-of-another-version", version=body["version"], ours=VERSION))
     version, numbers, gauss = body["chance"]
     random = Random()
     random.setstate((version, tuple(numbers), gauss))
     try:
         facts = Facts(codec.decode(_with_traits(item)) for item in body["items"])
     except codec.Unreadable as error:
-        raise Unreadable(say("checkpoint-damaged", reason=error)) from error
+        raise UnreadableCheckpoint(say("checkpoint-damaged", reason=error)) from error
     # A field that an earlier version did not store starts empty.
     stored = {name: kind for name, kind in FIELDS.items() if _stored_name(name) in body}
     values = {name: _from_json(kind, body[_stored_name(name)]) for name, kind in stored.items()}
@@ -139,7 +139,7 @@ def _copy(value: Any) -> Any:
         return [_copy(part) for part in value]
     if isinstance(value, set):
         return set(value)
-    if isinstance(value, World | Timeline | RoleChange | Drain | Transfer | Job):
+    if isinstance(value, World | Timeline | RoleChange | Drain | Transfer | SimulatedJob):
         return type(value)(**{field.name: _copy(getattr(value, field.name)) for field in fields(value)})
     return value
 

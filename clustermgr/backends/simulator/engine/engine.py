@@ -18,7 +18,15 @@ from clustermgr.backends.simulator.engine.event_levels import level_of
 from clustermgr.backends.simulator.engine.facts import Facts
 from clustermgr.backends.simulator.engine.journal import Journal
 from clustermgr.backends.simulator.engine.readings import Copying, Usage
-from clustermgr.backends.simulator.engine.records import Drain, Job, Outcome, RoleChange, Service, Stage, Transfer
+from clustermgr.backends.simulator.engine.records import (
+    Drain,
+    MigrationStage,
+    ResourceOutcome,
+    RoleChange,
+    Service,
+    SimulatedJob,
+    Transfer,
+)
 from clustermgr.backends.simulator.engine.timeline import Scalar, Timeline
 from clustermgr.backends.simulator.engine.world import World
 from clusters.domain.commands import Command
@@ -60,7 +68,7 @@ class Engine:
     transfers: dict[str, Transfer] = field(default_factory=dict)
     drains: dict[str, Drain] = field(default_factory=dict)
     stayed: dict[str, Message] = field(default_factory=dict)  # role -> why the last drain could not move it
-    jobs: dict[str, Job] = field(default_factory=dict)  # by the key of the role or disk, as text
+    jobs: dict[str, SimulatedJob] = field(default_factory=dict)  # by the key of the role or disk, as text
     wanted: dict[str, bool] = field(default_factory=dict)
     waiting: set[str] = field(default_factory=set)  # roles that fit on no node now
     reserved: dict[str, str] = field(default_factory=dict)  # waiting role -> node where memory is kept free for it
@@ -226,9 +234,9 @@ class ResourceType(Protocol):
         """Whether it continues to run, unmonitored, on a node that lost contact with the cluster (Q12, R01)."""
         ...
 
-    def start(self, engine: Engine, resource: Resource, node: str) -> Outcome: ...
+    def start(self, engine: Engine, resource: Resource, node: str) -> ResourceOutcome: ...
     def started(self, engine: Engine, resource: Resource, node: str) -> None: ...
-    def stop(self, engine: Engine, resource: Resource, manner: str) -> Outcome: ...
+    def stop(self, engine: Engine, resource: Resource, manner: str) -> ResourceOutcome: ...
     def stopped(self, engine: Engine, resource: Resource, manner: str) -> None: ...
     def ended(self, engine: Engine, resource: Resource) -> None:
         """Record that its process ended unexpectedly."""
@@ -251,8 +259,8 @@ class Migration(Protocol):
         ...
 
     def plan(
-        self, engine: Engine, role: Role, target: str, mb_s: int, at: Stage | None = None, elapsed_ms: int = 0
-    ) -> Sequence[Stage]:
+        self, engine: Engine, role: Role, target: str, mb_s: int, at: MigrationStage | None = None, elapsed_ms: int = 0
+    ) -> Sequence[MigrationStage]:
         """Return the remaining stages at that network speed. Of the stage `at`, `elapsed_ms` have passed."""
         ...
 
@@ -260,11 +268,11 @@ class Migration(Protocol):
         """Return why the live migration fails in its first tenth, or NOTHING."""
         ...
 
-    def record_progress(self, engine: Engine, role: Role, stage: Stage, percent: int) -> None:
+    def record_progress(self, engine: Engine, role: Role, stage: MigrationStage, percent: int) -> None:
         """Record the progress."""
         ...
 
-    def arrived(self, engine: Engine, role: Role, source: str, plan: Sequence[Stage]) -> None: ...
+    def arrived(self, engine: Engine, role: Role, source: str, plan: Sequence[MigrationStage]) -> None: ...
     def aborted(self, engine: Engine, role: Role, why: Message) -> None:
         """Record that the role stays where it is; NOTHING means that a user cancelled the migration."""
         ...

@@ -58,7 +58,7 @@ class Drain:
 
 
 @dataclass(frozen=True, slots=True)
-class Outcome:
+class ResourceOutcome:
     """How long a resource takes to start or stop in cluster time, and NOTHING or why that fails at the end."""
 
     ms: int
@@ -66,7 +66,7 @@ class Outcome:
 
 
 @dataclass(frozen=True, slots=True)
-class Stage:
+class MigrationStage:
     """One part of a live migration: name, duration, progress in percent at its beginning and end, and what is left to
     copy. A stage that is not `revocable` cannot be cancelled."""
 
@@ -91,7 +91,7 @@ class Transfer:
     order: int
     task: str = ""
     running: bool = False
-    stages: tuple[Stage, ...] = ()
+    stages: tuple[MigrationStage, ...] = ()
     stage: int = 0
     stage_began: int = 0
     percent: int = 0
@@ -100,7 +100,7 @@ class Transfer:
 
 
 @dataclass
-class Job:
+class SimulatedJob:
     """Work that takes time and is no change of a role's state or owner, such as copying disks.
 
     `work` names it. `parts` are the steps, disks or roles that are left, with `current` in progress. `failed` are those

@@ -24,7 +24,7 @@ from clustermgr.backends.simulator.machines import (
 )
 from clustermgr.backends.simulator.machines.copies import from_state as copies
 from clustermgr.backends.simulator.machines.lookup import MACHINE
-from clustermgr.backends.simulator.machines.machine import CONFIGURATION, Configuration, Machine
+from clustermgr.backends.simulator.machines.machine import CONFIGURATION, Configuration, MachineResource
 from clustermgr.backends.simulator.tables import CLUSTER
 from clusters.domain.faults import FaultType
 from clusters.domain.states import RoleType
@@ -34,7 +34,7 @@ WITH_COMMANDS = (
     storage_migration,
 )  # fmt: skip
 MACHINES = Tables(
-    resource_types={MACHINE: Machine(), CONFIGURATION: Configuration()},
+    resource_types={MACHINE: MachineResource(), CONFIGURATION: Configuration()},
     migrations={RoleType.VIRTUAL_MACHINE: migration.MachineMigration()},
     commands=handlers(*WITH_COMMANDS),
     timers={

@@ -11,7 +11,7 @@ from typing import cast
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
-from clustermgr.backends.simulator.engine.records import Job, RoleChange, Service
+from clustermgr.backends.simulator.engine.records import RoleChange, Service, SimulatedJob
 from clustermgr.backends.simulator.machines import files, membership
 from clustermgr.backends.simulator.machines.lookup import machine_of
 from clustermgr.backends.simulator.roles import placing, role_commands
@@ -68,7 +68,7 @@ def create(engine: Engine, key: str, command: CreateMachine) -> None:
     done = int(engine.memo.get(f"created-steps:{name}", 0))
     image = facts.find(StoredFile, command.image)
     copied_mb = image.size_mb if image and command.source is DiskSource.TEMPLATE else 0
-    job = Job(key, "creating", node, volume.id, size_mb=copied_mb, parts=list(STEPS[done:]), command=text)
+    job = SimulatedJob(key, "creating", node, volume.id, size_mb=copied_mb, parts=list(STEPS[done:]), command=text)
     engine.jobs[f"role/{name}"] = job
     _begin_step(engine, name, job)
 
@@ -80,7 +80,7 @@ def _repeat_start(engine: Engine, key: str, command: CreateMachine) -> None:
         engine.finish(key, say("name-in-use", name=role.name, free=sizing.free_name(engine.facts, role.name)))
         return
     volume = machine_of(engine, role.id).disk
-    job = Job(key, "creating", role.owner, volume, parts=[START], command=json.dumps(codec.encode(command)))
+    job = SimulatedJob(key, "creating", role.owner, volume, parts=[START], command=json.dumps(codec.encode(command)))
     engine.jobs[f"role/{role.id}"] = job
     _begin_step(engine, role.id, job)
 
@@ -146,7 +146,7 @@ def _node_for(engine: Engine, command: CreateMachine) -> str:
     return command.node or fit.node or next((node.id for node in accepting), "")
 
 
-def _begin_step(engine: Engine, name: str, job: Job) -> None:
+def _begin_step(engine: Engine, name: str, job: SimulatedJob) -> None:
     command = _command_of(job)
     job.began = engine.now
     job.ms = STEP_MS
@@ -157,7 +157,7 @@ def _begin_step(engine: Engine, name: str, job: Job) -> None:
     _report(engine, name, job)
 
 
-def _report(engine: Engine, name: str, job: Job) -> None:
+def _report(engine: Engine, name: str, job: SimulatedJob) -> None:
     step = job.parts[0]
     left = job.began + job.ms - engine.now
     share = 1 - left / job.ms
@@ -166,7 +166,7 @@ def _report(engine: Engine, name: str, job: Job) -> None:
     engine.after(min(left, TICK_MS), f"creation:{name}", "creation", name)
 
 
-def _reserve_disk(engine: Engine, name: str, job: Job) -> None:
+def _reserve_disk(engine: Engine, name: str, job: SimulatedJob) -> None:
     """Create the file of the new disk, unless an earlier attempt has done so."""
     path = files.path_of(engine, name, _new_disk(engine, name, job))
     if engine.facts.find(StoredFile, path) is None:
@@ -175,7 +175,7 @@ def _reserve_disk(engine: Engine, name: str, job: Job) -> None:
         files.take_space(engine, job.volume, job.size_mb)
 
 
-def _new_disk(engine: Engine, name: str, job: Job) -> VirtualDisk:
+def _new_disk(engine: Engine, name: str, job: SimulatedJob) -> VirtualDisk:
     command = _command_of(job)
     size_mb = admission.disk_size_mb(engine.facts, command)
     if command.source is DiskSource.EXISTING:
@@ -183,7 +183,7 @@ def _new_disk(engine: Engine, name: str, job: Job) -> VirtualDisk:
     return files.one_disk(job.volume, size_mb, job.size_mb)[0]
 
 
-def _obstacle(engine: Engine, job: Job, access: AccessState) -> Message:
+def _obstacle(engine: Engine, job: SimulatedJob, access: AccessState) -> Message:
     """Return why the creation cannot continue."""
     if not engine.facts.cluster.has_quorum:
         return say("no-quorum")
@@ -192,11 +192,11 @@ def _obstacle(engine: Engine, job: Job, access: AccessState) -> Message:
     return NOTHING if volumes.usable(access) else say("storage-unreachable")
 
 
-def _copied(engine: Engine, name: str, job: Job) -> None:
+def _copied(engine: Engine, name: str, job: SimulatedJob) -> None:
     """The disk is complete."""
 
 
-def _define(engine: Engine, name: str, job: Job) -> None:
+def _define(engine: Engine, name: str, job: SimulatedJob) -> None:
     """Create the machine on its node."""
     command = _command_of(job)
     image = engine.facts.find(StoredFile, command.image)
@@ -212,7 +212,7 @@ def _define(engine: Engine, name: str, job: Job) -> None:
     engine.put(UnclusteredMachine(name, name, "", machine, job.node))
 
 
-def _add(engine: Engine, name: str, job: Job) -> None:
+def _add(engine: Engine, name: str, job: SimulatedJob) -> None:
     """Make the machine a role. From now on it is complete."""
     command = _command_of(job)
     outside = engine.facts.find(UnclusteredMachine, name)
@@ -227,7 +227,7 @@ def _add(engine: Engine, name: str, job: Job) -> None:
         engine.finish(job.task)
 
 
-def _start(engine: Engine, name: str, job: Job) -> None:
+def _start(engine: Engine, name: str, job: SimulatedJob) -> None:
     del engine.jobs[f"role/{name}"]
     role = engine.facts.role(name)
     capacity = free_capacity(engine)
@@ -236,11 +236,16 @@ def _start(engine: Engine, name: str, job: Job) -> None:
         reason = to_parameter((say("no-node-can-host"),))
         engine.finish(job.task, say("created-not-started", machine=name, reason=reason))
         return
-    engine.jobs[f"role/{name}"] = Job(job.task, "first-start", node)
+    engine.jobs[f"role/{name}"] = SimulatedJob(job.task, "first-start", node)
     placing.start(engine, RoleChange(name, node, by_user(job.task)))
 
 
-ENDS: dict[str, Callable[[Engine, str, Job], None]] = {COPY: _copied, DEFINE: _define, ADD: _add, START: _start}
+ENDS: dict[str, Callable[[Engine, str, SimulatedJob], None]] = {
+    COPY: _copied,
+    DEFINE: _define,
+    ADD: _add,
+    START: _start,
+}
 """What has happened at the end of each step."""
 
 
@@ -278,7 +283,7 @@ def _delete_leftovers(engine: Engine, name: str) -> None:
     _complete(engine, name)
 
 
-def _command_of(job: Job) -> CreateMachine:
+def _command_of(job: SimulatedJob) -> CreateMachine:
     return _decode(job.command)
 
 

@@ -2,7 +2,7 @@
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
-from clustermgr.backends.simulator.engine.records import Job
+from clustermgr.backends.simulator.engine.records import SimulatedJob
 from clustermgr.backends.simulator.machines import storage_migration
 from clustermgr.backends.simulator.roles import role_commands
 from clusters.domain.actions import conditions as when
@@ -30,7 +30,7 @@ def evacuate(engine: Engine, key: str, command: EvacuateVolume) -> None:
         return
     roles = [machine.role for machine in machines_on(engine.facts, command.disk)]
     unread = [machine.role for machine in unread_machines(engine.facts) if machine.role not in roles]  # in a copy
-    job = Job(key, WORK, volume=command.target, parts=roles, failed=unread, total=len(roles) + len(unread))
+    job = SimulatedJob(key, WORK, volume=command.target, parts=roles, failed=unread, total=len(roles) + len(unread))
     engine.jobs[f"disk/{command.disk}"] = job
     advance(engine, command.disk)
 
@@ -80,7 +80,7 @@ def cancel(engine: Engine, key: str) -> None:
             engine.report(key, Phase.CANCELLED, say("cancelled-by-user"))
 
 
-def _begin(engine: Engine, job: Job, volume: str, role: str) -> Message:
+def _begin(engine: Engine, job: SimulatedJob, volume: str, role: str) -> Message:
     plan = evacuation_plan(engine.facts, volume, job.volume)
     move = next((move for move in plan if move.machine.role == role), None)
     if move is None:

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.backends.simulator.engine.records import AS_CONFIGURED, SAVE, Outcome
+from clustermgr.backends.simulator.engine.records import AS_CONFIGURED, SAVE, ResourceOutcome
 from clustermgr.backends.simulator.machines import guests, health, host_power, machine_settings
 from clustermgr.backends.simulator.machines.lookup import healthy_heartbeat, machine_of, unusable_volumes
 from clustermgr.backends.simulator.roles.resources import FixedTimeResource
@@ -44,21 +44,21 @@ class Configuration(FixedTimeResource):
 
 
 @dataclass(frozen=True, slots=True)
-class Machine:
+class MachineResource:
     """The resource of the machine itself."""
 
     survives_isolation: bool = True
 
-    def start(self, engine: Engine, resource: Resource, node: str) -> Outcome:
+    def start(self, engine: Engine, resource: Resource, node: str) -> ResourceOutcome:
         """Boot the machine, or restore its saved memory."""
         vm = machine_of(engine, resource.role)
         held_ms = volumes.takeover_delay_ms(engine, vm.disk)
         if unusable_volumes(engine, vm, node):
-            return Outcome(5_000, say("storage-unreachable"))
+            return ResourceOutcome(5_000, say("storage-unreachable"))
         restores = vm.power is Power.SAVED
         vm = vm if restores else machine_settings.apply_pending(engine, vm)
         engine.change(vm, power=Power.RESTORING if restores else Power.STARTING, owner=node)
-        return Outcome(held_ms + (1_000 + memory_ms(vm) if restores else BOOT_MS))
+        return ResourceOutcome(held_ms + (1_000 + memory_ms(vm) if restores else BOOT_MS))
 
     def started(self, engine: Engine, resource: Resource, node: str) -> None:
         vm = machine_of(engine, resource.role)
@@ -71,7 +71,7 @@ class Machine:
         health.machine_started(engine, vm.role)
         guests.machine_changed(engine, vm.id)
 
-    def stop(self, engine: Engine, resource: Resource, manner: str) -> Outcome:
+    def stop(self, engine: Engine, resource: Resource, manner: str) -> ResourceOutcome:
         """Carry out the offline action, or the requested one (F10-F17)."""
         vm = machine_of(engine, resource.role)
         if vm.power is Power.PAUSED_CRITICAL:
@@ -81,7 +81,7 @@ class Machine:
         if manner == AS_CONFIGURED:
             _add_evidence(engine, vm.role, action)
         engine.change(vm, power=EFFECTS[action].through, heartbeat=Heartbeat.NONE)
-        return Outcome(_duration(engine, vm, action))
+        return ResourceOutcome(_duration(engine, vm, action))
 
     def stopped(self, engine: Engine, resource: Resource, manner: str) -> None:
         vm = machine_of(engine, resource.role)

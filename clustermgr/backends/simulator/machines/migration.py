@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.backends.simulator.engine.records import Stage
+from clustermgr.backends.simulator.engine.records import MigrationStage
 from clustermgr.backends.simulator.machines.lookup import machine_of, resource_of, unusable_volumes
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
@@ -43,15 +43,17 @@ class MachineMigration:
         return drain_method(role.priority, engine.setting("MoveTypeThreshold", 2000))
 
     def plan(
-        self, engine: Engine, role: Role, target: str, mb_s: int, at: Stage | None = None, elapsed_ms: int = 0
-    ) -> Sequence[Stage]:
+        self, engine: Engine, role: Role, target: str, mb_s: int, at: MigrationStage | None = None, elapsed_ms: int = 0
+    ) -> Sequence[MigrationStage]:
         """Return the preparation, one stage for each round of copying, and the final switch."""
         vm = machine_of(engine, role.id)
         disk = engine.facts.find(Disk, vm.disk)
         shared = disk is None or disk.use is DiskUse.SHARED_VOLUME
         if at is None or at.name == "setup":
             plan = migration.plan(vm.known_memory_mb, vm.dirty_mb_s, mb_s, shared)
-            setup = Stage("setup", SETUP_MS - elapsed_ms, 10 * elapsed_ms // SETUP_MS, 10, 0, vm.known_memory_mb)
+            setup = MigrationStage(
+                "setup", SETUP_MS - elapsed_ms, 10 * elapsed_ms // SETUP_MS, 10, 0, vm.known_memory_mb
+            )
             return [setup, *_copying(plan, 10)]
         share = elapsed_ms / at.ms if at.ms else 1.0
         written_mb = at.written_mb + round(vm.dirty_mb_s * elapsed_ms / 1000)
@@ -67,7 +69,7 @@ class MachineMigration:
         missing = [name for name, _ in machine_of(engine, role.id).drift if name in NEEDED_ON_TARGET]
         return say("configuration-not-refreshed", what=",".join(missing)) if missing else NOTHING
 
-    def record_progress(self, engine: Engine, role: Role, stage: Stage, percent: int) -> None:
+    def record_progress(self, engine: Engine, role: Role, stage: MigrationStage, percent: int) -> None:
         share = (percent - stage.begin) / (stage.end - stage.begin) if stage.end > stage.begin else 0
         # Only during a round the remaining memory shrinks.
         left = stage.left_mb if stage.name != "transfer" else int(stage.left_mb * (1 - share))
@@ -76,7 +78,7 @@ class MachineMigration:
             migration_round=stage.round, migration_left_mb=left, migration_failure=NOTHING,
         )  # fmt: skip
 
-    def arrived(self, engine: Engine, role: Role, source: str, plan: Sequence[Stage]) -> None:
+    def arrived(self, engine: Engine, role: Role, source: str, plan: Sequence[MigrationStage]) -> None:
         """Record the new owner and the length of the interruption (events 20415, 20418, 20417)."""
         blackout = plan[-1].ms
         vm = engine.change(
@@ -101,15 +103,17 @@ class MachineMigration:
         engine.change(machine_of(engine, role.id), owner=role.owner, migration_failure=NOTHING)
 
 
-def _copying(plan: migration.Plan, percent: int, copied: migration.Copied | None = None) -> list[Stage]:
+def _copying(
+    plan: migration.MigrationPlan, percent: int, copied: migration.Copied | None = None
+) -> list[MigrationStage]:
     """Return a stage for each remaining round, and the final switch; copying ends at 90 percent."""
     ends = [round(moment * 1000) for moment in migration.phase_starts(plan)[:-1]]
     percents = [percent + (90 - percent) * (end - ends[0]) // max(ends[-1] - ends[0], 1) for end in ends]
     done, written_mb = (copied.rounds, copied.written_mb) if copied else (0, 0)
     stages = [
-        Stage("transfer", ends[n + 1] - ends[n], percents[n], percents[n + 1], done + n + 1, part.sent_mb)
+        MigrationStage("transfer", ends[n + 1] - ends[n], percents[n], percents[n + 1], done + n + 1, part.sent_mb)
         for n, part in enumerate(plan.rounds)
     ]
     stages[0] = replace(stages[0], written_mb=written_mb)
     last = done + len(plan.rounds)
-    return [*stages, Stage("move", plan.blackout_ms, 90, 100, last, plan.left_mb, revocable=False)]
+    return [*stages, MigrationStage("move", plan.blackout_ms, 90, 100, last, plan.left_mb, revocable=False)]

@@ -7,7 +7,7 @@ from clustermgr.backends.simulator.cluster import role_removal
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
 from clustermgr.backends.simulator.engine.readings import Copying
-from clustermgr.backends.simulator.engine.records import Job
+from clustermgr.backends.simulator.engine.records import SimulatedJob
 from clustermgr.backends.simulator.machines import files
 from clustermgr.backends.simulator.machines.lookup import machine_of, refusal
 from clustermgr.backends.simulator.roles import status
@@ -53,7 +53,7 @@ def begin(engine: Engine, key: str, role: str, volume: str, only: Collection[str
         if user := files.other_user(engine, role, disk):
             return say("hyperv-file-used-by", file=files.path_of(engine, role, disk), name=user.name)
     files.take_space(engine, volume, size_mb)
-    job = Job(key, WORK, machine.owner, volume, engine.now, SWITCH_MS + size_mb * 1000 // COPY_MB_S, size_mb)
+    job = SimulatedJob(key, WORK, machine.owner, volume, engine.now, SWITCH_MS + size_mb * 1000 // COPY_MB_S, size_mb)
     job.parts = [disk.id for disk in disks]
     engine.jobs[f"role/{role}"] = job
     status.refresh(engine, role)
@@ -112,13 +112,13 @@ def _checkpoints_mb(machine: VirtualMachine, disks: list[VirtualDisk]) -> int:
     return sum(checkpoint.size_mb or 0 for checkpoint in machine.checkpoints) if moves else 0
 
 
-def _report(engine: Engine, role: str, job: Job) -> None:
+def _report(engine: Engine, role: str, job: SimulatedJob) -> None:
     left = job.began + job.ms - engine.now
     engine.report(job.task, Phase.RUNNING, say("moving-storage", disk=job.volume), 1 - left / job.ms)
     engine.after(min(left, TICK_MS), f"storage-move:{role}", "storage-move", role)
 
 
-def _switch(engine: Engine, machine: VirtualMachine, job: Job) -> None:
+def _switch(engine: Engine, machine: VirtualMachine, job: SimulatedJob) -> None:
     """Let the machine use the copies, and delete the files that they replace."""
     before = machine.disk
     files.take_space(engine, before, -_checkpoints_mb(machine, [d for d in machine.disks if d.id in job.parts]))

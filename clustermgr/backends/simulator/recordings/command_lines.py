@@ -7,7 +7,7 @@ from typing import Any
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.scenario import runner
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError, parse
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine, parse
 from clustermgr.backends.simulator.scenario.vocabulary import Vocabulary
 from clusters.domain import commands
 from clusters.domain.commands import Command, Failback
@@ -21,7 +21,9 @@ DEPENDENCY_NAMES = {"depends_on": "all", "depends_on_any": "any"}
 FAILBACK_WORDS = {Failback.IMMEDIATE: ["failback"], Failback.POLICY: ["policy"]}
 
 
-def line_for(engine: Engine, vocabulary: Vocabulary, writers: Writers, command: Command) -> tuple[str, Line] | None:
+def line_for(
+    engine: Engine, vocabulary: Vocabulary, writers: Writers, command: Command
+) -> tuple[str, ScenarioLine] | None:
     """Return the text of the command and its parsed line; None if scenarios cannot express it."""
     write = writers.get(type(command), _by_usage)
     text = shlex.join(write(engine, command))

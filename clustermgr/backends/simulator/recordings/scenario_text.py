@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from clustermgr.backends.simulator.recordings.command_lines import Writers, line_for
 from clustermgr.backends.simulator.scenario import expecting, runner
-from clustermgr.backends.simulator.scenario.language import RULE, Line, parse
+from clustermgr.backends.simulator.scenario.language import RULE, ScenarioLine, parse
 from clustermgr.backends.simulator.scenario.progress import Progress
 from clustermgr.backends.simulator.scenario.transcript import text
 from clustermgr.rehearsals.domain.recordings.evaluation import Written
@@ -77,7 +77,7 @@ def _wait(progress: Progress, until_ms: int) -> list[str]:
     if wait_ms <= 0:
         return []
     duration = f"{wait_ms / 1000:.3f}".rstrip("0").rstrip(".") + "s"
-    runner.run_line(progress, Line(0, "run", (duration,), {}))
+    runner.run_line(progress, ScenarioLine(0, "run", (duration,), {}))
     return [f"run {duration}"]
 
 
@@ -88,7 +88,7 @@ def _send(progress: Progress, request: Request, writers: Writers) -> str:
         subject = command.subject
         if subject not in progress.keys or not _is_one_word(subject.id) or "=" in subject.id:
             return ""
-        runner.run_line(progress, Line(0, "cancel", (subject.id,), {}))
+        runner.run_line(progress, ScenarioLine(0, "cancel", (subject.id,), {}))
         return shlex.join(["cancel", subject.id])
     found = line_for(progress.cluster, progress.vocabulary, writers, command)
     if found is None:
@@ -135,7 +135,7 @@ def _if_true(progress: Progress, words: tuple[str, ...]) -> list[str]:
     """Return the line of an expectation, unless it fails or cannot be written."""
     if not all(map(_is_one_word, words)) or words[2] == "not":
         return []
-    expecting.check(progress, Line(0, "expect", words, {}))
+    expecting.check(progress, ScenarioLine(0, "expect", words, {}))
     failures = progress.failures
     progress.failures = []
     return [] if failures else [shlex.join(["expect", *words])]

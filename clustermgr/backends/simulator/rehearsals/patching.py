@@ -4,8 +4,8 @@ from collections.abc import Callable
 
 from clustermgr.backends.simulator import gate
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
-from clustermgr.maintenance.domain.patching.steps import Result, continue_run, requests
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, requests
 from clustermgr.rehearsals.domain.cases import serving_nodes
 from clusters.domain.operations import ENDINGS, Phase
 
@@ -20,9 +20,9 @@ def patch_all(engine: Engine, may_continue: Callable[[float], bool]) -> NodeWork
     """
     nodes = tuple(NodeWork(node.id) for node in serving_nodes(engine.facts))
     run = Run(nodes, engine.moment(), runs_command=True)
-    results: dict[str, Result] = {}
+    results: dict[str, RequestResult] = {}
     while not (run.has_ended or run.paused or any(work.needs_person for work in run.nodes)):
-        if not may_continue(sum(work.stage is Stage.DONE for work in run.nodes) / run.total):
+        if not may_continue(sum(work.stage is PatchingStage.DONE for work in run.nodes) / run.total):
             raise TimeoutError
         run = continue_run(run, engine.facts, results, engine.moment())
         for request in requests(run):
@@ -30,15 +30,15 @@ def patch_all(engine: Engine, may_continue: Callable[[float], bool]) -> NodeWork
             results[request.token] = _wait_for(engine, request.token)
         engine.run_until(engine.now + STEP_MS)
         engine.journal.forget(engine.journal.count)
-    unfinished = [work for work in run.nodes if work.stage is not Stage.DONE]
+    unfinished = [work for work in run.nodes if work.stage is not PatchingStage.DONE]
     return max(unfinished, key=lambda work: work.needs_person, default=None)
 
 
-def _wait_for(engine: Engine, key: str) -> Result:
+def _wait_for(engine: Engine, key: str) -> RequestResult:
     """Run until the task has ended. A run has nothing to decide meanwhile."""
     limit = engine.now + MAX_REQUEST_MS
     while engine.is_open(key):
         if not engine.step(limit):
             raise TimeoutError
     task = engine.tasks[key]
-    return Result(task.phase not in ENDINGS, task.phase is Phase.SUCCEEDED, task.message)
+    return RequestResult(task.phase not in ENDINGS, task.phase is Phase.SUCCEEDED, task.message)

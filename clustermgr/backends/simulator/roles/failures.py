@@ -13,7 +13,7 @@ from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import recovery
 from clusters.domain.placement.choice import best
-from clusters.domain.placement.recovery import Decision, RecoveryStep
+from clusters.domain.placement.recovery import RecoveryDecision, RecoveryStep
 from clusters.domain.states import ResourceState
 
 DEPENDENTS_STOP_MS = 500  # how often a restart checks whether dependent resources have stopped
@@ -117,7 +117,7 @@ def _recover(engine: Engine, resource: Resource, reason: Message) -> None:
         _retry_later(engine, resource, decision)
 
 
-def _restart(engine: Engine, resource: Resource, decision: Decision) -> None:
+def _restart(engine: Engine, resource: Resource, decision: RecoveryDecision) -> None:
     period = timedelta(seconds=resource.restart_period_s)
     tried = (*recovery.recent(resource.restarts, engine.moment(), period), engine.moment())
     engine.change(resource, restarts=tried)
@@ -126,7 +126,7 @@ def _restart(engine: Engine, resource: Resource, decision: Decision) -> None:
     engine.after(delay, f"restart:{resource.id}", "resource-restart", resource.id)
 
 
-def _fail_over(engine: Engine, resource: Resource, change: RoleChange, decision: Decision) -> None:
+def _fail_over(engine: Engine, resource: Resource, change: RoleChange, decision: RecoveryDecision) -> None:
     """Move the role to another node; its resources end immediately, without their offline action (F16)."""
     role = engine.facts.role(resource.role)
     target = best(role, free_capacity(engine, role.id), {role.owner})
@@ -151,7 +151,7 @@ def _start_elsewhere(engine: Engine, role: Role) -> None:
     placing.place(engine, placing.StartRequest((role,), ChangeReason(Cause.RESTART, full), keep_owner=True))
 
 
-def _retry_later(engine: Engine, resource: Resource, decision: Decision) -> None:
+def _retry_later(engine: Engine, resource: Resource, decision: RecoveryDecision) -> None:
     if decision.retry_at is not None:
         delay = int((decision.retry_at - engine.moment()).total_seconds() * 1000)
         engine.after(delay, f"retry:{resource.id}", "resource-retry", resource.id)

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.backends.simulator.engine.records import Outcome
+from clustermgr.backends.simulator.engine.records import ResourceOutcome
 from clusters.domain.items import Resource
 
 
@@ -15,13 +15,13 @@ class FixedTimeResource:
     down_ms: int
     survives_isolation: bool = False
 
-    def start(self, engine: Engine, resource: Resource, node: str) -> Outcome:
-        return Outcome(self.up_ms)
+    def start(self, engine: Engine, resource: Resource, node: str) -> ResourceOutcome:
+        return ResourceOutcome(self.up_ms)
 
     def started(self, engine: Engine, resource: Resource, node: str) -> None: ...
 
-    def stop(self, engine: Engine, resource: Resource, manner: str) -> Outcome:
-        return Outcome(self.down_ms)
+    def stop(self, engine: Engine, resource: Resource, manner: str) -> ResourceOutcome:
+        return ResourceOutcome(self.down_ms)
 
     def stopped(self, engine: Engine, resource: Resource, manner: str) -> None: ...
 

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from clustermgr.backends.simulator.cluster.settings import RESOURCE, ROLE
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.scenario.forms import ANYTHING, OBJECTS, OWNERS, Form, object_id
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
 from clustermgr.backends.simulator.scenario.vocabulary import MakeCommands, Rows
 from clusters.domain import commands
 from clusters.domain.actions.faults import FAULT_DEFINITIONS
@@ -24,7 +24,7 @@ RETURN = ("failback", "policy")
 def _resource_or_disk(of_resource: Callable[[str], Command], of_disk: Callable[[str], Command]) -> MakeCommands:
     """Return a function that makes the command for a resource, or for a disk that belongs to no role."""
 
-    def make_all(engine: Engine, line: Line) -> list[Command]:
+    def make_all(engine: Engine, line: ScenarioLine) -> list[Command]:
         names = [object_id(engine, word) for word in line.words]
         alone = {disk.id for disk in engine.facts.all(Disk) if engine.facts.find(Resource, disk.id) is None}
         return [of_disk(name) if name in alone else of_resource(name) for name in names]
@@ -32,12 +32,12 @@ def _resource_or_disk(of_resource: Callable[[str], Command], of_disk: Callable[[
     return make_all
 
 
-def _resume(engine: Engine, line: Line) -> list[Command]:
+def _resume(engine: Engine, line: ScenarioLine) -> list[Command]:
     way = Failback.IMMEDIATE if line.has("failback") else Failback.POLICY if line.has("policy") else Failback.NONE
     return [commands.ResumeNode(object_id(engine, word), way) for word in line.words if word not in RETURN]
 
 
-def _fail(engine: Engine, line: Line) -> list[Command]:
+def _fail(engine: Engine, line: ScenarioLine) -> list[Command]:
     kind = _fault(line, 0)
     definitions = (definition for definition in FAULT_DEFINITIONS if definition.type is kind)
     details = {question.name: question for definition in definitions for question in definition.questions}
@@ -50,19 +50,19 @@ def _fail(engine: Engine, line: Line) -> list[Command]:
     return [commands.InjectFault(Fault(kind, target, line.pairs())) for target in targets]
 
 
-def _heal(engine: Engine, line: Line) -> list[Command]:
+def _heal(engine: Engine, line: ScenarioLine) -> list[Command]:
     kind = _fault(line, 0).value if line.words else ""
     return [commands.ClearFault(kind, object_id(engine, target)) for target in line.words[1:] or ("",)]
 
 
-def _fault(line: Line, place: int) -> FaultType:
+def _fault(line: ScenarioLine, place: int) -> FaultType:
     try:
         return FaultType(line.word(place).lower())
     except ValueError as error:
         raise ScenarioError(line.number, f"there is no fault {line.words[place]}") from error
 
 
-def _set_witness(engine: Engine, line: Line) -> list[Command]:
+def _set_witness(engine: Engine, line: ScenarioLine) -> list[Command]:
     disk = line.values.get("disk", "")
     kind = "disk" if disk else line.word(1).lower()
     if kind not in tuple(WitnessKind):
@@ -77,12 +77,12 @@ def _set_witness(engine: Engine, line: Line) -> list[Command]:
     return [commands.SetWitness(kind, disk, share, account, voters, dynamic, line.has("only"))]
 
 
-def _set_node(engine: Engine, line: Line) -> list[Command]:
+def _set_node(engine: Engine, line: ScenarioLine) -> list[Command]:
     values = tuple(("assigned_vote" if name == "vote" else name, text) for name, text in line.pairs())
     return [commands.SetNode(object_id(engine, name), values) for name in line.words[1:]]
 
 
-def _add_node(engine: Engine, line: Line) -> list[Command]:
+def _add_node(engine: Engine, line: ScenarioLine) -> list[Command]:
     usual = usual_hardware(engine.facts)
     return [
         commands.AddNode(
@@ -103,7 +103,7 @@ def _rule(make: Callable[[str, Values], Command], skipped: int = 0) -> MakeComma
     """Return a function that makes the command for an affinity rule or a set from the short names of its settings."""
     fields = {"type": "rule_type", "roles": "members", "after": "providers", "delay": "startup_delay_s"}
 
-    def make_all(engine: Engine, line: Line) -> list[Command]:
+    def make_all(engine: Engine, line: ScenarioLine) -> list[Command]:
         values = tuple((fields.get(name, name), text) for name, text in line.pairs())
         return [make(line.word(skipped), values)]
 
@@ -114,7 +114,7 @@ def _set_each(make: Callable[[str, Values], Command]) -> MakeCommands:
     return lambda engine, line: [make(object_id(engine, name), line.pairs()) for name in line.words[1:]]
 
 
-def _clock(engine: Engine, line: Line) -> list[Command]:
+def _clock(engine: Engine, line: ScenarioLine) -> list[Command]:
     try:
         speed = float(line.word(0))
     except ValueError:
@@ -124,7 +124,7 @@ def _clock(engine: Engine, line: Line) -> list[Command]:
     return [commands.SetClock(speed)]
 
 
-def _life(engine: Engine, line: Line) -> list[Command]:
+def _life(engine: Engine, line: ScenarioLine) -> list[Command]:
     if line.word(0).lower() not in ("on", "off"):
         raise ScenarioError(line.number, f"{line.word(0)} is neither on nor off")
     return [commands.SetLife(line.word(0).lower() == "on")]

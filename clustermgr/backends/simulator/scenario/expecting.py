@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 
 from clustermgr.backends.simulator.scenario.forms import object_id
 from clustermgr.backends.simulator.scenario.incidents import FIGURES, Incidents
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
 from clustermgr.backends.simulator.scenario.progress import Progress
 from clustermgr.backends.simulator.scenario.transcript import find, text
 from clusters.domain.codec import RENAMED_FIELDS
@@ -16,7 +16,7 @@ from clusters.domain.operations import Phase
 from clusters.domain.renamed_codes import current_code
 
 
-def check(progress: Progress, line: Line) -> None:
+def check(progress: Progress, line: ScenarioLine) -> None:
     """expect OBJECT FIELD [not] VALUE · event N · no event N · refused CODE · operation NAME PHASE [CODE]
     · why NAME CAUSE · runs NAME NODE|nowhere · gone NAME
     · patching STATE · patching NODE STAGE
@@ -30,7 +30,7 @@ def check(progress: Progress, line: Line) -> None:
         progress.failures.append(f"line {line.number}: {problem}")
 
 
-def _field(progress: Progress, line: Line) -> str:
+def _field(progress: Progress, line: ScenarioLine) -> str:
     name = line.word(0)
     field = RENAMED_FIELDS.get(line.word(1), line.word(1))
     negated = line.word(2) == "not"
@@ -53,7 +53,7 @@ def _count(progress: Progress, code: str, subject: str) -> int:
     return sum(str(e.code) == code and subject in ("", e.subject.id if e.subject else "") for e in progress.log)
 
 
-def _gone(progress: Progress, line: Line) -> str:
+def _gone(progress: Progress, line: ScenarioLine) -> str:
     """Check that nothing with that name, id or key exists."""
     name = line.word(1).lower()
     state = progress.cluster.state()
@@ -61,12 +61,12 @@ def _gone(progress: Progress, line: Line) -> str:
     return f"there is still {left[0]}" if left else ""
 
 
-def _event(progress: Progress, line: Line) -> str:
+def _event(progress: Progress, line: ScenarioLine) -> str:
     subject = line.words[2] if len(line.words) > 2 else ""
     return "" if _count(progress, line.word(1), subject) else f"no event {line.word(1)} {subject}"
 
 
-def _incident(progress: Progress, line: Line) -> str:
+def _incident(progress: Progress, line: ScenarioLine) -> str:
     """Check an open incident, and the number of its roles by outcome."""
     names = [word for word in line.words[2:] if "=" not in word]
     figures = dict(word.split("=", 1) for word in line.words[2:] if "=" in word)
@@ -75,7 +75,7 @@ def _incident(progress: Progress, line: Line) -> str:
     return _incidents(progress).check(line.word(1), names[0] if names else "", figures)
 
 
-def _no_incident(progress: Progress, line: Line) -> str:
+def _no_incident(progress: Progress, line: ScenarioLine) -> str:
     rule, name = (*line.words[2:], "", "")[:2]
     if rule and rule not in RULES:
         raise ScenarioError(line.number, f"there is no rule {rule}; use one of {', '.join(RULES)}")
@@ -90,7 +90,7 @@ def _incidents(progress: Progress) -> Incidents:
     return progress.incidents
 
 
-def _no_event(progress: Progress, line: Line) -> str:
+def _no_event(progress: Progress, line: ScenarioLine) -> str:
     if line.word(1) == "incident":
         return _no_incident(progress, line)
     # With any other word, "no" would count no events and always be true.
@@ -100,7 +100,7 @@ def _no_event(progress: Progress, line: Line) -> str:
     return f"there is an event {line.word(2)}" if _count(progress, line.word(2), subject) else ""
 
 
-def _refused(progress: Progress, line: Line) -> str:
+def _refused(progress: Progress, line: ScenarioLine) -> str:
     """Check that the last command failed with that code."""
     task = progress.cluster.tasks.get(progress.last)
     if task is None or task.phase is not Phase.FAILED:
@@ -108,7 +108,7 @@ def _refused(progress: Progress, line: Line) -> str:
     return "" if task.message.code == current_code(line.word(1)) else f"refused because {task.message.code}"
 
 
-def _operation(progress: Progress, line: Line) -> str:
+def _operation(progress: Progress, line: ScenarioLine) -> str:
     name = line.word(1)
     phase = line.word(2)
     key = next((key for subject, key in reversed(progress.keys.items()) if subject.id == name), "")
@@ -121,7 +121,7 @@ def _operation(progress: Progress, line: Line) -> str:
     return ""
 
 
-def _why(progress: Progress, line: Line) -> str:
+def _why(progress: Progress, line: ScenarioLine) -> str:
     """Check the cause of the object's last change."""
     name = line.word(1)
     cause = line.word(2)
@@ -129,7 +129,7 @@ def _why(progress: Progress, line: Line) -> str:
     return "" if causes and causes[-1] == cause else f"{name} changed because of {causes[-1] if causes else 'nothing'}"
 
 
-def _patching(progress: Progress, line: Line) -> str:
+def _patching(progress: Progress, line: ScenarioLine) -> str:
     """Check the state of the patching run, or the stage of one of its nodes."""
     patching = progress.patching
     if patching is None:
@@ -141,7 +141,7 @@ def _patching(progress: Progress, line: Line) -> str:
     return "" if stage == words[1] else f"{words[0]} is {stage or 'not in the patching run'}"
 
 
-def _runs(progress: Progress, line: Line) -> str:
+def _runs(progress: Progress, line: ScenarioLine) -> str:
     """Check where the role or resource is really running, whatever the cluster shows."""
     name = line.word(1)
     wanted = line.word(2)
@@ -153,7 +153,7 @@ def _runs(progress: Progress, line: Line) -> str:
     return "" if nodes == wanted else f"{name} runs on {nodes}, expected {wanted}"
 
 
-FORMS: Mapping[str, Callable[[Progress, Line], str]] = {
+FORMS: Mapping[str, Callable[[Progress, ScenarioLine], str]] = {
     "event": _event, "no": _no_event, "refused": _refused, "operation": _operation, "why": _why, "runs": _runs,
     "incident": _incident, "gone": _gone, "patching": _patching,
 }  # fmt: skip

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
 from clusters.domain.keys import Key
 
 ANY = 1_000_000
@@ -25,7 +25,7 @@ class Form:
     max_words: int = ANY
     objects: Mapping[str, str] = field(default_factory=dict)
 
-    def fit(self, line: Line) -> Line:
+    def fit(self, line: ScenarioLine) -> ScenarioLine:
         """Return the line with its names and flags in standard spelling. Raises ScenarioError."""
         spelled = {name.lower(): name for name in self.names}
         for name in line.values if self.names != ANYTHING else ():
@@ -41,7 +41,7 @@ class Form:
         values = {spelled.get(name.lower(), name): text for name, text in line.values.items()}
         return replace(line, words=words, values=values)
 
-    def named(self, engine: Engine, line: Line) -> Line:
+    def named(self, engine: Engine, line: ScenarioLine) -> ScenarioLine:
         """Return the line with object names spelled as in the cluster."""
         values = {
             name: ",".join(object_id(engine, part.strip(), self.objects[name]) for part in text.split(","))
@@ -51,7 +51,7 @@ class Form:
         }
         return replace(line, values=values)
 
-    def missing(self, engine: Engine, line: Line) -> str:
+    def missing(self, engine: Engine, line: ScenarioLine) -> str:
         """Return the first object in the line's values that does not exist in the cluster."""
         for name, kind in self.objects.items():
             text = line.values.get(name, "")

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from clusters.domain.incidents.drains import stuck_drains
 from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
-from clusters.domain.incidents.incident import Identity, Incident, Outcome, Problem
+from clusters.domain.incidents.incident import Identity, Incident, IncidentOutcome, ObjectProblem
 from clusters.domain.incidents.maintenance import STATE_FIELDS
 from clusters.domain.incidents.rules import RULES, RuleCode
 from clusters.domain.items import Node, Role
@@ -13,7 +13,7 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Transition
 from clusters.domain.state import State
 
-FIGURES = frozenset({"level", "times", *Outcome})
+FIGURES = frozenset({"level", "times", *IncidentOutcome})
 """What an expectation can compare."""
 
 
@@ -31,7 +31,7 @@ class Incidents:
         return tuple(incident for incident in self._known.values() if incident.is_open)
 
     def follow(
-        self, state: State, transitions: Sequence[Transition], at: datetime, reported: Iterable[Problem] = ()
+        self, state: State, transitions: Sequence[Transition], at: datetime, reported: Iterable[ObjectProblem] = ()
     ) -> None:
         """Continue the incidents to this state. It does not contain the `reported` problems."""
         for transition in transitions:
@@ -56,7 +56,7 @@ class Incidents:
         if not found:
             return f"no open incident {rule} {name}; open are: {self.listed()}"
         shown = {"level": found[0].level.name.lower(), "times": str(found[0].times)}
-        shown |= {outcome: str(sum(role.state is outcome for role in found[0].roles)) for outcome in Outcome}
+        shown |= {outcome: str(sum(role.state is outcome for role in found[0].roles)) for outcome in IncidentOutcome}
         wrong = [f"{name}={shown.get(name)}" for name, text in figures.items() if shown.get(name) != text]
         return f"the incident {rule} has {' '.join(wrong)}" if wrong else ""
 

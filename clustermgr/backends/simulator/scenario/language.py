@@ -36,7 +36,7 @@ class ScenarioError(ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class ScenarioLine:
     """One line: a verb, words, and name=value pairs."""
 
     number: int
@@ -97,7 +97,7 @@ class Block:
     """Lines and their expected transcript; `source` is their text with comments."""
 
     source: tuple[str, ...]
-    lines: tuple[Line, ...]
+    lines: tuple[ScenarioLine, ...]
     transcript: tuple[str, ...] = ()
 
 
@@ -112,8 +112,8 @@ def parse(text: str) -> Scenario:
     """Parse a scenario. Raises ScenarioError."""
     blocks: list[Block] = []
     source: list[str] = []
-    lines: list[Line] = []
-    known: dict[str, list[Line]] = {}
+    lines: list[ScenarioLine] = []
+    known: dict[str, list[ScenarioLine]] = {}
     expected: list[str] | None = None
     for number, raw in enumerate([*text.splitlines(), ""], start=1):
         if expected is None and _is_rule(raw):
@@ -128,7 +128,7 @@ def parse(text: str) -> Scenario:
         elif raw.strip() or source:
             source.append(raw.rstrip())
             # Thousands of lines of a copy are the same.
-            same = [Line(number, line.verb, line.words, line.values) for line in known.get(raw, ())]
+            same = [ScenarioLine(number, line.verb, line.words, line.values) for line in known.get(raw, ())]
             known[raw] = same or _line(number, raw)
             lines += known[raw]
     if lines:
@@ -163,7 +163,7 @@ def _is_rule(raw: str) -> bool:
     return len(text) > 1 and DASHES.issuperset(text)
 
 
-def _line(number: int, raw: str) -> list[Line]:
+def _line(number: int, raw: str) -> list[ScenarioLine]:
     try:
         # Text that was copied from a web page has spaces that `shlex` does not recognise.
         parts = _split(raw.replace("\xa0", " "))
@@ -175,7 +175,7 @@ def _line(number: int, raw: str) -> list[Line]:
         raise ScenarioError(number, 'curly quotation marks are not supported; write "web shop"')
     verb, *rest = parts
     if verb.lower() == "expect":
-        return [Line(number, "expect", tuple(rest), {})]
+        return [ScenarioLine(number, "expect", tuple(rest), {})]
     return [_with_values(number, verb.lower(), rest)]
 
 
@@ -189,7 +189,7 @@ def _split(raw: str) -> list[str]:
     return [word.replace("'", "") for word in words] if "'" in raw else words
 
 
-def _with_values(number: int, verb: str, parts: list[str]) -> Line:
+def _with_values(number: int, verb: str, parts: list[str]) -> ScenarioLine:
     """Return the line with its pairs separated from its words. Raises ScenarioError."""
     words: list[str] = []
     values: dict[str, str] = {}
@@ -204,4 +204,4 @@ def _with_values(number: int, verb: str, parts: list[str]) -> Line:
             values[name] = value
         else:
             words.append(part)
-    return Line(number, verb, tuple(words), values)
+    return ScenarioLine(number, verb, tuple(words), values)

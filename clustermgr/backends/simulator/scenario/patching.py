@@ -3,7 +3,7 @@
 from clustermgr.backends.simulator import gate
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.maintenance.domain.patching.run import Run
-from clustermgr.maintenance.domain.patching.steps import Result, continue_run, requests
+from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, requests
 from clusters.domain.operations import ENDINGS, Phase
 
 STEP_MS = 5_000
@@ -30,7 +30,7 @@ class Patching:
             return
         self._steps_at = engine.now + STEP_MS
         results = {
-            key: Result(task.phase not in ENDINGS, task.phase is Phase.SUCCEEDED, task.message)
+            key: RequestResult(task.phase not in ENDINGS, task.phase is Phase.SUCCEEDED, task.message)
             for key, task in engine.tasks.items()
         }
         self.run = continue_run(self.run, engine.state(), results, engine.moment())

@@ -2,7 +2,7 @@
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.scenario.forms import Form, object_id
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
 from clustermgr.backends.simulator.scenario.vocabulary import Rows
 from clusters.domain import commands
 from clusters.domain.commands import Command
@@ -12,7 +12,7 @@ from clusters.domain.values.priorities import priority
 DEPENDENCIES = {"all": "depends_on", "any": "depends_on_any"}
 
 
-def _create(engine: Engine, line: Line) -> list[Command]:
+def _create(engine: Engine, line: ScenarioLine) -> list[Command]:
     values = line.values
     try:
         rank = priority(values.get("priority", "medium"))
@@ -34,20 +34,20 @@ def _create(engine: Engine, line: Line) -> list[Command]:
     ]
 
 
-def _add_resource(engine: Engine, line: Line) -> list[Command]:
+def _add_resource(engine: Engine, line: ScenarioLine) -> list[Command]:
     role = object_id(engine, line.word(0), "role")
     kind = line.choice("type", commands.NewResource.SERVICE)
     runs = object_id(engine, line.value("runs"), "disk") if kind is commands.NewResource.DISK else line.value("runs")
     return [commands.AddResource(role, kind, runs, line.values.get("address", ""))]
 
 
-def _add_share(engine: Engine, line: Line) -> list[Command]:
+def _add_share(engine: Engine, line: ScenarioLine) -> list[Command]:
     role = object_id(engine, line.word(0), "role")
     disk = line.value("disk")
     return [commands.AddShare(role, line.value("share"), disk, line.values.get("folder", ""))]
 
 
-def _set_dependencies(engine: Engine, line: Line) -> list[Command]:
+def _set_dependencies(engine: Engine, line: ScenarioLine) -> list[Command]:
     values = tuple((DEPENDENCIES[name], "" if text == "none" else text) for name, text in line.pairs())
     return [commands.SetDependencies(object_id(engine, name, "resource"), values) for name in line.words[1:]]
 

@@ -16,9 +16,9 @@ from clustermgr.backends.simulator.scenario.language import (
     MAX_DURATION_MS,
     RULE,
     Block,
-    Line,
     Scenario,
     ScenarioError,
+    ScenarioLine,
     duration_ms,
 )
 from clustermgr.backends.simulator.scenario.observed import loading
@@ -47,7 +47,7 @@ SETTLE_MS = 86_400_000  # `settle` stops after a day of cluster time
 
 
 @dataclass(frozen=True, slots=True)
-class Result:
+class ScenarioResult:
     """The text with the real transcripts, what differed, and the final state."""
 
     text: str
@@ -55,7 +55,7 @@ class Result:
     state: State
 
 
-def run(scenario: Scenario, tables: Tables, vocabulary: Vocabulary) -> Result:
+def run(scenario: Scenario, tables: Tables, vocabulary: Vocabulary) -> ScenarioResult:
     """Run a scenario. Raises ScenarioError if a line cannot be understood."""
     progress = Progress(tables, vocabulary)
     texts = []
@@ -73,7 +73,7 @@ def run(scenario: Scenario, tables: Tables, vocabulary: Vocabulary) -> Result:
         if not _agree(block.transcript, shown, progress.transcript):
             progress.failures.append(_difference(block, shown))
         texts.append("\n".join([*block.source, RULE, *shown]))
-    return Result("\n\n".join(texts) + "\n", tuple(progress.failures), progress.cluster.state())
+    return ScenarioResult("\n\n".join(texts) + "\n", tuple(progress.failures), progress.cluster.state())
 
 
 def _expects_incidents(scenario: Scenario) -> bool:
@@ -81,7 +81,7 @@ def _expects_incidents(scenario: Scenario) -> bool:
     return any("incident" in line.words[:2] for line in expectations)
 
 
-def set_up(progress: Progress, lines: Iterable[Line]) -> Engine:
+def set_up(progress: Progress, lines: Iterable[ScenarioLine]) -> Engine:
     """Create the cluster that the first block describes. Raises ScenarioError."""
     progress.setting_up = True
     lines = tuple(lines)
@@ -95,7 +95,7 @@ def set_up(progress: Progress, lines: Iterable[Line]) -> Engine:
     return progress.cluster
 
 
-def _set_up_observed(progress: Progress, lines: Sequence[Line]) -> Engine:
+def _set_up_observed(progress: Progress, lines: Sequence[ScenarioLine]) -> Engine:
     """Create a cluster that continues from an observed state. Raises ScenarioError."""
     profile = _profile(lines[0])
     first = loading.fitted(lines[0], profile)
@@ -111,7 +111,7 @@ def _set_up_observed(progress: Progress, lines: Sequence[Line]) -> Engine:
     return engine
 
 
-def _require_objects(progress: Progress, lines: Iterable[Line]) -> None:
+def _require_objects(progress: Progress, lines: Iterable[ScenarioLine]) -> None:
     """Check the objects that lines name, now that all exist. Raises ScenarioError."""
     for line in lines:
         for name, text in line.pairs() if line.verb == "cluster" else ():
@@ -127,7 +127,7 @@ def _require_objects(progress: Progress, lines: Iterable[Line]) -> None:
                 raise ScenarioError(line.number, missing)
 
 
-def commands(engine: Engine, vocabulary: Vocabulary, line: Line) -> list[Command]:
+def commands(engine: Engine, vocabulary: Vocabulary, line: ScenarioLine) -> list[Command]:
     """Return the commands of a line. Raises ScenarioError."""
     if line.verb == "set":
         targets: Mapping[str, MakeCommands] = {**CLUSTER.targets, **vocabulary.targets}
@@ -141,7 +141,7 @@ def commands(engine: Engine, vocabulary: Vocabulary, line: Line) -> list[Command
     return makers[line.verb](engine, _checked_line(engine, vocabulary, line, line.verb))
 
 
-def _checked_line(engine: Engine, vocabulary: Vocabulary, line: Line, verb: str) -> Line:
+def _checked_line(engine: Engine, vocabulary: Vocabulary, line: ScenarioLine, verb: str) -> ScenarioLine:
     form = _form(vocabulary, verb)
     return form.named(engine, form.fit(line))
 
@@ -150,7 +150,7 @@ def _form(vocabulary: Vocabulary, verb: str) -> Form:
     return vocabulary.forms[verb] if verb in vocabulary.forms else CLUSTER.forms[verb]
 
 
-def run_line(progress: Progress, line: Line) -> None:
+def run_line(progress: Progress, line: ScenarioLine) -> None:
     """Carry out one line. Raises ScenarioError."""
     setup: Mapping[str, SetUp] = {**CLUSTER.setup, **progress.vocabulary.setup}
     if line.verb == "cluster":
@@ -170,7 +170,7 @@ def run_line(progress: Progress, line: Line) -> None:
         _send(progress, line)
 
 
-def _cluster(progress: Progress, line: Line) -> Engine:
+def _cluster(progress: Progress, line: ScenarioLine) -> Engine:
     """cluster profile=2025 nodes=3 memory=64g witness=none|disk|share|cloud seed=0 at=2026-01-05T08:00."""
     profile = _profile(line)
     # Each version has its own properties; a misspelled name would silently change nothing.
@@ -193,7 +193,7 @@ def _cluster(progress: Progress, line: Line) -> Engine:
     return engine
 
 
-def _profile(line: Line) -> Profile:
+def _profile(line: ScenarioLine) -> Profile:
     version = next((text for name, text in line.pairs() if name.lower() == "profile"), "2025")
     profile = find_profile(version)
     if profile is None:
@@ -201,7 +201,7 @@ def _profile(line: Line) -> Profile:
     return profile
 
 
-def _moment(line: Line) -> datetime:
+def _moment(line: ScenarioLine) -> datetime:
     """Return the first moment, in UTC unless the text names another zone. Raises ScenarioError."""
     text = line.values.get("at", "")
     try:
@@ -214,7 +214,7 @@ def _moment(line: Line) -> datetime:
     return moment
 
 
-def _jitter(line: Line) -> float:
+def _jitter(line: ScenarioLine) -> float:
     text = line.values.get("jitter", "0")
     if not re.fullmatch(r"0(\.\d{1,9})?|1", text, re.ASCII):
         raise ScenarioError(line.number, f"jitter={text} is not a number from 0 to 1, such as 0.25")
@@ -230,7 +230,7 @@ def _begin(progress: Progress) -> None:
     progress.transcript = Transcript(engine)
 
 
-def _send(progress: Progress, line: Line) -> None:
+def _send(progress: Progress, line: ScenarioLine) -> None:
     for command in commands(progress.cluster, progress.vocabulary, line):
         progress.commands += 1
         progress.last = f"op-{progress.commands}"
@@ -239,7 +239,7 @@ def _send(progress: Progress, line: Line) -> None:
         report(progress)
 
 
-def _cancel(progress: Progress, line: Line) -> None:
+def _cancel(progress: Progress, line: ScenarioLine) -> None:
     """cancel web01: cancel the latest command for it."""
     for name in line.words:
         wanted = object_id(progress.cluster, name)
@@ -248,7 +248,7 @@ def _cancel(progress: Progress, line: Line) -> None:
     report(progress)
 
 
-def _advance(progress: Progress, line: Line) -> None:
+def _advance(progress: Progress, line: ScenarioLine) -> None:
     """Advance timer by timer, so that each change is reported at its own time."""
     engine = progress.cluster
     until = engine.now + duration_ms(line.word(0), line.number)
@@ -260,7 +260,7 @@ def _advance(progress: Progress, line: Line) -> None:
     engine.run_until(until)
 
 
-def _settle(progress: Progress, line: Line) -> None:
+def _settle(progress: Progress, line: ScenarioLine) -> None:
     """Advance until no change is in progress."""
     engine = progress.cluster
     limit = engine.now + SETTLE_MS
@@ -281,7 +281,7 @@ def _next_at(progress: Progress) -> int | None:
     return min((at for at in moments if at is not None), default=None)
 
 
-def _patch(progress: Progress, line: Line) -> None:
+def _patch(progress: Progress, line: ScenarioLine) -> None:
     """patch N1 N2 command unattended minutes=15: patch the nodes one after the other, in this order."""
     engine = progress.cluster
     nodes = [object_id(engine, word, "node") for word in line.words if word not in (UNATTENDED, COMMAND)]
@@ -321,7 +321,7 @@ def report(progress: Progress) -> None:
                 progress.output.append(f"{engine.now / 1000:8.1f}  {subject!s:<16} {result}")
 
 
-WAITING: Mapping[str, tuple[Form, Callable[[Progress, Line], None]]] = {
+WAITING: Mapping[str, tuple[Form, Callable[[Progress, ScenarioLine], None]]] = {
     "run": (Form(max_words=1), _advance), "settle": (NOTHING_MORE, _settle), "cancel": (OBJECTS, _cancel),
     "patch": (Form(("minutes",), (UNATTENDED, COMMAND)), _patch),
 }  # fmt: skip

@@ -6,7 +6,7 @@ from typing import Any
 from clustermgr.backends.simulator.cluster import building
 from clustermgr.backends.simulator.cluster.settings import RESOURCE, ROLE, names
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
 from clustermgr.backends.simulator.storage.disk_commands import new_volume_path
 from clusters.domain.items import Disk, GroupSet, Network, Node, Resource, Role
 from clusters.domain.states import DiskUse, NetworkUse, RoleType
@@ -18,7 +18,7 @@ POLICIES = (*(ROLE.keys() - {"name"}), *(RESOURCE.keys() - {"name"}), *ROLE_SHOR
 """The properties that a line may give to a new role and its resources."""
 
 
-def node(engine: Engine, line: Line) -> None:
+def node(engine: Engine, line: ScenarioLine) -> None:
     """node N1 memory=64g cpus=16 hardware=R750 site=A: change a node that `cluster` made, or add one."""
     for name in line.words:
         before = engine.facts.find(Node, name) or Node(name, name, memory_mb=65536, cpus=16, hardware="standard")
@@ -31,7 +31,7 @@ def node(engine: Engine, line: Line) -> None:
         add_node(engine, changed, line)
 
 
-def add_node(engine: Engine, node: Node, line: Line) -> None:
+def add_node(engine: Engine, node: Node, line: ScenarioLine) -> None:
     """Add a node. Raises ScenarioError if the version supports no more."""
     try:
         building.add_node(engine, node)
@@ -39,20 +39,20 @@ def add_node(engine: Engine, node: Node, line: Line) -> None:
         raise ScenarioError(line.number, str(error)) from error
 
 
-def disk(engine: Engine, line: Line) -> None:
+def disk(engine: Engine, line: ScenarioLine) -> None:
     """disk data1 size=500g: an ordinary clustered disk that is not in use yet."""
     for name in line.words:
         size = line.size("size", "100g")
         building.add_disk(engine, Disk(name, name, capacity_mb=size, file_system="NTFS"))
 
 
-def unclustered_disk(engine: Engine, line: Line) -> None:
+def unclustered_disk(engine: Engine, line: ScenarioLine) -> None:
     """unclustered-disk spare size=500g: a disk that the nodes can reach, but that is not clustered."""
     for name in line.words:
         engine.put(UnclusteredDisk(name, name, capacity_mb=line.size("size", "100g"), file_system="NTFS"))
 
 
-def csv(engine: Engine, line: Line) -> None:
+def csv(engine: Engine, line: ScenarioLine) -> None:
     """csv vol1 on=N2: a shared volume and its coordinator."""
     for name in line.words:
         size = line.size("size", "1000g")
@@ -64,7 +64,7 @@ def csv(engine: Engine, line: Line) -> None:
         building.add_disk(engine, disk)
 
 
-def network(engine: Engine, line: Line) -> None:
+def network(engine: Engine, line: ScenarioLine) -> None:
     """network lan use=none|cluster|cluster-client speed=10000 migration=1."""
     for name in line.words:
         added = Network(
@@ -74,7 +74,7 @@ def network(engine: Engine, line: Line) -> None:
         building.add_network(engine, added)
 
 
-def role(engine: Engine, line: Line) -> None:
+def role(engine: Engine, line: ScenarioLine) -> None:
     """role files on=N1 type=file-server disk=data1 online=yes ...: a role that is no virtual machine."""
     name = line.word(0)
     kind = line.choice("type", RoleType.GENERIC_SERVICE)
@@ -92,7 +92,7 @@ def role(engine: Engine, line: Line) -> None:
     building.add_role(engine, role_of(line, name, kind), resources, online=line.switch("online", True))
 
 
-def start_set(engine: Engine, line: Line) -> None:
+def start_set(engine: Engine, line: ScenarioLine) -> None:
     """set-of app after=db members=web01,web02 trigger=delay delay=20 count=1."""
     name = line.word(0)
     trigger = line.values.get("trigger", "delay").lower()
@@ -105,7 +105,7 @@ def start_set(engine: Engine, line: Line) -> None:
     engine.put(group)
 
 
-def on_node(engine: Engine, line: Line) -> str:
+def on_node(engine: Engine, line: ScenarioLine) -> str:
     """Return the node of on=, which shared volumes and roles need. Raises ScenarioError."""
     if "on" not in line.values and line.verb == "csv" and engine.facts.nodes():
         return engine.facts.nodes()[0].id
@@ -115,21 +115,23 @@ def on_node(engine: Engine, line: Line) -> str:
     return name
 
 
-def role_of(line: Line, name: str, kind: RoleType, memory_mb: int = 0) -> Role:
+def role_of(line: ScenarioLine, name: str, kind: RoleType, memory_mb: int = 0) -> Role:
     """Return a role with the policy of the line."""
     return Role(name, name, kind, owner=line.values["on"], memory_mb=memory_mb, **_policy(line, ROLE, ROLE_SHORT))
 
 
-def _resource(engine: Engine, line: Line, name: str, kind: str, depends_on: tuple[str, ...]) -> Resource:
+def _resource(engine: Engine, line: ScenarioLine, name: str, kind: str, depends_on: tuple[str, ...]) -> Resource:
     return Resource(name, name, line.word(0), kind, depends_on=depends_on, **policy_of(line))
 
 
-def policy_of(line: Line) -> dict[str, Any]:
+def policy_of(line: ScenarioLine) -> dict[str, Any]:
     """Return the resource policy of the line: possible=N1,N2 restart_threshold=3 ..."""
     return _policy(line, RESOURCE, RESOURCE_SHORT)
 
 
-def _policy(line: Line, readers: Mapping[str, Callable[[str], Any]], short: Mapping[str, str]) -> dict[str, Any]:
+def _policy(
+    line: ScenarioLine, readers: Mapping[str, Callable[[str], Any]], short: Mapping[str, str]
+) -> dict[str, Any]:
     """Return the checked policy. Raises ScenarioError."""
     policy = {}
     for name, text in line.values.items():

@@ -10,7 +10,7 @@ from typing import Any, get_origin
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.scenario.forms import ANY, Form, object_id
-from clustermgr.backends.simulator.scenario.language import Line
+from clustermgr.backends.simulator.scenario.language import ScenarioLine
 from clustermgr.backends.simulator.scenario.vocabulary import MakeCommands, Rows
 from clusters.domain.commands import Command
 
@@ -23,7 +23,7 @@ class Word:
     kind: str
     is_optional: bool
 
-    def read(self, line: Line) -> str | bool:
+    def read(self, line: ScenarioLine) -> str | bool:
         """Return what the line says. Raises ScenarioError if a required value is missing."""
         if not self.kind:
             return line.has(self.name)
@@ -47,7 +47,7 @@ def _row(command: Any, verb: str, *texts: str) -> tuple[str, tuple[Form, MakeCom
     )
     takes_all = subject and get_origin(fields(command)[0].type) is tuple
 
-    def make(engine: Engine, line: Line) -> list[Command]:
+    def make(engine: Engine, line: ScenarioLine) -> list[Command]:
         values = [word.read(line) for word in words]
         if not subject:
             return [command(*values)]

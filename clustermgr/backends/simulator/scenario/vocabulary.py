@@ -5,12 +5,12 @@ from dataclasses import dataclass, field
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.scenario.forms import Form
-from clustermgr.backends.simulator.scenario.language import Line
-from clustermgr.backends.simulator.scenario.observed.layouts import Layout
+from clustermgr.backends.simulator.scenario.language import ScenarioLine
+from clustermgr.backends.simulator.scenario.observed.layouts import VerbLayout
 from clusters.domain.commands import Command
 
-SetUp = Callable[[Engine, Line], None]
-MakeCommands = Callable[[Engine, Line], list[Command]]
+SetUp = Callable[[Engine, ScenarioLine], None]
+MakeCommands = Callable[[Engine, ScenarioLine], list[Command]]
 SetUpRows = Mapping[str, tuple[Form, SetUp]]
 Rows = Mapping[str, tuple[Form, MakeCommands]]
 """By verb: the words that it allows, and its function."""
@@ -24,10 +24,10 @@ class Vocabulary:
     commands: Mapping[str, MakeCommands] = field(default_factory=dict)
     targets: Mapping[str, MakeCommands] = field(default_factory=dict)  # what `set` can change: "vm", ...
     forms: Mapping[str, Form] = field(default_factory=dict)  # by verb; for `set vm` and similar with the target
-    layouts: tuple[Layout, ...] = ()  # the lines of an observed state, in the order in which they are read
+    layouts: tuple[VerbLayout, ...] = ()  # the lines of an observed state, in the order in which they are read
 
     @classmethod
-    def of(cls, setup: SetUpRows, commands: Rows, targets: Rows, layouts: tuple[Layout, ...] = ()) -> "Vocabulary":
+    def of(cls, setup: SetUpRows, commands: Rows, targets: Rows, layouts: tuple[VerbLayout, ...] = ()) -> "Vocabulary":
         """Return the vocabulary with these verbs."""
         forms = {verb: form for verb, (form, _) in (*setup.items(), *commands.items())}
         return cls(

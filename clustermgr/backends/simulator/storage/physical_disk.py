@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.backends.simulator.engine.records import Outcome
+from clustermgr.backends.simulator.engine.records import ResourceOutcome
 from clusters.domain.items import Disk, Resource
 from clusters.domain.messages import say
 from clusters.domain.states import DiskState
@@ -15,16 +15,16 @@ class PhysicalDisk:
 
     survives_isolation: bool = True
 
-    def start(self, engine: Engine, resource: Resource, node: str) -> Outcome:
+    def start(self, engine: Engine, resource: Resource, node: str) -> ResourceOutcome:
         if not engine.world.reaches(node, resource.id):
-            return Outcome(3000, say("disk-unreachable"))
-        return Outcome(2000)
+            return ResourceOutcome(3000, say("disk-unreachable"))
+        return ResourceOutcome(2000)
 
     def started(self, engine: Engine, resource: Resource, node: str) -> None:
         _set_state(engine, resource, DiskState.ONLINE, node)
 
-    def stop(self, engine: Engine, resource: Resource, manner: str) -> Outcome:
-        return Outcome(500)
+    def stop(self, engine: Engine, resource: Resource, manner: str) -> ResourceOutcome:
+        return ResourceOutcome(500)
 
     def stopped(self, engine: Engine, resource: Resource, manner: str) -> None:
         _set_state(engine, resource, DiskState.OFFLINE)

@@ -14,7 +14,7 @@ Gate = Callable[[], Awaitable[datetime]]
 """Asks Hyper-V whether a call would do harm, and raises Failed if it may. Returns when Hyper-V was asked."""
 
 
-class Kind(StrEnum):
+class WsfcKind(StrEnum):
     """What `Get-WsfcObject` finds."""
 
     CLUSTER = "Cluster"
@@ -49,16 +49,16 @@ def step(cmdlet: str, **parameters: Any) -> Step:
     return cmdlet, parameters
 
 
-def pipeline(kind: Kind, identity: str, cmdlet: str, /, **parameters: Any) -> tuple[Step, ...]:
+def pipeline(kind: WsfcKind, identity: str, cmdlet: str, /, **parameters: Any) -> tuple[Step, ...]:
     """Return the steps that pass the object with this id to a cmdlet, and discard its output."""
     return found(kind, identity), (cmdlet, parameters), NO_OUTPUT
 
 
-def properties(kind: Kind, identity: str, /, **values: Any) -> tuple[Step, ...]:
+def properties(kind: WsfcKind, identity: str, /, **values: Any) -> tuple[Step, ...]:
     """Return the steps that change properties of an object. Windows refuses the call if it does not store one."""
     return found(kind, identity), step("Set-WsfcProperty", Values=values)
 
 
-def found(kind: Kind, identity: str) -> Step:
+def found(kind: WsfcKind, identity: str) -> Step:
     """Return the first step of a pipeline: exactly one object with this id, or an error."""
     return step("Get-WsfcObject", Kind=kind.value, Id=identity)

@@ -7,7 +7,7 @@ from typing import Generic, TypeVar
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.outage import Errors
 from clustermgr.backends.windows.reads import Part, Read
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.records import Record
 from clusters.domain.items import Item, Node
 from clusters.domain.messages import say
@@ -26,7 +26,7 @@ class View:
     """
 
     state: State
-    answers: Sequence[Answer] = ()
+    answers: Sequence[TableAnswer] = ()
     is_late: bool = False
     waited_s: float = 0.0
     errors: Errors = field(default_factory=dict)

@@ -15,7 +15,7 @@ from clustermgr.backends.windows.outage import Errors
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.remoting.causes import shortened
 from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingError
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.tables import Malformed
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -41,7 +41,7 @@ class Inspector:
     async def group_name(self, group: str) -> str:
         return await self._observer.interpreter.group_name(group)
 
-    async def answers(self, check: Check[Any]) -> list[Answer]:
+    async def answers(self, check: Check[Any]) -> list[TableAnswer]:
         """Return the answers to the reads of a check. While the cluster does not respond, this waits for it. Raises
         Unread if one node does not return what only it knows."""
         while self._observer.interpreter.snapshot is None:  # the stored state says nothing about a call
@@ -81,14 +81,14 @@ class Inspector:
             async with asyncio.timeout(seconds):
                 await self._observer.interpreter.next_change()
 
-    async def _read_groups(self, groups: Sequence[str]) -> list[Answer]:
+    async def _read_groups(self, groups: Sequence[str]) -> list[TableAnswer]:
         names = tuple(filter(None, [await self.group_name(group) for group in groups]))
         return await self._read([Read(Part.GROUPS, groups=names)] if names else [])
 
-    async def _read(self, reads: Sequence[Read]) -> list[Answer]:
+    async def _read(self, reads: Sequence[Read]) -> list[TableAnswer]:
         replies = await self._observer.read_now(reads)
         try:
-            return [Answer(reply) for reply in replies]
+            return [TableAnswer(reply) for reply in replies]
         except Malformed as error:
             reason = say("windows-reply-unreadable", node=self._observer.node, reason=shortened(error))
             raise RemotingError(reason) from error

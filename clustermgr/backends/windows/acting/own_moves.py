@@ -5,7 +5,7 @@ from contextlib import asynccontextmanager
 
 from clustermgr.backends.windows.acting.endings import Ended
 from clustermgr.backends.windows.observing.interpreter import Interpreter
-from clustermgr.backends.windows.state.targets import Move, Moving, with_targets
+from clustermgr.backends.windows.state.targets import GroupMove, Moving, with_targets
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Role
 from clusters.domain.placement.choice import Capacity
@@ -19,7 +19,7 @@ class OwnMoves:
     def __init__(self, interpreter: Interpreter) -> None:
         self.cancelled: set[str] = set()  # the roles whose move another operation has cancelled
         self._interpreter = interpreter
-        self._moves: dict[str, Move] = {}
+        self._moves: dict[str, GroupMove] = {}
         self._capacity: tuple[State, Capacity] | None = None
         self._slots: tuple[State, Slots] | None = None
 
@@ -35,7 +35,7 @@ class OwnMoves:
         return self._slots[1]
 
     @asynccontextmanager
-    async def showing(self, move: Move) -> AsyncIterator[None]:
+    async def showing(self, move: GroupMove) -> AsyncIterator[None]:
         """Let the state show the move during the block, and no longer after it."""
         self._add(move)
         try:
@@ -48,14 +48,14 @@ class OwnMoves:
             raise
         await self._interpreter.catch_up()
 
-    def _add(self, move: Move) -> None:
+    def _add(self, move: GroupMove) -> None:
         self._moves[move.role] = move
         self.cancelled.discard(move.role)
         if self._capacity and (role := self._capacity[0].find(Role, move.role)) and role.state not in INACTIVE:
             self._capacity[1].add_role(role, move.target)
         self._interpreter.add(Moving(self._moves.values()))
 
-    def _remove(self, move: Move) -> None:
+    def _remove(self, move: GroupMove) -> None:
         if self._moves.get(move.role) is move:
             del self._moves[move.role]
             self.cancelled.discard(move.role)

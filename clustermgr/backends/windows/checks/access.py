@@ -12,9 +12,9 @@ from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.remoting.account import Account, is_kerberos_installed
 from clustermgr.backends.windows.remoting.errors import RemotingError
 from clustermgr.backends.windows.remoting.session import short_session
-from clusters.contract.access_checks import Finding, HostKey, Options, Secrets
+from clusters.contract.access_checks import AccessFinding, HostKey, Options, Secrets
 from clusters.contract.backend import Refused
-from clusters.contract.member_checks import Contact, Membership, PasswordRefused, Report
+from clusters.contract.member_checks import MemberReport, Membership, NodeContact, PasswordRefused
 from clusters.domain.messages import NOTHING, Message, say
 
 
@@ -25,13 +25,13 @@ class WindowsAccess:
         """Return nothing: Windows nodes have certificates instead."""
         return {}
 
-    async def tests(self, options: Options, secrets: Secrets) -> Mapping[str, tuple[Finding, ...]]:
+    async def tests(self, options: Options, secrets: Secrets) -> Mapping[str, tuple[AccessFinding, ...]]:
         return (await self.report(options, secrets)).findings
 
-    async def contacts(self, options: Options) -> Mapping[str, Contact]:
+    async def contacts(self, options: Options) -> Mapping[str, NodeContact]:
         return await contacts(parse_options({**options, "user": "-"}))  # the account is not known yet, nor needed
 
-    async def report(self, options: Options, secrets: Secrets) -> Report:
+    async def report(self, options: Options, secrets: Secrets) -> MemberReport:
         return await report(parse_options(options), secrets)
 
     async def membership(self, options: Options, secrets: Secrets) -> Membership:

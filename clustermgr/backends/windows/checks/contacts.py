@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.remoting import certificates
 from clustermgr.backends.windows.remoting.causes import failure, shortened
-from clusters.contract.member_checks import HTTP, HTTPS, PORTS, Certificate, Contact
+from clusters.contract.member_checks import HTTP, HTTPS, PORTS, Certificate, NodeContact
 from clusters.domain.messages import Message, say
 
 AT_A_TIME = 32
@@ -18,7 +18,7 @@ MAX_SECONDS = 25  # DNS has no time limit of its own
 COMMON_NAME = re.compile(r"(?:^|,)CN=((?:\\.|[^,])+)")
 
 
-async def contacts(settings: Settings) -> dict[str, Contact]:
+async def contacts(settings: Settings) -> dict[str, NodeContact]:
     """Connect to all nodes. Nothing is sent to them."""
     threads = ThreadPoolExecutor(AT_A_TIME, "windows contact")
     try:
@@ -28,7 +28,7 @@ async def contacts(settings: Settings) -> dict[str, Contact]:
     return {address.name: contact for address, contact in zip(settings.nodes, found, strict=True)}
 
 
-def obstacle(contact: Contact, address: Address) -> Message:
+def obstacle(contact: NodeContact, address: Address) -> Message:
     """Return why the console must not log on to this node, or NOTHING."""
     if contact.error or contact.certificate is None or contact.certificate.is_trusted(address.fingerprint):
         return contact.error
@@ -37,15 +37,15 @@ def obstacle(contact: Contact, address: Address) -> Message:
     return say("check-certificate-unconfirmed", node=address.name)
 
 
-async def _in_time(threads: ThreadPoolExecutor, address: Address, settings: Settings) -> Contact:
+async def _in_time(threads: ThreadPoolExecutor, address: Address, settings: Settings) -> NodeContact:
     try:
         async with asyncio.timeout(MAX_SECONDS):
             return await asyncio.wrap_future(threads.submit(_contact, address, settings))
     except TimeoutError as error:
-        return Contact(error=failure(error, address, settings).message)
+        return NodeContact(error=failure(error, address, settings).message)
 
 
-def _contact(address: Address, settings: Settings) -> Contact:
+def _contact(address: Address, settings: Settings) -> NodeContact:
     try:
         if settings.is_https:
             return _described(certificates.read_certificate(address, settings.authority), address)
@@ -53,12 +53,12 @@ def _contact(address: Address, settings: Settings) -> Contact:
     except (OSError, ValueError) as error:
         is_closed = isinstance(error, ConnectionRefusedError | TimeoutError)
         if is_closed and settings.is_https and address.port == PORTS[HTTPS] and _offers_http(address):
-            return Contact(error=say("check-https-missing", node=address.name, port=address.port), offers_http=True)
-        return Contact(error=failure(error, address, settings).message)
-    return Contact()
+            return NodeContact(error=say("check-https-missing", node=address.name, port=address.port), offers_http=True)
+        return NodeContact(error=failure(error, address, settings).message)
+    return NodeContact()
 
 
-def _described(shown: certificates.Certificate, address: Address) -> Contact:
+def _described(shown: certificates.Certificate, address: Address) -> NodeContact:
     """Return the certificate. An expired one cannot be confirmed, but stays confirmed."""
     certificate = Certificate(
         _name(shown.subject), _name(shown.issuer), shown.valid_until, shown.thumbprint.lower(), shown.fingerprint,
@@ -67,10 +67,10 @@ def _described(shown: certificates.Certificate, address: Address) -> Contact:
     now = datetime.now(UTC)
     node = address.name
     if shown.fingerprint == address.fingerprint or shown.valid_from <= now <= shown.valid_until:
-        return Contact(certificate)
+        return NodeContact(certificate)
     if now < shown.valid_from:
-        return Contact(certificate, say("check-certificate-early", node=node, day=shown.valid_from.date()))
-    return Contact(certificate, say("check-certificate-expired", node=node, day=shown.valid_until.date()))
+        return NodeContact(certificate, say("check-certificate-early", node=node, day=shown.valid_from.date()))
+    return NodeContact(certificate, say("check-certificate-expired", node=node, day=shown.valid_until.date()))
 
 
 def _name(distinguished: str) -> str:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 
-from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.contract.member_checks import Certificate
 from clusters.domain.messages import Message, say
 
@@ -27,27 +27,27 @@ WORDS = {
 RENEW_BEFORE = timedelta(days=30)
 
 
-def up_to(failure: Message) -> list[Finding]:
+def up_to(failure: Message) -> list[AccessFinding]:
     """Return the results for a node on which no session could be opened: the tests before the failed one passed."""
     check = next((check for check, words in WORDS.items() if any(word in failure.code for word in words)), REACH)
-    passed = [Finding(earlier, Verdict.WELL) for earlier in ORDER[: ORDER.index(check)]]
-    return [*passed, Finding(check, Verdict.FAILED, failure)]
+    passed = [AccessFinding(earlier, AccessVerdict.WELL) for earlier in ORDER[: ORDER.index(check)]]
+    return [*passed, AccessFinding(check, AccessVerdict.FAILED, failure)]
 
 
-def of_certificate(certificate: Certificate | None, node: str) -> Finding:
+def of_certificate(certificate: Certificate | None, node: str) -> AccessFinding:
     """Return the result for a trusted certificate, or for HTTP."""
     if certificate is None:
-        return Finding(CERTIFICATE, Verdict.SKIPPED, say("check-http"))
+        return AccessFinding(CERTIFICATE, AccessVerdict.SKIPPED, say("check-http"))
     left = certificate.expires - datetime.now(UTC)
     day = certificate.expires.date()
     if left < timedelta(0):
-        return Finding(CERTIFICATE, Verdict.WARNING, say("check-certificate-expired", node=node, day=day))
+        return AccessFinding(CERTIFICATE, AccessVerdict.WARNING, say("check-certificate-expired", node=node, day=day))
     if left < RENEW_BEFORE:
-        return Finding(CERTIFICATE, Verdict.WARNING, say("check-certificate-expires", node=node, day=day))
-    return Finding(CERTIFICATE, Verdict.WELL)
+        return AccessFinding(CERTIFICATE, AccessVerdict.WARNING, say("check-certificate-expires", node=node, day=day))
+    return AccessFinding(CERTIFICATE, AccessVerdict.WELL)
 
 
-def complete(findings: Iterable[Finding]) -> tuple[Finding, ...]:
+def complete(findings: Iterable[AccessFinding]) -> tuple[AccessFinding, ...]:
     """Return one result for every test: the last one given, or that it was skipped."""
     by_check = {finding.check: finding for finding in findings}
-    return tuple(by_check.get(check, Finding(check, Verdict.SKIPPED)) for check in ORDER)
+    return tuple(by_check.get(check, AccessFinding(check, AccessVerdict.SKIPPED)) for check in ORDER)

@@ -13,7 +13,7 @@ from clustermgr.backends.windows.remoting.errors import RemotingError
 from clustermgr.backends.windows.remoting.session import Session
 from clustermgr.backends.windows.rights import Rights, rights_in
 from clustermgr.backends.windows.tables import Tables, rows_of
-from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import Message, say
 
 LIMIT_SECONDS = 60
@@ -36,7 +36,7 @@ class Reading:
     settings: Settings
     snapshot: Tables | None = None
 
-    async def findings(self, session: Session) -> AsyncIterator[Finding]:
+    async def findings(self, session: Session) -> AsyncIterator[AccessFinding]:
         """Yield the results. They end early if the cluster cannot be read, or the session is lost."""
         node = session.address.name
         began = datetime.now(UTC)
@@ -44,12 +44,14 @@ class Reading:
             tables = await self._read_cluster(session)
         except RemotingError as error:
             is_old = error.message.code == "windows-module-old"
-            yield Finding(POWERSHELL if is_old else CLUSTER, Verdict.FAILED, self.cluster_failure(error, node))
+            yield AccessFinding(
+                POWERSHELL if is_old else CLUSTER, AccessVerdict.FAILED, self.cluster_failure(error, node)
+            )
             return
-        yield Finding(CLUSTER, Verdict.WELL)
+        yield AccessFinding(CLUSTER, AccessVerdict.WELL)
         yield _clock(tables, node, began, datetime.now(UTC))
         yield (identity := self._identity(tables, session))
-        if identity.verdict is Verdict.WELL:
+        if identity.verdict is AccessVerdict.WELL:
             self.snapshot = self.snapshot or tables
         yield await self._machines(session)
         if not session.is_lost:
@@ -66,49 +68,55 @@ class Reading:
         name = core_group(self.snapshot or {}).get("Name")
         return await session.read(Read(Part.GROUPS, groups=(str(name),)) if name else Read(Part.CLUSTER), LIMIT_SECONDS)
 
-    def _identity(self, tables: Tables, session: Session) -> Finding:
+    def _identity(self, tables: Tables, session: Session) -> AccessFinding:
         node = session.address.name
         host = session.address.host
         own = computer_name(tables)
         if not is_same_computer(node, own):
-            return Finding(IDENTITY, Verdict.FAILED, say("check-other-computer", node=node, host=host, own=own))
+            return AccessFinding(
+                IDENTITY, AccessVerdict.FAILED, say("check-other-computer", node=node, host=host, own=own)
+            )
         found = membership(tables)
         if found.id and self.settings.cluster_id not in ("", found.id):
-            return Finding(IDENTITY, Verdict.FAILED, say("check-cluster-differs", node=node, cluster=found.name))
+            return AccessFinding(
+                IDENTITY, AccessVerdict.FAILED, say("check-cluster-differs", node=node, cluster=found.name)
+            )
         if self.snapshot and core_group(tables).get("Id") != core_group(self.snapshot).get("Id"):
-            return Finding(IDENTITY, Verdict.FAILED, say("check-other-cluster", node=node, host=host))
-        return Finding(IDENTITY, Verdict.WELL)
+            return AccessFinding(IDENTITY, AccessVerdict.FAILED, say("check-other-cluster", node=node, host=host))
+        return AccessFinding(IDENTITY, AccessVerdict.WELL)
 
-    async def _machines(self, session: Session) -> Finding:
+    async def _machines(self, session: Session) -> AccessFinding:
         node = session.address.name
         try:
             await session.read(Read(Part.HOST), LIMIT_SECONDS)
         except RemotingError as error:
             if error.message.code == "windows-command-missing":
-                return Finding(MACHINES, Verdict.WARNING, say("check-hyper-v-missing", node=node))
+                return AccessFinding(MACHINES, AccessVerdict.WARNING, say("check-hyper-v-missing", node=node))
             missing = say("check-hyper-v-right-missing", node=node, user=self.settings.user)
-            return Finding(MACHINES, Verdict.FAILED, self._explained(error, node, missing))
-        return Finding(MACHINES, Verdict.WELL)
+            return AccessFinding(MACHINES, AccessVerdict.FAILED, self._explained(error, node, missing))
+        return AccessFinding(MACHINES, AccessVerdict.WELL)
 
-    async def _logs(self, session: Session) -> Finding:
+    async def _logs(self, session: Session) -> AccessFinding:
         node = session.address.name
         try:
             for log in EVENT_LOGS:
                 await session.call(("Get-WsfcLog", {"Log": log, "Max": 1}), limit_s=LIMIT_SECONDS)
         except RemotingError as error:
             missing = say("check-logs-right-missing", node=node, user=self.settings.user)
-            return Finding(LOGS, Verdict.FAILED, self._explained(error, node, missing))
-        return Finding(LOGS, Verdict.WELL)
+            return AccessFinding(LOGS, AccessVerdict.FAILED, self._explained(error, node, missing))
+        return AccessFinding(LOGS, AccessVerdict.WELL)
 
-    async def _role(self, session: Session) -> Finding:
+    async def _role(self, session: Session) -> AccessFinding:
         """A reader's account is no fault, unless actions are allowed."""
         try:
             rights = await rights_in(session, bool(self.settings.endpoint))
         except RemotingError as error:
-            return Finding(ROLE, Verdict.WARNING, error.message)
+            return AccessFinding(ROLE, AccessVerdict.WARNING, error.message)
         if rights in OF_READERS and self.settings.allows_actions:
-            return Finding(ROLE, Verdict.WARNING, OF_READERS[rights])
-        return Finding(ROLE, Verdict.SKIPPED if rights is Rights.UNKNOWN else Verdict.WELL, ROLES[rights])
+            return AccessFinding(ROLE, AccessVerdict.WARNING, OF_READERS[rights])
+        return AccessFinding(
+            ROLE, AccessVerdict.SKIPPED if rights is Rights.UNKNOWN else AccessVerdict.WELL, ROLES[rights]
+        )
 
     def _explained(self, error: RemotingError, node: str, missing_right: Message) -> Message:
         """Return the message of the error, or which right is missing. An endpoint has an account of its own."""
@@ -117,16 +125,16 @@ class Reading:
         return say("check-endpoint-right-missing", node=node) if self.settings.endpoint else missing_right
 
 
-def _clock(tables: Tables, node: str, began: datetime, ended: datetime) -> Finding:
+def _clock(tables: Tables, node: str, began: datetime, ended: datetime) -> AccessFinding:
     """Compare the time in the reply with the time during which the console waited for it."""
     try:
         at = datetime.fromisoformat(rows_of(tables, "begin")[0]["Time"])
         ahead_s = (at - ended).total_seconds()
         slow_s = (began - at).total_seconds()
     except (LookupError, TypeError, ValueError):
-        return Finding(CLOCK, Verdict.SKIPPED)
+        return AccessFinding(CLOCK, AccessVerdict.SKIPPED)
     if ahead_s > MAX_SKEW_SECONDS:
-        return Finding(CLOCK, Verdict.WARNING, say("check-clock-fast", node=node, seconds=round(ahead_s)))
+        return AccessFinding(CLOCK, AccessVerdict.WARNING, say("check-clock-fast", node=node, seconds=round(ahead_s)))
     if slow_s > MAX_SKEW_SECONDS:
-        return Finding(CLOCK, Verdict.WARNING, say("check-clock-slow", node=node, seconds=round(slow_s)))
-    return Finding(CLOCK, Verdict.WELL)
+        return AccessFinding(CLOCK, AccessVerdict.WARNING, say("check-clock-slow", node=node, seconds=round(slow_s)))
+    return AccessFinding(CLOCK, AccessVerdict.WELL)

@@ -26,7 +26,7 @@ from clusters.domain.items import (
 )
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition, field_text
-from clusters.domain.observing.changes import Change
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.state import State
 from clusters.domain.states import Priority, ResourceState, RoleState
 from clusters.domain.values.node_states import LOST
@@ -54,7 +54,7 @@ class Step:
         self._is_running = bool(old.cluster.has_quorum and new.cluster.has_quorum)
         self.logs: dict[Choice, None] = {}  # those that are worth reading now
 
-    def record(self, changes: Sequence[Change]) -> None:
+    def record(self, changes: Sequence[ItemChange]) -> None:
         if not self._is_running:
             self._roles.lost_unobserved = {node.id for node in self._new.all(Node) if node.state in LOST}
         changes = [change for change in changes if change.before and change.after]
@@ -108,7 +108,7 @@ class Step:
         if source and episode.has_moved and episode.reason and episode.reason.cause is Cause.DRAIN:
             self._past.add_drained(Key(Role.kind, episode.role), source)
 
-    def _record_transitions(self, change: Change) -> None:
+    def _record_transitions(self, change: ItemChange) -> None:
         item = change.after
         assert item
         for transition in _transitions(change, self._at):
@@ -123,7 +123,7 @@ def _has_other_state(before: Node | None, after: Node | None) -> bool:
     return before is not None and after is not None and before.state is not after.state
 
 
-def _transitions(change: Change, at: datetime) -> Iterator[Transition]:
+def _transitions(change: ItemChange, at: datetime) -> Iterator[Transition]:
     for what in RECORDED_FIELDS.get(change.key.kind, ()):
         before = field_text(getattr(change.before, what))
         after = field_text(getattr(change.after, what))
@@ -131,7 +131,7 @@ def _transitions(change: Change, at: datetime) -> Iterator[Transition]:
             yield Transition(at, change.key, what, before, after)
 
 
-def _failed_resources(changes: Sequence[Change]) -> Iterator[Resource]:
+def _failed_resources(changes: Sequence[ItemChange]) -> Iterator[Resource]:
     for change in changes:
         before = change.before
         after = change.after

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from clusters.domain.items import Disk, Interface, Item, Network, Node, Resource, Role
 from clusters.domain.keys import Key
-from clusters.domain.observing.changes import Change
+from clusters.domain.observing.changes import ItemChange
 from clusters.domain.values.legible import legible
 
 MACHINE = "vm"
@@ -18,7 +18,7 @@ class Directory:
     def __init__(self) -> None:
         self._keys: dict[tuple[str, str], Key] = {}
 
-    def update(self, changes: Iterable[Change]) -> None:
+    def update(self, changes: Iterable[ItemChange]) -> None:
         for change in changes:
             if change.key.kind not in KINDS:
                 continue

@@ -10,7 +10,7 @@ from clustermgr.backends.windows.history.directory import MACHINE, Directory
 from clustermgr.backends.windows.history.events import to_entry
 from clustermgr.backends.windows.history.evidence import role_evidence, state_evidence
 from clustermgr.backends.windows.history.explanations import KEPT
-from clustermgr.backends.windows.history.journal import Journal, Report
+from clustermgr.backends.windows.history.journal import HistoryReport, Journal
 from clustermgr.backends.windows.history.log_choice import Choice, can_answer
 from clustermgr.backends.windows.history.past import Past
 from clustermgr.backends.windows.history.records import CLUSTER_LOGS, LOGS, MAX_RECORDS, SYSTEM, Record, parse_records
@@ -102,7 +102,7 @@ class History:
             self._asked.remove(log)
             self._missed[log] = read
 
-    def report(self, cursor: str, at: datetime) -> Report:
+    def report(self, cursor: str, at: datetime) -> HistoryReport:
         """Return all that follows this cursor, which is the last one that the console has stored."""
         if self._is_observing:
             self._observed_at = at

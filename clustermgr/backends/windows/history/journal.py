@@ -18,7 +18,7 @@ MAX_EVENTS = 2000  # after so many, a report ends: the first reads of a large cl
 
 
 @dataclass(frozen=True, slots=True)
-class Report:
+class HistoryReport:
     """All that follows a cursor. `explained` are transitions of earlier reports, now with their cause."""
 
     transitions: tuple[Transition, ...]
@@ -59,13 +59,13 @@ class Journal:
     def add_events(self, log: NodeLog, position: Position, entries: Sequence[LogEntry]) -> None:
         self._batches.append(_Batch(log, position, entries))
 
-    def report(self, cursor: str) -> Report:
+    def report(self, cursor: str) -> HistoryReport:
         """Return what follows this cursor, and forget what is before it."""
         self._forget(*cursor_numbers(cursor))
         batches = self._next_batches()
         positions = {batch.log: batch.position for batch in batches}
         text = format_positions(self._positions | positions) if batches else self._positions_text
-        return Report(
+        return HistoryReport(
             *self._transitions(),
             tuple(entry for batch in batches for entry in batch.entries),
             format_cursor(self._stored_change + len(self._changes), self._stored_batch + len(batches), text),

@@ -8,7 +8,7 @@ from clustermgr.backends.windows.hyperv.notes import work_of
 from clustermgr.backends.windows.hyperv.power import CHANGING, STARTED
 from clustermgr.backends.windows.hyperv.summaries import Summaries
 from clustermgr.backends.windows.reads import Part
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.mirror import SETTLE_SECONDS
 from clustermgr.backends.windows.state.records import guid
@@ -33,7 +33,7 @@ class FollowUps:
         self._starting: list[VirtualMachine] = []
         self._started: dict[str, datetime] = {}  # roles whose guests may not have reported everything yet
 
-    def take(self, answer: Answer) -> None:
+    def take(self, answer: TableAnswer) -> None:
         if answer.read.part is Part.MACHINES:
             self._unchecked = answer.order
             self._is_local_only = answer.is_unsupported("machines")
@@ -47,7 +47,7 @@ class FollowUps:
         if new.power in CHANGING:  # saving or starting a machine may end without an event of the cluster
             self._facts.plan_on(new.owner, Part.LOCAL_MACHINES, SETTLE_SECONDS)
 
-    def plan(self, answer: Answer) -> None:
+    def plan(self, answer: TableAnswer) -> None:
         """Plan what is needed after a reply has been used."""
         if self._unchecked is not None:
             machines = self._facts.draft.all(VirtualMachine)
@@ -75,7 +75,7 @@ class FollowUps:
         rows = ((machine, self._summaries.find(machine.uuid, hosts[machine.owner])) for machine in machines)
         return {machine.owner for machine, row in rows if row is None or row.order < order}
 
-    def _after_starts(self, answer: Answer) -> list[tuple[VirtualMachine, float]]:
+    def _after_starts(self, answer: TableAnswer) -> list[tuple[VirtualMachine, float]]:
         """Return the next read of each started machine that needs a new one: the observer keeps one time for a read."""
         self._started |= {machine.id: answer.at for machine in self._starting}
         concerned = {machine.id for machine in self._starting}
@@ -92,7 +92,7 @@ class FollowUps:
                 reads.append((machine, wait.total_seconds()))
         return reads
 
-    def _has_read(self, answer: Answer, machine: VirtualMachine) -> bool:
+    def _has_read(self, answer: TableAnswer, machine: VirtualMachine) -> bool:
         if answer.read.part is Part.HOST:
             return answer.host == self._facts.host_of(machine.owner)
         return guid(answer.read.machine) == machine.uuid

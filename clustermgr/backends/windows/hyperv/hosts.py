@@ -6,7 +6,7 @@ from clustermgr.backends.windows.hyperv.hardware import unknown_machine
 from clustermgr.backends.windows.hyperv.machines import Machines
 from clustermgr.backends.windows.hyperv.power import STOPPED, with_summary
 from clustermgr.backends.windows.hyperv.stored_files import StoredFiles
-from clustermgr.backends.windows.state.answers import Answer, Rows
+from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
 from clusters.domain.items import Node
@@ -27,7 +27,7 @@ class Hosts:
         self._files = files
         self._outside: dict[str, Rows] = {}  # by host: the rows of `hardware` for machines outside the cluster
 
-    def take(self, answer: Answer) -> None:
+    def take(self, answer: TableAnswer) -> None:
         old = self._outside.get(answer.host)
         if answer.is_complete("hardware") and (old is None or old.order <= answer.order):
             rows = [row for row in answer.records("hardware") if row.is_on("IsClustered") is False and row.guid("Id")]

@@ -10,7 +10,7 @@ from clustermgr.backends.windows.hyperv.stored_files import StoredFiles
 from clustermgr.backends.windows.hyperv.traffic import Counters
 from clustermgr.backends.windows.mirror import Snapshot
 from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.groups import Group
 from clustermgr.backends.windows.state.mirror import SETTLE_SECONDS, ClusterMirror
 from clustermgr.backends.windows.state.records import guid, host_name
@@ -87,7 +87,7 @@ class HyperVMirror(ClusterMirror):
             self._snapshot = Snapshot(state, Readings(state, loads, dict(self._counters.traffic)))
         return self._snapshot
 
-    def take_machines(self, answer: Answer) -> Collection[str]:
+    def take_machines(self, answer: TableAnswer) -> Collection[str]:
         machines = self._machines
         part = answer.read.part
         changed = {*machines.summaries.take(answer)}
@@ -140,7 +140,7 @@ class HyperVMirror(ClusterMirror):
             self._has_other_machines = True
             self.facts.plan_on(old.owner, Part.HOST, SETTLE_SECONDS)  # the machine may still be there
 
-    def finish(self, answer: Answer) -> None:
+    def finish(self, answer: TableAnswer) -> None:
         is_outside = self.facts.draft.find(UnclusteredMachine, guid(answer.read.machine)) is not None
         if answer.read.part in OF_HOSTS or self._has_other_machines or is_outside:
             self._hosts.update(self._roles, self.folders)

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from clustermgr.backends.windows.hyperv.power import STOPPED
 from clustermgr.backends.windows.reads import Part, Read
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.groups import Group, Member
 from clustermgr.backends.windows.state.records import UNLIMITED, Record
@@ -55,7 +55,7 @@ class Moves:
         self._rows: dict[str, Move] = {}
         self._stayed: list[str] = []  # names of roles whose migration has just ended on their old node
 
-    def take(self, answer: Answer) -> set[str]:
+    def take(self, answer: TableAnswer) -> set[str]:
         """Keep the rows of the table `moves`, and return their roles. Groups that differ from them are read again."""
         groups = self._facts.groups
         roles = set()

@@ -2,7 +2,7 @@
 
 from clustermgr.backends.windows.hyperv.moves import EVERY_SECONDS
 from clustermgr.backends.windows.reads import Part
-from clustermgr.backends.windows.state.answers import Answer, Rows
+from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.records import UNLIMITED, Record
 from clusters.domain.messages import NOTHING, Message, say
@@ -27,7 +27,7 @@ class Jobs:
         self._hosts: dict[str, dict[str, Rows]] = {}
         self._unconfirmed: set[str] = set()  # machines with jobs that were seen before their node was read
 
-    def take(self, answer: Answer) -> set[str]:
+    def take(self, answer: TableAnswer) -> set[str]:
         """Keep the jobs of a node, and return the machines that have or had one there."""
         tables = self._hosts.setdefault(answer.host, {})
         before = tables["jobs"].records if tables else []

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection
 
 from clustermgr.backends.windows.reads import Part
-from clustermgr.backends.windows.state.answers import Answer, Rows
+from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.records import Record, guid
 
 OF_ALL = ("drives", "adapters", "guests", "checkpoints")
@@ -24,7 +24,7 @@ class Settings:
     def of(self, machine: str) -> Tables:
         return self._tables.get(machine, {})
 
-    def take(self, answer: Answer) -> list[str]:
+    def take(self, answer: TableAnswer) -> list[str]:
         """Keep the rows of a reply, and return the machines whose rows have changed."""
         if answer.read.part is Part.MACHINE_FILES:
             machine = guid(answer.read.machine)

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from itertools import islice
 
 from clustermgr.backends.windows.reads import Part, Read
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.disks import MAX_DISK_MB
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
@@ -49,7 +49,7 @@ class StoredFiles:
     def reads(self) -> Sequence[Read]:
         return (Read(Part.FILES),) if self._is_listed else ()
 
-    def plan(self, answer: Answer) -> None:
+    def plan(self, answer: TableAnswer) -> None:
         """After a read of the storage, plan a listing if it is due, or if other volumes are online."""
         if not self._is_listed or "volumes" not in self._facts.tables:
             return
@@ -60,7 +60,7 @@ class StoredFiles:
             self._volumes = volumes
             self._facts.plans.add(Read(Part.FILES))
 
-    def take(self, answer: Answer) -> None:
+    def take(self, answer: TableAnswer) -> None:
         if not answer.is_complete("stored") or answer.order < self._order:
             return
         found = {paths.compared(folder): Listing(answer.order) for folder in answer.read.folders}

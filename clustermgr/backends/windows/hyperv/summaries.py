@@ -4,7 +4,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from clustermgr.backends.windows.state.answers import NETBIOS_LENGTH, Answer
+from clustermgr.backends.windows.state.answers import NETBIOS_LENGTH, TableAnswer
 from clustermgr.backends.windows.state.records import Record, host_name
 
 TOLERANCE = timedelta(seconds=10)
@@ -44,7 +44,7 @@ class Summaries:
     def find(self, machine: str, host: str) -> Summary | None:
         return self._rows.get(machine, {}).get(host)
 
-    def take(self, answer: Answer) -> list[str]:
+    def take(self, answer: TableAnswer) -> list[str]:
         """Keep the rows of a reply, also of an incomplete table. Return the machines whose state has changed."""
         changed = []
         for row in answer.records("machines"):
@@ -72,7 +72,7 @@ class Summaries:
                     self.loads.get(host, {}).pop(machine, None)
                 self._starts.pop(machine, None)
 
-    def _start(self, answer: Answer, machine: str, row: Record) -> datetime | None:
+    def _start(self, answer: TableAnswer, machine: str, row: Record) -> datetime | None:
         """Return when the machine started, by the console's clock. The result differs a little with each read, and the
         clocks of nodes differ: the former time stays if one of both clocks confirms it."""
         uptime_ms = row.number("UpTime", MAX_UPTIME_MS)

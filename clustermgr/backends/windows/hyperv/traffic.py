@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.records import MAX_LONG, Record
 
 Rate = tuple[float, float]
@@ -37,7 +37,7 @@ class Counters:
         self._sums: dict[str, dict[str, Sums]] = {}
         self._orders: dict[str, int] = {}
 
-    def take(self, answer: Answer) -> None:
+    def take(self, answer: TableAnswer) -> None:
         if answer.order < self._orders.get(answer.host, 0):
             return
         self._orders[answer.host] = answer.order

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
 from clustermgr.backends.windows.history.history import History
-from clustermgr.backends.windows.history.journal import Report
+from clustermgr.backends.windows.history.journal import HistoryReport
 from clustermgr.backends.windows.mirror import Mirror, Snapshot
 from clustermgr.backends.windows.observing.notifications import Names
 from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
@@ -92,7 +92,7 @@ class Interpreter:
         async with self._lock:
             return self._mirror.group_name(group)
 
-    async def report(self, cursor: str, at: datetime) -> tuple[Snapshot, Report]:
+    async def report(self, cursor: str, at: datetime) -> tuple[Snapshot, HistoryReport]:
         """Return the state, and the changes and events after the cursor that led to it."""
         async with self._lock:
             assert self.snapshot is not None

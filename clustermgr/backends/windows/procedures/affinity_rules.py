@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Kind, pipeline, step
+from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, WsfcKind, pipeline, step
 from clustermgr.backends.windows.acting.checks import Check
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -68,7 +68,7 @@ async def remove_affinity_rule(run: Run, command: RemoveAffinityRule) -> None:
         return str(row_named(view, "rules", command.rule).raw("Name"))
 
     name = await run.step("plan", real_name)
-    call = Call(pipeline(Kind.AFFINITY_RULE, name, "Remove-ClusterAffinityRule", Confirm=False))
+    call = Call(pipeline(WsfcKind.AFFINITY_RULE, name, "Remove-ClusterAffinityRule", Confirm=False))
     await achieve_removal(run, "rule", call, _of_rule(name, lambda row: row is NO_RECORD))
 
 
@@ -102,10 +102,10 @@ def _member_changes(present: AffinityRule, wanted: AffinityRule) -> Iterator[Cha
     before = set(present.members)
     after = set(wanted.members)
     if left := [name for name in present.members if name not in after]:
-        call = Call(pipeline(Kind.AFFINITY_RULE, wanted.name, "Remove-ClusterGroupFromAffinityRule", Groups=left))
+        call = Call(pipeline(WsfcKind.AFFINITY_RULE, wanted.name, "Remove-ClusterGroupFromAffinityRule", Groups=left))
         yield Change("left", call, _of_rule(wanted.name, lambda row: members(row).isdisjoint(map(str.casefold, left))))
     if new := [name for name in wanted.members if name not in before]:
-        call = Call(pipeline(Kind.AFFINITY_RULE, wanted.name, "Add-ClusterGroupToAffinityRule", Groups=new))
+        call = Call(pipeline(WsfcKind.AFFINITY_RULE, wanted.name, "Add-ClusterGroupToAffinityRule", Groups=new))
         yield Change("new", call, _of_rule(wanted.name, lambda row: members(row).issuperset(map(str.casefold, new))))
 
 
@@ -114,7 +114,7 @@ def _setting(rule: AffinityRule, **values: Any) -> Change:
         is_same = RULE_TYPES.get(row.code("RuleType")) is rule.rule_type
         return is_same and bool(row.is_on("Enabled")) and bool(row.is_on("SoftAntiAffinity")) == bool(_is_soft(rule))
 
-    call = Call(pipeline(Kind.AFFINITY_RULE, rule.name, "Set-ClusterAffinityRule", **values))
+    call = Call(pipeline(WsfcKind.AFFINITY_RULE, rule.name, "Set-ClusterAffinityRule", **values))
     return Change("settings", call, _of_rule(rule.name, is_set))
 
 

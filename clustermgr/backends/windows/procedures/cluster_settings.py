@@ -1,6 +1,6 @@
 """Changes the properties of the cluster."""
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, properties
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, properties
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import require, set_and_read
@@ -16,7 +16,7 @@ from clusters.domain.versions.features import not_in_version
 async def set_cluster(run: Run, command: SetCluster) -> None:
     cluster = await require(run, lambda state: _refusal(state, command))
     if values := {name: _value(name, text) for name, text in command.values}:
-        await set_and_read(run, Call(properties(Kind.CLUSTER, cluster, **values)))
+        await set_and_read(run, Call(properties(WsfcKind.CLUSTER, cluster, **values)))
 
 
 def _refusal(state: State, command: SetCluster) -> Message:
@@ -30,5 +30,5 @@ def _value(name: str, text: str) -> int | str:
     """Return the value with the type that Windows has for it. The id of a node is a number."""
     value = known.normalized(name, text)
     definition = known.PROPERTIES.get(name)
-    is_number = definition is None or definition.kind in (known.Kind.NUMBER, known.Kind.NODE)
+    is_number = definition is None or definition.kind in (known.PropertyKind.NUMBER, known.PropertyKind.NODE)
     return int(value) if is_number and value.isascii() and value.isdecimal() else value

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -45,7 +45,9 @@ async def store_dependencies(run: Run, resources: Sequence[Resource]) -> None:
         return all(_terms(view.item(Resource, wanted.id)) == _terms(wanted) for wanted in resources)
 
     for resource in resources:
-        steps = pipeline(Kind.RESOURCE, resource.id, "Set-ClusterResourceDependency", Dependency=expression(resource))
+        steps = pipeline(
+            WsfcKind.RESOURCE, resource.id, "Set-ClusterResourceDependency", Dependency=expression(resource)
+        )
         await run.send(f"dependencies of {resource.id}", Call(steps))
     if resources:
         await confirm(run, f"dependencies of {resources[-1].id}", Check(are_stored, [resources[0].role], [ROLES]))

@@ -8,7 +8,7 @@ from collections.abc import Collection
 from contextlib import suppress
 from dataclasses import replace
 
-from clustermgr.backends.windows.acting.calls import Call, Gate, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, Gate, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -66,7 +66,7 @@ async def move_offline_disk(run: Run, disk: Disk, role: str) -> None:
 
     target = role or own_group(run.state, RoleType.AVAILABLE_STORAGE)
     name = await run.step(f"name of {target}", lambda: run.group_name(target))
-    call = Call(pipeline(Kind.RESOURCE, disk.id, "Move-ClusterResource", Group=name))
+    call = Call(pipeline(WsfcKind.RESOURCE, disk.id, "Move-ClusterResource", Group=name))
     await achieve(run, f"move of {disk.id}", call, Check(has_arrived, [group_of(run.state, disk), target]))
 
 

@@ -1,6 +1,6 @@
 """Adds disks to the cluster, and removes them. Their data stays."""
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
@@ -28,7 +28,9 @@ async def add_disk(run: Run, command: AddDisk) -> None:
         return has_new_disk and view.state.find(UnclusteredDisk, command.unclustered) is None
 
     before = await run.step("plan", disks_before)
-    call = Call(pipeline(Kind.AVAILABLE_DISK, command.unclustered, "Add-ClusterDisk"), once=True, limit_s=LIMIT_SECONDS)
+    call = Call(
+        pipeline(WsfcKind.AVAILABLE_DISK, command.unclustered, "Add-ClusterDisk"), once=True, limit_s=LIMIT_SECONDS
+    )
     await achieve(run, "disk", call, Check(is_added, reads=[CLUSTER, STORAGE]))
 
 
@@ -40,6 +42,6 @@ async def remove_disk(run: Run, command: RemoveDisk) -> None:
 
     gate = stop_gate(run, command)
     await run.step("check", check)
-    steps = pipeline(Kind.RESOURCE, command.disk, "Remove-ClusterResource", Force=True, Confirm=False)
+    steps = pipeline(WsfcKind.RESOURCE, command.disk, "Remove-ClusterResource", Force=True, Confirm=False)
     is_gone = Check(lambda view: view.state.find(Disk, command.disk) is None, reads=[CLUSTER, STORAGE])
     await achieve_removal(run, "disk", Call(steps, once=True, limit_s=LIMIT_SECONDS, gate=gate), is_gone)

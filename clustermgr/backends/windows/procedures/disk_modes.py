@@ -1,6 +1,6 @@
 """Turns maintenance mode and redirected access on and off, and makes disks shared volumes."""
 
-from clustermgr.backends.windows.acting.calls import Call, Gate, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, Gate, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -67,7 +67,7 @@ def _refusal(disk: Disk, mode: str, on: bool) -> Message:
 
 
 def _steps(disk: Disk, mode: str, on: bool) -> tuple[Step, ...]:
-    kind = Kind.VOLUME if disk.use is DiskUse.SHARED_VOLUME else Kind.RESOURCE
+    kind = WsfcKind.VOLUME if disk.use is DiskUse.SHARED_VOLUME else WsfcKind.RESOURCE
     if mode == "shared" and on:
         return pipeline(kind, disk.id, "Add-ClusterSharedVolume")
     if mode == "shared":

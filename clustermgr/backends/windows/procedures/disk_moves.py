@@ -1,6 +1,6 @@
 """Changes the coordinator of a shared volume, or the owner node of the group that has a disk."""
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -45,7 +45,11 @@ async def move_disk(run: Run, command: MoveDisk) -> None:
     if target.id == disk.owner:
         return
     group = group_of(run.state, disk)
-    found = (Kind.GROUP, group, "Move-ClusterGroup") if group else (Kind.VOLUME, disk.id, "Move-ClusterSharedVolume")
+    found = (
+        (WsfcKind.GROUP, group, "Move-ClusterGroup")
+        if group
+        else (WsfcKind.VOLUME, disk.id, "Move-ClusterSharedVolume")
+    )
     call = Call(pipeline(*found, Node=target.name, Wait=0), gate=gate if group else None)
     await run.send("move", call, of_group(group, has_begun))
     await run.wait("move: end", of_group(group, has_ended))

@@ -11,7 +11,7 @@ from clustermgr.backends.windows.acting.checks import read_on
 from clustermgr.backends.windows.acting.endings import Declined, Unread
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.reads import Part, Reply
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.records import Record
 from clustermgr.backends.windows.tables import Malformed, parse_tables
 from clusters.domain.placement.leaving_nodes import is_serving
@@ -52,7 +52,7 @@ async def inventories(run: Run, nodes: Collection[str], *, are_outside: bool = F
     return found
 
 
-async def ask(run: Run, node: str, part: Part, machine: str = "") -> Answer | None:
+async def ask(run: Run, node: str, part: Part, machine: str = "") -> TableAnswer | None:
     """Return the answer of the node with this id, or None. The observer reads only nodes that are in service."""
     if not is_serving(run.state, node):
         return await _query(run, node, part, machine)
@@ -61,27 +61,27 @@ async def ask(run: Run, node: str, part: Part, machine: str = "") -> Answer | No
     return None
 
 
-def has_tables(answer: Answer, *tables: str) -> bool:
+def has_tables(answer: TableAnswer, *tables: str) -> bool:
     return all(answer.is_complete(table) and not answer.is_unsupported(table) for table in tables)
 
 
-async def _query(run: Run, node: str, part: Part, machine: str = "") -> Answer | None:
+async def _query(run: Run, node: str, part: Part, machine: str = "") -> TableAnswer | None:
     read = read_on(run.state, node, part, machine)
     with suppress(Declined, Unread, Malformed):
         outputs = await run.query(Call((read.step,), node=node))
         tables = parse_tables(str(output.get("Value")) for output in outputs)
-        return Answer(Reply(read, tables, 0, datetime.now(UTC)))
+        return TableAnswer(Reply(read, tables, 0, datetime.now(UTC)))
     return None
 
 
 async def _ask_all(
-    run: Run, nodes: Collection[str], part: Part, way: Callable[[Run, str, Part], Awaitable[Answer | None]]
-) -> dict[str, Answer]:
+    run: Run, nodes: Collection[str], part: Part, way: Callable[[Run, str, Part], Awaitable[TableAnswer | None]]
+) -> dict[str, TableAnswer]:
     answers = await asyncio.gather(*(way(run, node, part) for node in nodes))
     return {node: answer for node, answer in zip(nodes, answers, strict=True) if answer}
 
 
-def _inventory(run: Run, settings: Answer | None, states: Answer, asked_at: datetime) -> Inventory | None:
+def _inventory(run: Run, settings: TableAnswer | None, states: TableAnswer, asked_at: datetime) -> Inventory | None:
     """Without rights, the table of states is only empty. The read of the settings fails then."""
     if _has_no_hyperv(states) and not machines_of(run.state):
         return Inventory(asked_at)
@@ -95,7 +95,7 @@ def _inventory(run: Run, settings: Answer | None, states: Answer, asked_at: date
     return Inventory(asked_at, machines, hardware, settings.records("drives"))
 
 
-def _has_no_hyperv(states: Answer) -> bool:
+def _has_no_hyperv(states: TableAnswer) -> bool:
     """A node that has just started says the same, so this counts only in a cluster without any machine."""
     return any(row.lookup("ErrorId").startswith(NO_NAMESPACE) for row in states.records("problems"))
 

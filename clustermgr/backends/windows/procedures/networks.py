@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline, properties
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline, properties
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import confirm, require, set_and_read
@@ -19,7 +19,7 @@ ROLES = {use.value: number for number, use in USES.items()}
 async def set_network(run: Run, command: SetNetwork) -> None:
     await require(run, lambda state: networks.refusal(state, command))
     if values := _properties(dict(command.values)):
-        await set_and_read(run, Call(properties(Kind.NETWORK, command.network, **values)))
+        await set_and_read(run, Call(properties(WsfcKind.NETWORK, command.network, **values)))
 
 
 def _properties(values: Mapping[str, str]) -> dict[str, object]:
@@ -38,5 +38,7 @@ async def set_migration_networks(run: Run, command: SetMigrationNetworks) -> Non
     chosen = [*dict.fromkeys(command.networks)]
     others = [network.id for network in run.state.all(Network) if network.id not in chosen]
     lists = {"MigrationExcludeNetworks": ";".join(others), "MigrationNetworkOrder": ";".join(chosen)}
-    await run.send("set", Call(pipeline(Kind.RESOURCE_TYPE, "Virtual Machine", "Set-ClusterParameter", Multiple=lists)))
+    await run.send(
+        "set", Call(pipeline(WsfcKind.RESOURCE_TYPE, "Virtual Machine", "Set-ClusterParameter", Multiple=lists))
+    )
     await confirm(run, lambda view: [network.id for network in migration_networks(view.state)] == chosen)

@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import count
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, found, pipeline, step
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, found, pipeline, step
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -74,7 +74,7 @@ async def add_all(run: Run, role: str, plan: Sequence[Planned]) -> list[Resource
         run.report(say("windows-adding-resource", name=resource.name), done / (len(plan) + 1))
         ids[resource.id] = await create(run, role, resource)
         if parameters:
-            steps = pipeline(Kind.RESOURCE, ids[resource.id], "Set-ClusterParameter", Multiple=parameters)
+            steps = pipeline(WsfcKind.RESOURCE, ids[resource.id], "Set-ClusterParameter", Multiple=parameters)
             await run.send(f"parameters of {resource.id}", Call(steps))
     resources = [
         replace(one, id=ids[one.id], role=role, depends_on=tuple(ids.get(other, other) for other in one.depends_on))
@@ -95,7 +95,10 @@ async def create(run: Run, role: str, resource: Resource) -> str:
                 return other.id
         return ""
 
-    steps = found(Kind.GROUP, role), step("Add-ClusterResource", Name=resource.name, ResourceType=TYPES[resource.type])
+    steps = (
+        found(WsfcKind.GROUP, role),
+        step("Add-ClusterResource", Name=resource.name, ResourceType=TYPES[resource.type]),
+    )
     if not (identity := await run.send(f"resource {resource.id}", Call(steps), Check(created, [role]))):
         raise Failed(say("windows-call-without-effect"))
     return identity

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import TypeVar
 
-from clustermgr.backends.windows.acting.calls import Call, Gate, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, Gate, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
@@ -73,7 +73,7 @@ async def fail_resource(run: Run, identity: str) -> None:
         return False
 
     owner = await run.step("before the failure", owner_while_online)
-    call = Call(pipeline(Kind.RESOURCE, identity, "Test-ClusterResourceFailure"), once=True)
+    call = Call(pipeline(WsfcKind.RESOURCE, identity, "Test-ClusterResourceFailure"), once=True)
     await run.send("failure", call, Check(has_failed, [role]))
     await run.wait("after the failure", Check(lambda view: True, [role]))
 
@@ -107,7 +107,7 @@ async def switch(
     standstill = Standstill()
     if (before := await run.step(f"{step}: before", state_before)) not in goals:
         cmdlet = "Start-ClusterResource" if ONLINE in goals else "Stop-ClusterResource"
-        call = Call(pipeline(Kind.RESOURCE if group else Kind.VOLUME, resource, cmdlet, Wait=0), gate=gate)
+        call = Call(pipeline(WsfcKind.RESOURCE if group else WsfcKind.VOLUME, resource, cmdlet, Wait=0), gate=gate)
         await run.send(step, call, of_group(group, has_begun))
         await run.wait(f"{step}: end", of_group(group, has_ended))
 

@@ -5,14 +5,14 @@ from contextlib import AbstractAsyncContextManager
 from datetime import datetime
 from typing import NamedTuple
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.goals import refuse
 from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node, read_machine_of, wait_reason
-from clustermgr.backends.windows.state.targets import Move
+from clustermgr.backends.windows.state.targets import GroupMove
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import ActionContext, first
 from clusters.domain.commands import MoveCore, MoveRole
@@ -34,7 +34,7 @@ ARRIVED = {
 AT_REST = frozenset(RoleState) - {RoleState.PENDING, RoleState.UNKNOWN}
 
 
-class Plan(NamedTuple):
+class MovePlan(NamedTuple):
     """A role before its move, and its target. `read_at` is by the clock of the cluster."""
 
     before: Role
@@ -62,7 +62,7 @@ async def move_core(run: Run, command: MoveCore) -> None:
         await move_group(run, plan.before, plan.target)
 
 
-async def plan_move(run: Run, group: str, choose: Callable[[Role], str], name: str = "move") -> Plan:
+async def plan_move(run: Run, group: str, choose: Callable[[Role], str], name: str = "move") -> MovePlan:
     """Read a role, and return it with its target. Both are stored before the first call: a repetition that chose again
     would move the role twice. Raises Failed if it cannot move now."""
 
@@ -72,7 +72,7 @@ async def plan_move(run: Run, group: str, choose: Callable[[Role], str], name: s
         refuse(PLANNED(ActionContext(view.state), Key(Role.kind, group)) if view.answers else say("no-quorum"))
         return role, choose(role), view.answers[0].began
 
-    return Plan(*await run.step(f"{name}: plan", plan))
+    return MovePlan(*await run.step(f"{name}: plan", plan))
 
 
 def choose_target(run: Run, role: Role, wanted: str) -> str:
@@ -96,11 +96,11 @@ async def move_group(run: Run, before: Role, target: str, name: str = "move") ->
 
 def moving(run: Run, before: Role, target: str, status: str = "") -> AbstractAsyncContextManager[None]:
     """Show the role on its way during the block."""
-    return run.own_moves.showing(Move(before.id, before.owner, target, status))
+    return run.own_moves.showing(GroupMove(before.id, before.owner, target, status))
 
 
 async def send_move(run: Run, before: Role, target: str, name: str = "move") -> None:
-    steps = pipeline(Kind.GROUP, before.id, "Move-ClusterGroup", Node=run.original(Node, target).name, Wait=0)
+    steps = pipeline(WsfcKind.GROUP, before.id, "Move-ClusterGroup", Node=run.original(Node, target).name, Wait=0)
     await run.send(name, Call(steps, once=True), has_left(before))
 
 

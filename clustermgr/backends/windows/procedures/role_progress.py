@@ -7,7 +7,7 @@ from clustermgr.backends.windows.acting.checks import View, read_on
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.reads import Part
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
@@ -26,7 +26,7 @@ class Standstill:
 
     def __init__(self) -> None:
         self._has_begun = False
-        self._first_seen: Sequence[Answer] | None = None
+        self._first_seen: Sequence[TableAnswer] | None = None
 
     def is_reached(self, view: View, *, is_working: bool) -> bool:
         if is_working:

@@ -1,6 +1,6 @@
 """Removes roles other than virtual machines, and resources. Disks return to Available Storage."""
 
-from clustermgr.backends.windows.acting.calls import Call, Gate, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, Gate, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -61,7 +61,7 @@ async def remove_resource(run: Run, command: RemoveResource) -> None:
     await ensure_stopped(run, "offline", resource.id, resource.role)
     with leaving(say("windows-resource-left-offline", name=resource.name)):
         await store_dependencies(run, changed)
-        call = Call(pipeline(Kind.RESOURCE, resource.id, "Remove-ClusterResource", Force=True, Confirm=False))
+        call = Call(pipeline(WsfcKind.RESOURCE, resource.id, "Remove-ClusterResource", Force=True, Confirm=False))
         is_gone = Check(lambda view: view.state.find(Resource, resource.id) is None, [resource.role])
         await achieve_removal(run, "removal", call, is_gone)
 
@@ -76,7 +76,7 @@ async def _stop(run: Run, role: str, gate: Gate | None) -> None:
         return False
 
     standstill = Standstill()
-    await run.send("stop", Call(pipeline(Kind.GROUP, role, "Stop-ClusterGroup", Wait=0), gate=gate))
+    await run.send("stop", Call(pipeline(WsfcKind.GROUP, role, "Stop-ClusterGroup", Wait=0), gate=gate))
     await run.wait("stop: end", Check(has_ended, [role]))
 
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline, properties
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline, properties
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Declined, Failed, Unread
 from clustermgr.backends.windows.acting.handlers import handles
@@ -117,5 +117,5 @@ def _group_of(item: Role | Resource) -> str:
     return item.id if isinstance(item, Role) else item.role
 
 
-def _kind_of(item: Role | Resource) -> Kind:
-    return Kind.GROUP if isinstance(item, Role) else Kind.RESOURCE
+def _kind_of(item: Role | Resource) -> WsfcKind:
+    return WsfcKind.GROUP if isinstance(item, Role) else WsfcKind.RESOURCE

@@ -1,6 +1,6 @@
 """Starts and stops roles. A virtual machine is stopped with its offline action (F17)."""
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -54,7 +54,7 @@ async def _change(run: Run, group: str, goal: RoleState, name: str) -> None:
             raise Failed(_failure(view.state, role, goal))
         return False
 
-    await run.send(name, Call(pipeline(Kind.GROUP, group, CMDLETS[goal], Wait=0)), Check(has_begun, [group]))
+    await run.send(name, Call(pipeline(WsfcKind.GROUP, group, CMDLETS[goal], Wait=0)), Check(has_begun, [group]))
     await run.wait(f"{name}: end", Check(has_ended, [group]))
     await read_machine_of(run, group)
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Kind, pipeline, step
+from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, WsfcKind, pipeline, step
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -65,7 +65,7 @@ async def remove_start_set(run: Run, command: RemoveStartSet) -> None:
         return str(row_named(await _checked(run, command), "sets", command.start_set).raw("Name"))
 
     name = await run.step("plan", real_name)
-    call = Call(pipeline(Kind.GROUP_SET, name, "Remove-ClusterGroupSet", Confirm=False))
+    call = Call(pipeline(WsfcKind.GROUP_SET, name, "Remove-ClusterGroupSet", Confirm=False))
     await achieve_removal(run, "set", call, _of_set(name, lambda row: row is NO_RECORD))
 
 
@@ -104,14 +104,16 @@ def _changes(present: GroupSet, wanted: GroupSet) -> Iterator[Change]:
     for field, column, parameter, remove, add in LISTS:
         before, after = dict.fromkeys(getattr(present, field)), dict.fromkeys(getattr(wanted, field))
         for name in (name for name in (*before, *after) if (name in before) != (name in after)):
-            call = Call(pipeline(Kind.GROUP_SET, wanted.name, add if name in after else remove, **{parameter: name}))
+            call = Call(
+                pipeline(WsfcKind.GROUP_SET, wanted.name, add if name in after else remove, **{parameter: name})
+            )
             yield Change(f"{field} {name}", call, _of_set(wanted.name, _lists(column, name, name in after)))
     values: dict[str, Any] = (
         {"StartupDelayTrigger": wanted.trigger.title()} if present.trigger != wanted.trigger else {}
     )
     values |= {"StartupDelay": wanted.startup_delay_s} if present.startup_delay_s != wanted.startup_delay_s else {}
     if values:
-        call = Call(pipeline(Kind.GROUP_SET, wanted.name, "Set-ClusterGroupSet", **values))
+        call = Call(pipeline(WsfcKind.GROUP_SET, wanted.name, "Set-ClusterGroupSet", **values))
         yield Change("settings", call, _of_set(wanted.name, is_set))
 
 

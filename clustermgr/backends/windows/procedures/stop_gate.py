@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 
-from clustermgr.backends.windows.acting.calls import Call, Gate, Kind, found, step
+from clustermgr.backends.windows.acting.calls import Call, Gate, WsfcKind, found, step
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.goals import refuse
@@ -20,7 +20,7 @@ from clusters.domain.items import Disk, Item, key_of
 from clusters.domain.messages import say
 from clusters.domain.placement.leaving_nodes import is_serving, stops_cluster
 from clusters.domain.requests import announced_stops
-from clusters.domain.requests.announced_stops import LEAVING, Loss, Machine
+from clusters.domain.requests.announced_stops import LEAVING, AnnouncedLoss, AnnouncedMachine
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState
 
@@ -74,7 +74,7 @@ def _is_changing(run: Run, node: str) -> bool:
 
 async def require_idle_service(run: Run, node: str) -> datetime:
     """The gate before the service of a node outside the cluster stops: its machines can run on for some minutes."""
-    return _judge(run.state, Loss((node,)), await inventories(run, (node,), are_outside=True), ())
+    return _judge(run.state, AnnouncedLoss((node,)), await inventories(run, (node,), are_outside=True), ())
 
 
 async def require_only_roles(run: Run, command: Command) -> None:
@@ -94,7 +94,7 @@ async def _require(run: Run, command: Command, announced: Collection[str]) -> da
     return _judge(run.state, announced_stops.loss_by(run.state, command), answers, announced)
 
 
-def _judge(state: State, loss: Loss, answers: Mapping[str, Inventory], announced: Collection[str]) -> datetime:
+def _judge(state: State, loss: AnnouncedLoss, answers: Mapping[str, Inventory], announced: Collection[str]) -> datetime:
     roles = {machine.uuid: machine.role for machine in announced_stops.machines_of(state)}
     proofs = [
         announced_stops.proof_of(node, _machines(state, node, answer, roles), answer.asked_at, loss, announced)
@@ -116,7 +116,7 @@ async def _with_possible_owners(run: Run, command: Command, announced: Collectio
     )
     changed: list[Item] = []
     for resource in (resource for resource in resources if resource.type == "virtual-machine"):
-        outputs = await run.query(Call((found(Kind.RESOURCE, resource.id), step("Get-ClusterOwnerNode"))))
+        outputs = await run.query(Call((found(WsfcKind.RESOURCE, resource.id), step("Get-ClusterOwnerNode"))))
         if not outputs or not isinstance(names := outputs[0].get("OwnerNodes"), list):
             raise Failed(say("windows-setting-unread"))
         owners = tuple(ids[key] for name in names if (key := str(name).casefold()) in ids)
@@ -124,7 +124,7 @@ async def _with_possible_owners(run: Run, command: Command, announced: Collectio
     return state.with_changes((key_of(item), item) for item in changed)
 
 
-def _machines(state: State, node: str, answer: Inventory, roles: Mapping[str, str]) -> Iterator[Machine]:
+def _machines(state: State, node: str, answer: Inventory, roles: Mapping[str, str]) -> Iterator[AnnouncedMachine]:
     """A machine or a shared volume whose paths are unknown may have to do with every other."""
     disks = [disk for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME or disk.owner == node]
     unplaced = {d.id for d in disks if d.use is DiskUse.SHARED_VOLUME and d.state in WORKING and not d.path}
@@ -137,7 +137,7 @@ def _machines(state: State, node: str, answer: Inventory, roles: Mapping[str, st
         uuid = row.guid("Name")
         is_outside = hardware.get(uuid, NO_RECORD).is_on("IsClustered") is False
         volumes = {folders.split(path)[0] for path in paths[uuid]} if uuid in hardware else {d.id for d in disks}
-        yield Machine(
+        yield AnnouncedMachine(
             uuid, row.text("ElementName") or uuid, node, "" if is_outside else roles.get(uuid) or UNKNOWN_ROLE,
             frozenset(volumes - {""} | unplaced), row.code("EnabledState") in STOPPED,
         )  # fmt: skip

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline, properties
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline, properties
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -35,12 +35,12 @@ async def set_witness(run: Run, command: SetWitness) -> None:
 
 async def _carry_out(run: Run, cluster: str, command: SetWitness, name: str) -> None:
     if name == WITNESS:
-        steps = pipeline(Kind.CLUSTER, cluster, "Set-ClusterQuorum", **_witness(run, command))
+        steps = pipeline(WsfcKind.CLUSTER, cluster, "Set-ClusterQuorum", **_witness(run, command))
         await run.send(
             name, Call(steps, limit_s=WITNESS_SECONDS), Check(partial(_has_witness, command), reads=COMPLETE)
         )
     elif name == DYNAMIC:
-        await run.send(name, Call(properties(Kind.CLUSTER, cluster, DynamicQuorum=int(bool(command.dynamic)))))
+        await run.send(name, Call(properties(WsfcKind.CLUSTER, cluster, DynamicQuorum=int(bool(command.dynamic)))))
     else:
         await set_vote(run, name, int(name in (command.voters or ())))
 

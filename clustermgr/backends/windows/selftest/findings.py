@@ -13,26 +13,26 @@ from clustermgr.backends.windows.selftest.machine_findings import (
 from clustermgr.backends.windows.selftest.measurements import Measurements, Visit
 from clustermgr.backends.windows.selftest.read_findings import read_finding, rights_finding
 from clustermgr.backends.windows.tables import rows_of
-from clusters.contract.access_checks import Finding, Verdict
-from clusters.contract.self_tests import Section
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
+from clusters.contract.self_tests import SelfTestSection
 from clusters.domain.messages import Message, say
 from clusters.domain.versions.windows_versions import version_of_build
 
 
-def sections(measurements: Measurements) -> tuple[Section, ...]:
+def sections(measurements: Measurements) -> tuple[SelfTestSection, ...]:
     """Return all results. A refused password is the only one if it has prevented all others."""
     errors = [visit.error for visit in measurements.visits if isinstance(visit.error, WrongPassword)]
     if errors and measurements.main is None:
-        return (Section("", (Finding("logon", Verdict.FAILED, errors[0].message),)),)
-    nodes = (Section(visit.node, tuple(_of_node(measurements, visit))) for visit in measurements.visits)
-    return Section("", tuple(_of_cluster(measurements))), *nodes
+        return (SelfTestSection("", (AccessFinding("logon", AccessVerdict.FAILED, errors[0].message),)),)
+    nodes = (SelfTestSection(visit.node, tuple(_of_node(measurements, visit))) for visit in measurements.visits)
+    return SelfTestSection("", tuple(_of_cluster(measurements))), *nodes
 
 
-def _of_cluster(measurements: Measurements) -> Iterator[Finding]:
+def _of_cluster(measurements: Measurements) -> Iterator[AccessFinding]:
     if (main := measurements.main) is None:
-        yield Finding("read-cluster", Verdict.FAILED, say("self-test-cluster-not-read"))
+        yield AccessFinding("read-cluster", AccessVerdict.FAILED, say("self-test-cluster-not-read"))
         return
-    yield Finding("logon", Verdict.WELL, _logon(measurements.settings))
+    yield AccessFinding("logon", AccessVerdict.WELL, _logon(measurements.settings))
     yield _members(measurements)
     yield from _notifications(measurements, main.node)
     has_machines = bool(measurements.machine_resources())
@@ -51,43 +51,49 @@ def _logon(settings: Settings) -> Message:
     return say("self-test-logon", **route)
 
 
-def _members(measurements: Measurements) -> Finding:
+def _members(measurements: Measurements) -> AccessFinding:
     names = [str(row.get("Name")) for row in measurements.rows("nodes")]
     if missing := [name for name in names if measurements.settings.address(name) is None]:
-        return Finding(
-            "members", Verdict.WARNING, say("self-test-members-missing", names=shortened(", ".join(missing)))
+        return AccessFinding(
+            "members", AccessVerdict.WARNING, say("self-test-members-missing", names=shortened(", ".join(missing)))
         )
     groups = len(measurements.rows("groups"))
     machines = len(measurements.machine_resources())
-    return Finding("members", Verdict.WELL, say("self-test-size", count=len(names), groups=groups, machines=machines))
+    return AccessFinding(
+        "members", AccessVerdict.WELL, say("self-test-size", count=len(names), groups=groups, machines=machines)
+    )
 
 
-def _notifications(measurements: Measurements, node: str) -> Iterator[Finding]:
+def _notifications(measurements: Measurements, node: str) -> Iterator[AccessFinding]:
     subscription = measurements.subscription
     if subscription.error or subscription.first_beat_s is None:
         error = subscription.error.message if subscription.error else say("self-test-subscription-ended", node=node)
-        yield Finding("subscription", Verdict.FAILED, error)
-        yield Finding("delivery", Verdict.SKIPPED, say("self-test-no-subscription"))
+        yield AccessFinding("subscription", AccessVerdict.FAILED, error)
+        yield AccessFinding("delivery", AccessVerdict.SKIPPED, say("self-test-no-subscription"))
         return
-    yield Finding(
-        "subscription", Verdict.WELL, say("self-test-subscribed", node=node, seconds=subscription.first_beat_s)
+    yield AccessFinding(
+        "subscription", AccessVerdict.WELL, say("self-test-subscribed", node=node, seconds=subscription.first_beat_s)
     )
     if missed := measurements.unannounced_roles():
-        yield Finding("delivery", Verdict.FAILED, say("self-test-changes-missed", count=len(missed)))
+        yield AccessFinding("delivery", AccessVerdict.FAILED, say("self-test-changes-missed", count=len(missed)))
     elif subscription.count:
         count = subscription.count
         others = subscription.of_other_nodes
         seconds = subscription.listened_s
-        yield Finding("delivery", Verdict.WELL, say("self-test-delivered", count=count, others=others, seconds=seconds))
+        yield AccessFinding(
+            "delivery", AccessVerdict.WELL, say("self-test-delivered", count=count, others=others, seconds=seconds)
+        )
     else:
-        yield Finding("delivery", Verdict.SKIPPED, say("self-test-no-notification", seconds=subscription.listened_s))
+        yield AccessFinding(
+            "delivery", AccessVerdict.SKIPPED, say("self-test-no-notification", seconds=subscription.listened_s)
+        )
 
 
-def _of_node(measurements: Measurements, visit: Visit) -> Iterator[Finding]:
+def _of_node(measurements: Measurements, visit: Visit) -> Iterator[AccessFinding]:
     if visit.error:
-        yield Finding("session", Verdict.FAILED, visit.error.message)
+        yield AccessFinding("session", AccessVerdict.FAILED, visit.error.message)
     else:
-        yield Finding("session", Verdict.WELL, say("self-test-session", seconds=visit.open_s))
+        yield AccessFinding("session", AccessVerdict.WELL, say("self-test-session", seconds=visit.open_s))
     if not visit.calls:
         return
     yield _versions(measurements, visit)
@@ -99,16 +105,18 @@ def _of_node(measurements: Measurements, visit: Visit) -> Iterator[Finding]:
         yield counter_finding(visit)
 
 
-def _versions(measurements: Measurements, visit: Visit) -> Finding:
+def _versions(measurements: Measurements, visit: Visit) -> AccessFinding:
     members = (row for row in measurements.rows("nodes") if str(row.get("Name")).casefold() == visit.node.casefold())
     build = next((row.get("BuildNumber") for row in members), None)
     begin = next((row for call in visit.calls for row in rows_of(call.tables, "begin")), None)
     if begin is None or not isinstance(build, int):
-        return Finding(
-            "versions", Verdict.SKIPPED, say("self-test-version-unknown", powershell=visit.powershell or "?")
+        return AccessFinding(
+            "versions", AccessVerdict.SKIPPED, say("self-test-version-unknown", powershell=visit.powershell or "?")
         )
     version, remark = version_of_build(build)
     if remark:
-        return Finding("versions", Verdict.WARNING, remark)
+        return AccessFinding("versions", AccessVerdict.WARNING, remark)
     numbers = {"build": build, "powershell": shortened(begin.get("PowerShell")), "module": begin.get("Module")}
-    return Finding("versions", Verdict.WELL, say("self-test-versions", version=version.replace("R2", " R2"), **numbers))
+    return AccessFinding(
+        "versions", AccessVerdict.WELL, say("self-test-versions", version=version.replace("R2", " R2"), **numbers)
+    )

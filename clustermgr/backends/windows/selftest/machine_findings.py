@@ -3,7 +3,7 @@
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.selftest.measurements import Measurements, Visit, plain_id
 from clustermgr.backends.windows.tables import Row
-from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import say
 
 RUNNING = 2  # EnabledState
@@ -11,21 +11,21 @@ VARYING = frozenset({"ProcessorLoad", "Heartbeat", "ApplicationHealth", "GuestOp
 """Columns that can be empty in one read of a running machine, and filled in the next."""
 
 
-def machine_list_finding(measurements: Measurements, main: Visit) -> Finding:
+def machine_list_finding(measurements: Measurements, main: Visit) -> AccessFinding:
     """Compare root/HyperVCluster/v2 of one node with the cluster, and with what each node says about its machines."""
     call = main.call(Part.MACHINES)
     check = "machine-list"
     expected = {plain_id(row["VmID"]) for row in measurements.rows("parameters") if row.get("VmID")}
     if not expected:
-        return Finding(check, Verdict.SKIPPED, say("self-test-no-machines"))
+        return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-no-machines"))
     if call is None or "machines" not in call.tables:
-        return Finding(check, Verdict.SKIPPED, say("self-test-nothing-read"))
+        return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-nothing-read"))
     if call.tables["machines"].values is None:
-        return Finding(check, Verdict.SKIPPED, say("self-test-machine-list-absent"))
+        return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-machine-list-absent"))
     listed = {plain_id(row.get("Name")): row for row in call.tables["machines"].rows()}
     if missing := expected - listed.keys():
-        return Finding(
-            check, Verdict.WARNING, say("self-test-machines-missing", missing=len(missing), total=len(expected))
+        return AccessFinding(
+            check, AccessVerdict.WARNING, say("self-test-machines-missing", missing=len(missing), total=len(expected))
         )
     pairs = [
         (listed[plain_id(row.get("Name"))], row)
@@ -34,28 +34,30 @@ def machine_list_finding(measurements: Measurements, main: Visit) -> Finding:
         if plain_id(row.get("Name")) in listed
     ]
     if columns := _unfilled_columns(pairs):
-        return Finding(check, Verdict.WARNING, say("self-test-machines-unfilled", columns=", ".join(columns)))
-    verdict = Verdict.WELL if pairs else Verdict.SKIPPED
-    return Finding(check, verdict, say("self-test-machines-complete", total=len(expected), compared=len(pairs)))
+        return AccessFinding(
+            check, AccessVerdict.WARNING, say("self-test-machines-unfilled", columns=", ".join(columns))
+        )
+    verdict = AccessVerdict.WELL if pairs else AccessVerdict.SKIPPED
+    return AccessFinding(check, verdict, say("self-test-machines-complete", total=len(expected), compared=len(pairs)))
 
 
-def migration_finding(measurements: Measurements) -> Finding:
+def migration_finding(measurements: Measurements) -> AccessFinding:
     """Return whether the resources of machines have the number that says what Windows does with them."""
     resources = measurements.machine_resources()
     check = "migration-status"
     if not resources:
-        return Finding(check, Verdict.SKIPPED, say("self-test-no-machines"))
+        return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-no-machines"))
     if not any(str(row.get("ResourceSpecificData1")).isdecimal() for row in resources):
-        return Finding(check, Verdict.WARNING, say("self-test-migration-status-missing"))
+        return AccessFinding(check, AccessVerdict.WARNING, say("self-test-migration-status-missing"))
     if measurements.migrations or (measurements.main and measurements.main.rows(Part.MOVES, "moves")):
-        return Finding(check, Verdict.WELL, say("self-test-migration-seen"))
-    return Finding(check, Verdict.SKIPPED, say("self-test-no-migration"))
+        return AccessFinding(check, AccessVerdict.WELL, say("self-test-migration-seen"))
+    return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-no-migration"))
 
 
-def counter_finding(visit: Visit) -> Finding:
+def counter_finding(visit: Visit) -> AccessFinding:
     """Return whether the performance counters of a node have the names by which the console finds their machines."""
     if not all((call := visit.call(part)) and not call.error for part in (Part.HOST, Part.LOAD)):
-        return Finding("counters", Verdict.SKIPPED, say("self-test-nothing-read"))
+        return AccessFinding("counters", AccessVerdict.SKIPPED, say("self-test-nothing-read"))
     running = {
         plain_id(row.get("Name")) for row in visit.rows(Part.HOST, "machines") if row.get("EnabledState") == RUNNING
     }
@@ -70,10 +72,12 @@ def counter_finding(visit: Visit) -> Finding:
     ]
     found = sum(any(name.endswith(end) for name in names) for end in map(str.casefold, wanted))
     if not wanted:
-        return Finding("counters", Verdict.SKIPPED, say("self-test-no-running-machine"))
+        return AccessFinding("counters", AccessVerdict.SKIPPED, say("self-test-no-running-machine"))
     if found < len(wanted):
-        return Finding("counters", Verdict.WARNING, say("self-test-counters-missing", found=found, total=len(wanted)))
-    return Finding("counters", Verdict.WELL, say("self-test-counters-found", total=len(wanted)))
+        return AccessFinding(
+            "counters", AccessVerdict.WARNING, say("self-test-counters-missing", found=found, total=len(wanted))
+        )
+    return AccessFinding("counters", AccessVerdict.WELL, say("self-test-counters-found", total=len(wanted)))
 
 
 def _unfilled_columns(pairs: list[tuple[Row, Row]]) -> list[str]:

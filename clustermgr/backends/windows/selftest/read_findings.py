@@ -7,7 +7,7 @@ from clustermgr.backends.windows.remoting.causes import DENIED_ID, shortened
 from clustermgr.backends.windows.remoting.errors import CallRefused
 from clustermgr.backends.windows.selftest.measurements import LOGS, Call
 from clustermgr.backends.windows.tables import incomplete_tables, rows_of
-from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import say
 
 FRAME = frozenset({"begin", "problems", "end"})
@@ -16,37 +16,39 @@ DEFAULT_SLOW_SECONDS = 10.0
 HYPER_V_PARTS = frozenset({Part.MACHINES, Part.HOST, Part.LOCAL_MACHINES, Part.JOBS, Part.LOAD})
 
 
-def read_finding(call: Call, has_machines: bool) -> Finding:
+def read_finding(call: Call, has_machines: bool) -> AccessFinding:
     """Return the result of a read. A cluster without virtual machines does not need Hyper-V."""
     read = call.read
     problems = incomplete_tables(call.tables)
     check = LOGS[read.log] if read.log else f"read-{read.part.name.lower().replace('_', '-')}"
     needs_hyper_v = read.part in HYPER_V_PARTS or "Hyper-V" in read.log
     if needs_hyper_v and not has_machines and (problems or isinstance(call.error, CallRefused)):
-        return Finding(check, Verdict.SKIPPED, say("self-test-no-hyper-v"))
+        return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-no-hyper-v"))
     if call.error:
-        return Finding(check, Verdict.FAILED, call.error.message)
+        return AccessFinding(check, AccessVerdict.FAILED, call.error.message)
     if problems:
         tables = shortened(", ".join(problems))
         reason = shortened(next(iter(problems.values())))
         message = say("self-test-incomplete", seconds=call.seconds, tables=tables, reason=reason)
-        return Finding(check, Verdict.WARNING, message)
+        return AccessFinding(check, AccessVerdict.WARNING, message)
     count = call.omitted + sum(len(table.values or ()) for name, table in call.tables.items() if name not in FRAME)
     if call.seconds > SLOW_SECONDS.get(read.part, DEFAULT_SLOW_SECONDS):
-        return Finding(check, Verdict.WARNING, say("self-test-read-slow", count=count, seconds=call.seconds))
-    return Finding(check, Verdict.WELL, say("self-test-read", count=count, seconds=call.seconds))
+        return AccessFinding(
+            check, AccessVerdict.WARNING, say("self-test-read-slow", count=count, seconds=call.seconds)
+        )
+    return AccessFinding(check, AccessVerdict.WELL, say("self-test-read", count=count, seconds=call.seconds))
 
 
-def rights_finding(calls: Sequence[Call], user: str, has_endpoint: bool) -> Finding:
+def rights_finding(calls: Sequence[Call], user: str, has_endpoint: bool) -> AccessFinding:
     """Return whether Windows has refused one of these reads, or a table in it, for lack of a right."""
     refused = sum(call.error is not None and call.error.message.code == "windows-right-missing" for call in calls)
     incomplete = sum(map(_lacks_right_for_table, calls))
     if refused or incomplete:
         message = say("self-test-endpoint-lacks-rights" if has_endpoint else "self-test-lacks-rights", user=user)
-        return Finding("rights", Verdict.FAILED if refused else Verdict.WARNING, message)
+        return AccessFinding("rights", AccessVerdict.FAILED if refused else AccessVerdict.WARNING, message)
     if all(call.error for call in calls):
-        return Finding("rights", Verdict.SKIPPED, say("self-test-nothing-read"))
-    return Finding("rights", Verdict.WELL, say("self-test-has-rights", user=user))
+        return AccessFinding("rights", AccessVerdict.SKIPPED, say("self-test-nothing-read"))
+    return AccessFinding("rights", AccessVerdict.WELL, say("self-test-has-rights", user=user))
 
 
 def _lacks_right_for_table(call: Call) -> bool:

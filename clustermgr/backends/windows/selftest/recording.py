@@ -10,13 +10,13 @@ from clustermgr.backends.windows.selftest.anonymising.anonymiser import Anonymis
 from clustermgr.backends.windows.selftest.anonymising.harmless_values import is_harmless
 from clustermgr.backends.windows.selftest.measurements import Call, Measurements, Subscription, Visit
 from clustermgr.backends.windows.tables import Table
-from clusters.contract.self_tests import Section
+from clusters.contract.self_tests import SelfTestSection
 
 FORMAT = 1
 Json = Mapping[str, Any]
 
 
-def recording(measurements: Measurements, sections: Iterable[Section], anonymiser: Anonymiser) -> str:
+def recording(measurements: Measurements, sections: Iterable[SelfTestSection], anonymiser: Anonymiser) -> str:
     """Return the text of the file. Messages appear only with their codes, because their parameters contain names."""
     settings = measurements.settings
     name = anonymiser.pseudonyms.name

@@ -10,18 +10,18 @@ from clustermgr.backends.windows.selftest.measurements import Measurements
 from clustermgr.backends.windows.selftest.procedure import Procedure
 from clustermgr.backends.windows.selftest.recording import recording
 from clusters.contract.access_checks import Options, Secrets
-from clusters.contract.self_tests import Progress, Report
+from clusters.contract.self_tests import Progress, SelfTestReport
 
 
 async def run_self_test(
     options: Options, secrets: Secrets, mark_refused: MarkRefused, progress: Progress, listen_s: float
-) -> Report:
+) -> SelfTestReport:
     """Return the results and the recording. Raises Refused for invalid options."""
     account = Account(parse_options(options), secrets, mark_refused)
     measurements = await Procedure(account, progress, listen_s).run()
     return await asyncio.to_thread(report, measurements)  # seconds for thousands of machines
 
 
-def report(measurements: Measurements) -> Report:
+def report(measurements: Measurements) -> SelfTestReport:
     results = sections(measurements)
-    return Report(results, recording(measurements, results, Anonymiser(measurements.rows("networks"))))
+    return SelfTestReport(results, recording(measurements, results, Anonymiser(measurements.rows("networks"))))

@@ -22,7 +22,7 @@ class Rows:
     records: list[Record]
 
 
-class Answer:
+class TableAnswer:
     """The tables of a reply. Raises Malformed if it cannot be used at all."""
 
     def __init__(self, reply: Reply) -> None:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from clustermgr.backends.windows.reads import Part, Read
-from clustermgr.backends.windows.state.answers import Answer, Rows, node_id
+from clustermgr.backends.windows.state.answers import Rows, TableAnswer, node_id
 from clustermgr.backends.windows.state.draft import Draft
 from clustermgr.backends.windows.state.groups import Groups
 from clustermgr.backends.windows.state.plans import Plans
@@ -38,7 +38,7 @@ class Facts:
     def has_cluster(self) -> bool:
         return "cluster" in self.tables
 
-    def take(self, answer: Answer) -> None:
+    def take(self, answer: TableAnswer) -> None:
         """Keep the tables of a reply, apart from those of groups."""
         tables = TABLES.get(answer.read.part, ())
         answer.keep_newer(self.tables, *tables)

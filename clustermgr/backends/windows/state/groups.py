@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
-from clustermgr.backends.windows.state.answers import Answer
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.plans import Plans
 from clustermgr.backends.windows.state.records import NO_RECORD, Record
 
@@ -81,7 +81,7 @@ class Groups:
     def holder_of(self, resource: str) -> Group | None:
         return self.by_id.get(self._holders.get(resource, ""))
 
-    def take_all(self, answer: Answer) -> Differences:
+    def take_all(self, answer: TableAnswer) -> Differences:
         """Take a complete read, which must be the newest one."""
         differences: Differences = {}
         groups, loose = self._parse(answer)
@@ -94,7 +94,7 @@ class Groups:
         self._ids = {group.name.casefold(): group.id for group in reversed(self.by_id.values())}
         return differences
 
-    def take_some(self, answer: Answer) -> Differences:
+    def take_some(self, answer: TableAnswer) -> Differences:
         """Take a read of some groups. A name without a row is deleted."""
         differences: Differences = {}
         if answer.order < self.complete_order:
@@ -109,7 +109,7 @@ class Groups:
                 self._remove(group, answer.order, differences)
         return differences
 
-    def _parse(self, answer: Answer) -> tuple[dict[str, Group], list[Member]]:
+    def _parse(self, answer: TableAnswer) -> tuple[dict[str, Group], list[Member]]:
         """Return the groups of a reply by id, and the shared volumes without a group."""
         groups: dict[str, Group] = {}
         by_name: dict[str, Group] = {}

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 
 from clustermgr.backends.windows.mirror import Snapshot
 from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
-from clustermgr.backends.windows.state.answers import Answer, Rows
+from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.cluster import core_group, update_cluster
 from clustermgr.backends.windows.state.disks import Disks, witness_resource
 from clustermgr.backends.windows.state.facts import TABLES, Facts
@@ -46,7 +46,7 @@ class ClusterMirror:
         self._was_stopped = last_seen.cluster.has_quorum is False
 
     def take(self, reply: Reply) -> Sequence[Planned]:
-        answer = Answer(reply)
+        answer = TableAnswer(reply)
         facts = self.facts
         if answer.read.part is Part.CLUSTER and answer.order < facts.groups.complete_order:
             return ()
@@ -94,7 +94,7 @@ class ClusterMirror:
     def snapshot(self) -> Snapshot:
         return Snapshot(self.facts.draft.state())
 
-    def take_machines(self, answer: Answer) -> Collection[str]:
+    def take_machines(self, answer: TableAnswer) -> Collection[str]:
         """Keep what a reply says about machines, and return the ids of the roles that may have changed."""
         return ()
 
@@ -109,19 +109,19 @@ class ClusterMirror:
     def role_removed(self, role: str) -> None:
         """Remove the machine of a role."""
 
-    def finish(self, answer: Answer) -> None:
+    def finish(self, answer: TableAnswer) -> None:
         """Update what depends on all roles."""
 
     def _context(self) -> object:
         """Return what all roles depend on."""
         return self.facts.nodes_named, self.facts.nodes.keys(), witness_resource(self.facts)
 
-    def _take_groups(self, answer: Answer) -> Differences:
+    def _take_groups(self, answer: TableAnswer) -> Differences:
         if answer.read.part is Part.CLUSTER:
             return self.facts.groups.take_all(answer)
         return self.facts.groups.take_some(answer) if answer.read.part is Part.GROUPS else {}
 
-    def _update_others(self, answer: Answer, differences: Differences, *, is_first: bool) -> set[str]:
+    def _update_others(self, answer: TableAnswer, differences: Differences, *, is_first: bool) -> set[str]:
         """Update all that is not a role, and return the ids of the roles that depend on what has changed."""
         facts = self.facts
         part = answer.read.part
@@ -174,7 +174,7 @@ class ClusterMirror:
         is_listed = facts.rows_with("preferred", "Group", group.name)
         return bool(is_listed) or any(has_other_intervals(facts, member) for member in group.members)
 
-    def _update_nodes(self, answer: Answer, *, is_first: bool) -> set[str]:
+    def _update_nodes(self, answer: TableAnswer, *, is_first: bool) -> set[str]:
         """Update the nodes, and return the ids of those whose state has changed."""
         facts = self.facts
         before = {node.id: node.state for node in facts.draft.all(Node)}

@@ -12,7 +12,7 @@ from clusters.domain.values.item_copies import updated
 
 
 @dataclass(frozen=True, slots=True)
-class Move:
+class GroupMove:
     """`status` is that of the role while it goes offline and comes online. "": the cluster reports one itself."""
 
     role: str
@@ -24,7 +24,7 @@ class Move:
 class Moving:
     """All moves at one moment. The state with them is the same object while that without them is."""
 
-    def __init__(self, moves: Iterable[Move] = ()) -> None:
+    def __init__(self, moves: Iterable[GroupMove] = ()) -> None:
         self._moves = tuple(moves)
         self._last = State(), State()
 
@@ -34,13 +34,13 @@ class Moving:
         return self._last[1]
 
 
-def with_targets(state: State, moves: Iterable[Move]) -> State:
+def with_targets(state: State, moves: Iterable[GroupMove]) -> State:
     roles = ((state.find(Role, move.role), move) for move in moves)
     changed = [moving for role, move in roles if role and (moving := _moving(role, move)) != role]
     return state.with_changes((Key(Role.kind, role.id), role) for role in changed) if changed else state
 
 
-def _moving(role: Role, move: Move) -> Role:
+def _moving(role: Role, move: GroupMove) -> Role:
     is_on_its_way = role.state is RoleState.PENDING and role.owner in (move.source, move.target)
     if move.status and is_on_its_way and role.status not in ("queued", "waiting", "unmonitored"):
         role = updated(role, status=move.status, severity=role_severity(move.status))

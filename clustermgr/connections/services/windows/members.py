@@ -9,10 +9,10 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows.entries import Place, parse_place, port_for
 from clusters.contract.backend import Refused
-from clusters.contract.member_checks import HTTPS, NTLM, PORTS, Certificate, Contact, Member, Membership
+from clusters.contract.member_checks import HTTPS, NTLM, PORTS, Certificate, Member, Membership, NodeContact
 from clusters.credentials import of_clusters as credentials
 from clusters.domain import codec
 from clusters.domain.messages import Message, say
@@ -22,34 +22,34 @@ COMPUTER_NAME = re.compile(r"(?!\d+$|0x)[a-z0-9_][a-z0-9_-]{0,62}", re.IGNORECAS
 Nodes = Mapping[str, Mapping[str, Any]]
 
 
-def transport(draft: Draft) -> str:
+def transport(draft: WizardDraft) -> str:
     return str(draft.options.get("transport", HTTPS))
 
 
-def port(draft: Draft) -> int:
+def port(draft: WizardDraft) -> int:
     """Return the port of the nodes whose address names none."""
     return int(draft.options.get("port") or PORTS.get(transport(draft), 0))
 
 
-def contacts(draft: Draft) -> dict[str, Contact]:
+def contacts(draft: WizardDraft) -> dict[str, NodeContact]:
     """Return what the nodes responded when the console last connected to them."""
-    return {name: codec.decode_as(Contact, contact) for name, contact in draft.contacts.items()}
+    return {name: codec.decode_as(NodeContact, contact) for name, contact in draft.contacts.items()}
 
 
-def membership(draft: Draft) -> Membership | None:
+def membership(draft: WizardDraft) -> Membership | None:
     """Return what is known about the cluster; None before the first logon."""
     return codec.decode_as(Membership, draft.membership) if draft.membership else None
 
 
-def first_name(draft: Draft) -> str:
+def first_name(draft: WizardDraft) -> str:
     """Return the name of the node that the user entered first. Before the first logon, that is its address."""
     found = membership(draft)
     return found.answered_by if found and found.answered_by in draft.nodes() else next(iter(draft.nodes()), "")
 
 
-def first_error(draft: Draft) -> Message:
+def first_error(draft: WizardDraft) -> Message:
     """Return why the console cannot connect to that node, or NOTHING. Its address is its only name so far."""
-    error = contacts(draft).get(first_name(draft), Contact()).error
+    error = contacts(draft).get(first_name(draft), NodeContact()).error
     params = dict(error.params)
     match error.code:
         case "windows-name-unknown":
@@ -61,14 +61,14 @@ def first_error(draft: Draft) -> Message:
     return error
 
 
-def all_members(draft: Draft) -> tuple[Member, ...]:
+def all_members(draft: WizardDraft) -> tuple[Member, ...]:
     """Return the members of the cluster, then other nodes that have an address, such as evicted ones."""
     known = found.members if (found := membership(draft)) else ()
     names = {member.name.casefold() for member in known}
     return (*known, *(Member(name) for name in draft.nodes() if name.casefold() not in names))
 
 
-def with_first_node(draft: Draft, place: Place, protocol: str, usual_port: int | None) -> Draft:
+def with_first_node(draft: WizardDraft, place: Place, protocol: str, usual_port: int | None) -> WizardDraft:
     """Return the draft with the node from which the others are found. Another address starts from the beginning."""
     protocol = place.transport or protocol
     node = place.options(protocol, port_for(protocol, usual_port))
@@ -80,7 +80,7 @@ def with_first_node(draft: Draft, place: Place, protocol: str, usual_port: int |
     return replace(draft, options=options, sealed={}, contacts={}, membership={}, found={})
 
 
-def with_protocol(draft: Draft, protocol: str, usual_port: int | None) -> Draft:
+def with_protocol(draft: WizardDraft, protocol: str, usual_port: int | None) -> WizardDraft:
     """Return the draft with another protocol or port for all nodes."""
     chosen = port_for(protocol, usual_port)
     if (protocol, chosen) == (transport(draft), port(draft)):
@@ -89,13 +89,13 @@ def with_protocol(draft: Draft, protocol: str, usual_port: int | None) -> Draft:
     return replace(draft.with_options(transport=protocol, port=chosen, nodes=nodes), contacts={})
 
 
-def with_authority(draft: Draft, pem: str) -> Draft:
+def with_authority(draft: WizardDraft, pem: str) -> WizardDraft:
     """Return the draft with another authority, or without one. A new one replaces the confirmed certificates."""
     nodes = {name: _without_fingerprint(node) for name, node in draft.nodes().items()} if pem else draft.nodes()
     return replace(draft.with_options(authority=pem or None, nodes=nodes), contacts={})
 
 
-def with_addresses(draft: Draft, addresses: Nodes) -> Draft:
+def with_addresses(draft: WizardDraft, addresses: Nodes) -> WizardDraft:
     """Return the draft with these nodes. A certificate stays confirmed as long as its node keeps its address."""
     before = {name.casefold(): node for name, node in draft.nodes().items()}
     nodes = {}
@@ -106,7 +106,7 @@ def with_addresses(draft: Draft, addresses: Nodes) -> Draft:
     return draft if nodes == draft.nodes() else replace(draft.with_options(nodes=nodes), contacts={})
 
 
-def with_membership(draft: Draft, found: Membership) -> Draft:
+def with_membership(draft: WizardDraft, found: Membership) -> WizardDraft:
     """Return the draft with the members that were found. After the first logon, each gets its name as its address.
 
     Raises Refused for another cluster than before.
@@ -129,7 +129,7 @@ def with_membership(draft: Draft, found: Membership) -> Draft:
     return replace(described.with_options(nodes=nodes), contacts={})
 
 
-def unconfirmed(draft: Draft) -> dict[str, Certificate]:
+def unconfirmed(draft: WizardDraft) -> dict[str, Certificate]:
     """Return the certificates that somebody must compare before the console logs on to their nodes."""
     nodes = draft.nodes()
     shown = {name: contact.certificate for name, contact in contacts(draft).items() if not contact.error}
@@ -140,7 +140,7 @@ def unconfirmed(draft: Draft) -> dict[str, Certificate]:
     }
 
 
-def with_confirmed(draft: Draft, thumbprints: Collection[str]) -> Draft:
+def with_confirmed(draft: WizardDraft, thumbprints: Collection[str]) -> WizardDraft:
     """Return the draft in which the certificates with these thumbprints or fingerprints are trusted."""
     nodes = draft.nodes()
     for name, certificate in unconfirmed(draft).items():

@@ -6,13 +6,13 @@ from dataclasses import replace
 from typing import Any
 
 from clustermgr.connections.services import registration
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import logons
 from clusters.contract.access_checks import Secrets
 from clusters.contract.backend import Refused
 from clusters.contract.member_checks import HTTPS, NTLM, PasswordRefused
 from clusters.credentials import of_clusters as credentials
-from clusters.credentials.keyring import Unreadable
+from clusters.credentials.keyring import UnreadableSecret
 from clusters.credentials.of_clusters import PASSWORD, Password
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.models import Cluster, Credential
@@ -21,7 +21,7 @@ DEFAULTS = {"user": "", "transport": HTTPS, "authentication": NTLM, "authority":
 """Options that decide who receives the password, and how well it is protected."""
 
 
-def password_of(draft: Draft) -> Password:
+def password_of(draft: WizardDraft) -> Password:
     """Return the password that may be sent to the nodes of this draft. Raises Refused."""
     try:
         if PASSWORD in draft.sealed:
@@ -32,11 +32,11 @@ def password_of(draft: Draft) -> Password:
         if has_new_receivers(draft.options, cluster.options):
             raise Refused(say("password-needed-again"))
         return Password(credentials.decrypt(cluster, str(cluster.options.get("credential") or PASSWORD)))
-    except Unreadable as unreadable:
+    except UnreadableSecret as unreadable:
         raise Refused(credentials.about_password(unreadable.message)) from unreadable
 
 
-def password_error(draft: Draft) -> Message:
+def password_error(draft: WizardDraft) -> Message:
     """Return why the password must be entered, or NOTHING."""
     try:
         password = password_of(draft)
@@ -46,12 +46,12 @@ def password_error(draft: Draft) -> Message:
     return say("password-refused-before", user=draft.options["user"]) if is_refused else NOTHING
 
 
-def without_password(draft: Draft) -> Draft:
+def without_password(draft: WizardDraft) -> WizardDraft:
     return replace(draft, sealed={})
 
 
 @contextmanager
-def logging_on(draft: Draft) -> Iterator[Secrets]:
+def logging_on(draft: WizardDraft) -> Iterator[Secrets]:
     """Provide the password for logons, and stop its use if they raise PasswordRefused. Raises Refused."""
     account = str(draft.options.get("user", ""))
     password = password_of(draft)

@@ -14,9 +14,9 @@ from clusters.domain.keys import Key
 from clusters.domain.times.comparison.fields import EXISTENCE, PARENTS
 from clusters.domain.times.moments import whole_second, with_moment
 from clusters.ledger.past.last_changes import Span, origins
-from clusters.ledger.past.later_changes import Step, steps_around
+from clusters.ledger.past.later_changes import LaterChange, steps_around
 from clusters.presenters.current_state import moment_of
-from clusters.presenters.details.details import Subject, TabSpec
+from clusters.presenters.details.details import TabSpec, TabSubject
 from clusters.presenters.incidents.steps import subject_href
 from clusters.presenters.words import states
 from clusters.presenters.words.comparison import Wording
@@ -50,7 +50,7 @@ class Around:
     has_later: bool
 
 
-def around(subject: Subject) -> Around:
+def around(subject: TabSubject) -> Around:
     """Return the last changes of the object before the moment, and the first ones after it."""
     moment = moment_of(subject.cluster)
     assert moment
@@ -69,28 +69,28 @@ def around(subject: Subject) -> Around:
     return Around(happenings, bool(later))
 
 
-def _parts(subject: Subject) -> Iterator[Item]:
+def _parts(subject: TabSubject) -> Iterator[Item]:
     yield subject.item
     for kind, (parent, field) in PARENTS.items():
         if parent == subject.kind:
             yield from subject.state.where(kind, field, subject.id)
 
 
-def _by_change(steps: Iterable[Step]) -> list[list[Step]]:
+def _by_change(steps: Iterable[LaterChange]) -> list[list[LaterChange]]:
     # The object itself shows when it is removed, and what the states of its parts mean.
     own = (step for step in steps if not (_is_part(step) and step.difference.field in (EXISTENCE, "state")))
     return [list(together) for _seq, together in groupby(own, key=lambda step: step.seq)]
 
 
-def _is_part(step: Step) -> bool:
+def _is_part(step: LaterChange) -> bool:
     return step.difference.subject != step.difference.key
 
 
-def _is_routine(step: Step) -> bool:
+def _is_routine(step: LaterChange) -> bool:
     return step.difference.field in ("status", "state", "owner")
 
 
-def _happening(subject: Subject, steps: list[Step], moment: datetime) -> Happening:
+def _happening(subject: TabSubject, steps: list[LaterChange], moment: datetime) -> Happening:
     cluster = subject.cluster
     wording = Wording(subject.state)
     first = steps[0]

@@ -10,9 +10,9 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause
-from clusters.domain.times.comparison.differences import Difference
+from clusters.domain.times.comparison.differences import FieldDifference
 from clusters.incidents.records import incident_of
-from clusters.ledger.past.last_changes import Origin
+from clusters.ledger.past.last_changes import ChangeOrigin
 from clusters.models import Cluster, Incident
 from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.words import values
@@ -33,7 +33,9 @@ class Author:
     href: str = ""
 
 
-def authors(cluster: Cluster, origins: Mapping[Difference, Origin], names: Names) -> dict[Difference, Author]:
+def authors(
+    cluster: Cluster, origins: Mapping[FieldDifference, ChangeOrigin], names: Names
+) -> dict[FieldDifference, Author]:
     """Return the author of each difference."""
     incidents = _incidents(cluster, origins)
     known: dict[object, Author] = {}  # one failover moves thousands of roles
@@ -47,7 +49,7 @@ def authors(cluster: Cluster, origins: Mapping[Difference, Origin], names: Names
     return found
 
 
-def _author(cluster: Cluster, origin: Origin, incident: Incident | None, names: Names) -> Author:
+def _author(cluster: Cluster, origin: ChangeOrigin, incident: Incident | None, names: Names) -> Author:
     if origin.operation:
         return Author(requester(origin.operation), origin.operation.reason)
     if incident:
@@ -59,7 +61,7 @@ def _author(cluster: Cluster, origin: Origin, incident: Incident | None, names: 
     return Author(cause, sentence(origin.evidence, names) if has_evidence else "")
 
 
-def _incidents(cluster: Cluster, origins: Mapping[Difference, Origin]) -> defaultdict[Key, list[Incident]]:
+def _incidents(cluster: Cluster, origins: Mapping[FieldDifference, ChangeOrigin]) -> defaultdict[Key, list[Incident]]:
     by_object = defaultdict(list)
     if changed := {difference.key: origin.at for difference, origin in origins.items() if difference.field == "state"}:
         rows = Incident.objects.filter(cluster=cluster, kind__in={key.kind for key in changed})
@@ -71,6 +73,6 @@ def _incidents(cluster: Cluster, origins: Mapping[Difference, Origin]) -> defaul
     return by_object
 
 
-def _incident_at(incidents: list[Incident], origin: Origin) -> Incident | None:
+def _incident_at(incidents: list[Incident], origin: ChangeOrigin) -> Incident | None:
     during = (row for row in incidents if row.began_at - NEAR <= origin.at <= (row.ended_at or origin.at) + NEAR)
     return next(during, None)

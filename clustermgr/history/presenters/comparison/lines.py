@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from clustermgr.history.presenters.comparison.authors import Author, authors
 from clustermgr.history.presenters.comparison.moments import Moments
 from clusters.domain.keys import Key
-from clusters.domain.times.comparison.differences import Difference, with_replaced
+from clusters.domain.times.comparison.differences import FieldDifference, with_replaced
 from clusters.domain.times.comparison.fields import Topic
 from clusters.domain.times.comparison.weakness import Weakness, weaknesses
 from clusters.ledger.identities import ended_between
@@ -58,19 +58,19 @@ class Comparison:
         ended = ended_between(cluster.pk, self.span.first, self.span.last)
         self.old, self.all = with_replaced(old, new, ended)
         known = [difference for difference in self.all if not difference.is_unread]
-        self.weaker: dict[Difference, Weakness] = weaknesses(self.old, new, known)
-        self.by_topic: dict[Topic, list[Difference]] = {topic: [] for topic in Topic}
+        self.weaker: dict[FieldDifference, Weakness] = weaknesses(self.old, new, known)
+        self.by_topic: dict[Topic, list[FieldDifference]] = {topic: [] for topic in Topic}
         for difference in sorted(known, key=lambda one: (one not in self.weaker, self.name(one).casefold())):
             self.by_topic[difference.topic].append(difference)
         self.count = len(known)
 
-    def name(self, difference: Difference) -> str:
+    def name(self, difference: FieldDifference) -> str:
         """Return the name of the object under which the difference is listed."""
         subject = difference.subject
         item = difference.item
         return item.name if subject.kind == item.kind else self.wording.name(subject.kind, subject.id)
 
-    def shown(self, show: str) -> dict[Topic, list[Difference]]:
+    def shown(self, show: str) -> dict[Topic, list[FieldDifference]]:
         """Return the differences of one topic, those that make the cluster weaker, or all."""
         if show == WEAKER:
             return {topic: [one for one in found if one in self.weaker] for topic, found in self.by_topic.items()}
@@ -82,7 +82,7 @@ class Comparison:
         words = words_of(query)
         return [line for line in lines if has(line.searched.casefold(), words)] if words else lines
 
-    def lines(self, listed: Sequence[Difference]) -> list[Line]:
+    def lines(self, listed: Sequence[FieldDifference]) -> list[Line]:
         """Return the lines of these differences, with who changed them and when."""
         found = origins(self.span, listed)
         by = authors(self.cluster, found, names_of(self.moments.new.state))

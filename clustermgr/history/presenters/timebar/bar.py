@@ -96,7 +96,7 @@ class Bar:
     all_gaps: Sequence[tuple[str, str]]
 
 
-def present_bar(cluster: Cluster, moment: past.Moment, address: str) -> Bar:
+def present_bar(cluster: Cluster, moment: past.PastMoment, address: str) -> Bar:
     """Return the bar of the page with this address, which is a path with its query."""
     at = moment.at
     first = past.first_moment(cluster.pk) or at

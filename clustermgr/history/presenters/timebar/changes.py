@@ -16,7 +16,15 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Cause
 from clusters.domain.state import State
 from clusters.domain.times.moments import end_of, whole_second
-from clusters.domain.times.timebar.counts import CHANGES, STORED_SECONDS, Commit, Outcome, Tally, most_telling, tallies
+from clusters.domain.times.timebar.counts import (
+    CHANGES,
+    STORED_SECONDS,
+    Commit,
+    FieldOutcome,
+    Tally,
+    most_telling,
+    tallies,
+)
 from clusters.domain.times.timebar.windows import Window
 from clusters.ledger.change_counts import commits_of, stored_tallies
 from clusters.models import Change, Cluster
@@ -128,7 +136,7 @@ def _stop(commits: Sequence[Commit], known: Sequence[State]) -> Stop:
     return Stop(at, _mark(outcome, known), " · ".join(filter(None, details)))
 
 
-def _mark(outcome: Outcome, known: Sequence[State]) -> StateMark:
+def _mark(outcome: FieldOutcome, known: Sequence[State]) -> StateMark:
     kind = outcome.key.kind
     name = _name(outcome.key, known)
     if kind == "cluster":

@@ -13,7 +13,7 @@ from clustermgr.history.presenters.timebar.gaps import Gap
 from clusters.domain.times.moments import end_of
 from clusters.domain.times.timebar import layout
 from clusters.domain.times.timebar.counts import CHANGES, Tally, Weight
-from clusters.domain.times.timebar.layout import PHONE, WIDE, Episode, Screen, Side
+from clusters.domain.times.timebar.layout import PHONE, WIDE, BarSize, Episode, Side
 from clusters.domain.times.timebar.windows import DAY, MINUTE, Window, separating, ticks, window_around
 from clusters.presenters.moment_addresses import Page
 
@@ -97,7 +97,7 @@ def tone_and_shape(weight: Weight) -> tuple[str, str]:
     return (weight.name.lower(),) * 2 if weight else ("work", "moving")
 
 
-def _mark(episode: Episode, place: layout.Mark, scene: Scene, screen: Screen) -> Mark:
+def _mark(episode: Episode, place: layout.EpisodeMark, scene: Scene, screen: BarSize) -> Mark:
     times = {"name": episode.name, "begin": scene.time_text(episode.began), "end": scene.time_text(episode.ended)}
     is_open = episode.ended >= scene.now
     title = _("%(name)s, since %(begin)s") if is_open else _("%(name)s, from %(begin)s to %(end)s")
@@ -122,7 +122,7 @@ def _closer(group: Episode, scene: Scene) -> str:
     return scene.page.address(at, window_around(length, at, scene.now, share=0.1))
 
 
-def columns(counts: Iterable[Tally], window: Window, screen: Screen) -> SafeString:
+def columns(counts: Iterable[Tally], window: Window, screen: BarSize) -> SafeString:
     """Draw the columns of the changes. A template would take too long for hundreds of them."""
     shapes = (
         (one.weight.name.lower(), percent(one.left), LANE_HEIGHT - one.height, percent(one.width * 0.8), one.height)

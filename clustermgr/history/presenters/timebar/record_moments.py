@@ -16,18 +16,18 @@ from clusters.models import Change, Cluster, LogEntry, Operation, Transition
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class RecordMoment:
     """A time of the cluster, and the object that the record is about."""
 
     at: datetime
     subject: Key | None = None
 
 
-def of_cluster_time(cluster: Cluster, at: datetime) -> Found:
+def of_cluster_time(cluster: Cluster, at: datetime) -> RecordMoment:
     """Return when the state that belongs to an incident, move or event of this time was stored."""
     incident = with_seen_at(cluster).filter(began_at=at).first()
     if incident and incident.seen_at:
-        return Found(max(at, incident.seen_at), Key(incident.kind, incident.key))
+        return RecordMoment(max(at, incident.seen_at), Key(incident.kind, incident.key))
     transitions = Transition.objects.filter(cluster=cluster, at=at).values_list("seq", "kind", "key")
     events = LogEntry.objects.filter(cluster=cluster, at=at).values_list("seq", "subject_kind", "subject")
     records = [*transitions.order_by("-seq")[:20], *events.order_by("-seq")[:20]]
@@ -35,22 +35,24 @@ def of_cluster_time(cluster: Cluster, at: datetime) -> Found:
         {Key(incident.kind, incident.key)} if incident else {Key(kind, key) for _seq, kind, key in records if kind}
     )
     numbers = [seq for seq, _kind, _key in records]
-    return Found(_not_before(cluster, at, max(numbers, default=0)), subjects.pop() if len(subjects) == 1 else None)
+    return RecordMoment(
+        _not_before(cluster, at, max(numbers, default=0)), subjects.pop() if len(subjects) == 1 else None
+    )
 
 
-def of_wall_time(cluster: Cluster, wall: datetime) -> Found | None:
+def of_wall_time(cluster: Cluster, wall: datetime) -> RecordMoment | None:
     """Return when the operation began or ended that has this wall time; None if the cluster was never observed."""
     operation = Operation.objects.filter(Q(requested_at=wall) | Q(ended_at=wall), cluster=cluster).first()
     snapshot = snapshots.current(cluster.pk)
     if snapshot.at is None:
         return None
     if operation is None:
-        return Found(snapshots.cluster_time(snapshot, wall))
+        return RecordMoment(snapshots.cluster_time(snapshot, wall))
     subject = Key(operation.subject_kind, operation.subject)
     if operation.submitted_at is None:  # it waits, or was refused
-        return Found(_stored_at(cluster, operation.seq) or snapshot.at, subject)
+        return RecordMoment(_stored_at(cluster, operation.seq) or snapshot.at, subject)
     last = operation.seq if operation.ended_at == wall else 0
-    return Found(_not_before(cluster, operation.submitted_at, last), subject)
+    return RecordMoment(_not_before(cluster, operation.submitted_at, last), subject)
 
 
 def _not_before(cluster: Cluster, at: datetime, seq: int) -> datetime:

@@ -1,6 +1,6 @@
 """The decisions that make sense for an open patching run now, by their names in `DECISIONS`."""
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 
 ABOUT_NODES = ("confirm", "skip", "retry", "go-on")
 
@@ -14,17 +14,17 @@ def for_run(run: Run) -> tuple[str, ...]:
 
 def for_node(run: Run, work: NodeWork) -> tuple[str, ...]:
     """Return the decisions about one node."""
-    if work.stage is Stage.DRAINED:
+    if work.stage is PatchingStage.DRAINED:
         return "confirm", "skip"
     if work.needs_person:
         # The updates may be installed although the command has failed.
-        return ("retry", "confirm", "go-on") if work.stage is Stage.PATCHING else ("retry", "go-on")
-    return ("skip",) if work.stage is (Stage.DRAINING if run.stopping else Stage.WAITING) else ()
+        return ("retry", "confirm", "go-on") if work.stage is PatchingStage.PATCHING else ("retry", "go-on")
+    return ("skip",) if work.stage is (PatchingStage.DRAINING if run.stopping else PatchingStage.WAITING) else ()
 
 
 def is_in_effect(run: Run, decision: str, work: NodeWork | None) -> bool:
     """Return whether the decision has been taken already, so that repeating it needs no change."""
     if work is not None:
-        return {"confirm": work.is_patched, "skip": work.stage is Stage.SKIPPED}.get(decision, False)
+        return {"confirm": work.is_patched, "skip": work.stage is PatchingStage.SKIPPED}.get(decision, False)
     is_running = not run.paused and not run.has_ended
     return {"pause": run.paused, "resume": is_running, "stop": run.stopping, "end": run.has_ended}.get(decision, False)

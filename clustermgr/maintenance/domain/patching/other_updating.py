@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
@@ -48,7 +48,7 @@ def held_back(run: Run, work: NodeWork, state: State, now: datetime) -> Run | No
 
 def needs_check(run: Run) -> bool:
     """Return whether the next node waits until Cluster-Aware Updating is read again."""
-    is_checking = any(work.stage is Stage.WAITING and work.message == CHECKING for work in run.nodes)
+    is_checking = any(work.stage is PatchingStage.WAITING and work.message == CHECKING for work in run.nodes)
     return is_checking and not run.paused and not run.stopping
 
 

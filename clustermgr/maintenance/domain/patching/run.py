@@ -8,11 +8,11 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 
-from clustermgr.maintenance.domain.patching.updates import Installation, Update, merged
+from clustermgr.maintenance.domain.patching.updates import Installation, WindowsUpdate, merged
 from clusters.domain.messages import NOTHING, Message, say
 
 
-class Stage(StrEnum):
+class PatchingStage(StrEnum):
     """What happens to a node of a run, in this order."""
 
     WAITING = "waiting"  # for its turn
@@ -26,15 +26,23 @@ class Stage(StrEnum):
     SKIPPED = "skipped"
 
 
-IN_WORK = frozenset({Stage.DRAINING, Stage.DRAINED, Stage.PATCHING, Stage.RESTARTING, Stage.RETURNING})
-ENDED = frozenset({Stage.DONE, Stage.FAILED, Stage.SKIPPED})
+IN_WORK = frozenset(
+    {
+        PatchingStage.DRAINING,
+        PatchingStage.DRAINED,
+        PatchingStage.PATCHING,
+        PatchingStage.RESTARTING,
+        PatchingStage.RETURNING,
+    }
+)
+ENDED = frozenset({PatchingStage.DONE, PatchingStage.FAILED, PatchingStage.SKIPPED})
 
 
 @dataclass(frozen=True, slots=True)
 class Reached:
     """When a node reached a stage, in cluster time."""
 
-    stage: Stage
+    stage: PatchingStage
     at: datetime
 
 
@@ -48,7 +56,7 @@ class NodeWork:
     """
 
     node: str
-    stage: Stage = Stage.WAITING
+    stage: PatchingStage = PatchingStage.WAITING
     reached: tuple[Reached, ...] = ()
     attempt: int = 0
     has_left: bool = False
@@ -59,7 +67,7 @@ class NodeWork:
     installations: tuple[Installation, ...] = ()
 
     @property
-    def updates(self) -> tuple[Update, ...]:
+    def updates(self) -> tuple[WindowsUpdate, ...]:
         return merged(*(installation.updates for installation in self.installations))
 
     @property
@@ -76,18 +84,18 @@ class NodeWork:
     def was_patched(self) -> bool:
         """Return whether the node is back in service after it was patched."""
         before_return = {step.stage for step in self.reached[-3:-2]}
-        came_back_late = Stage.FAILED in before_return and self.has_left
-        return self.stage is Stage.DONE and (Stage.RESTARTING in before_return or came_back_late)
+        came_back_late = PatchingStage.FAILED in before_return and self.has_left
+        return self.stage is PatchingStage.DONE and (PatchingStage.RESTARTING in before_return or came_back_late)
 
     @property
     def has_failed(self) -> bool:
         """Return whether the node has failed, also if it is back in service without being patched."""
-        return any(step.stage is Stage.FAILED for step in self.reached) and not self.was_patched
+        return any(step.stage is PatchingStage.FAILED for step in self.reached) and not self.was_patched
 
     @property
     def waits_for_person(self) -> bool:
         """Return whether a person has to patch the node, or to decide about it."""
-        return self.needs_person or self.stage is Stage.DRAINED
+        return self.needs_person or self.stage is PatchingStage.DRAINED
 
     @property
     def since(self) -> datetime | None:
@@ -97,7 +105,7 @@ class NodeWork:
     @property
     def restarted_at(self) -> datetime | None:
         """When the node restarted, or None if no restart was seen."""
-        requested = [step.at for step in self.reached if step.stage is Stage.RESTARTING]
+        requested = [step.at for step in self.reached if step.stage is PatchingStage.RESTARTING]
         seen = self.left_at or (requested[-1] if requested and self.has_left else None)
         return seen or max(self.restarts, default=None)
 
@@ -110,7 +118,7 @@ class NodeWork:
         """Return the node after it was seen in or out of service."""
         return self if is_up or self.left_at else replace(self, has_left=True, left_at=now)
 
-    def at(self, stage: Stage, now: datetime) -> "NodeWork":
+    def at(self, stage: PatchingStage, now: datetime) -> "NodeWork":
         """Return the node at the beginning of another stage."""
         return replace(
             self, stage=stage, reached=(*self.reached, Reached(stage, now)), attempt=0, needs_person=False,
@@ -155,11 +163,11 @@ class Run:
     active_at: datetime | None = None
 
     @property
-    def after_drain(self) -> Stage:
+    def after_drain(self) -> PatchingStage:
         """The stage that follows when a node is drained."""
         if self.runs_command:
-            return Stage.PATCHING
-        return Stage.RESTARTING if self.restarts else Stage.DRAINED
+            return PatchingStage.PATCHING
+        return PatchingStage.RESTARTING if self.restarts else PatchingStage.DRAINED
 
     @property
     def total(self) -> int:
@@ -170,7 +178,7 @@ class Run:
     def has_ended(self) -> bool:
         """Return whether all nodes have ended, or will not begin any more, and no decision about one is open."""
         if self.stopping:
-            return all(node.stage in ENDED or node.stage is Stage.WAITING for node in self.nodes)
+            return all(node.stage in ENDED or node.stage is PatchingStage.WAITING for node in self.nodes)
         return all(node.stage in ENDED and not node.needs_person for node in self.nodes)
 
     def with_node(self, changed: NodeWork) -> "Run":
@@ -198,17 +206,21 @@ def _node(run: Run, node: str) -> NodeWork | None:
 def confirm(run: Run, node: str, now: datetime) -> Run:
     """The node is patched, and restarts now if that is necessary."""
     work = _node(run, node)
-    if work and work.stage is Stage.PATCHING and work.needs_person:  # the result of the patch command was unknown
-        return run.with_node(work.at(Stage.RESTARTING, now))
-    return run.with_node(replace(work, is_patched=True)) if work and work.stage is Stage.DRAINED else run
+    if (
+        work and work.stage is PatchingStage.PATCHING and work.needs_person
+    ):  # the result of the patch command was unknown
+        return run.with_node(work.at(PatchingStage.RESTARTING, now))
+    return run.with_node(replace(work, is_patched=True)) if work and work.stage is PatchingStage.DRAINED else run
 
 
 def skip(run: Run, node: str, now: datetime) -> Run:
     """Leave the node out. One that is drained already is put back into service."""
     work = _node(run, node)
-    if work is None or work.stage in ENDED or work.stage in (Stage.PATCHING, Stage.RETURNING):
+    if work is None or work.stage in ENDED or work.stage in (PatchingStage.PATCHING, PatchingStage.RETURNING):
         return run
-    return run.with_node(work.at(Stage.SKIPPED if work.stage is Stage.WAITING else Stage.RETURNING, now))
+    return run.with_node(
+        work.at(PatchingStage.SKIPPED if work.stage is PatchingStage.WAITING else PatchingStage.RETURNING, now)
+    )
 
 
 def retry(run: Run, node: str, now: datetime) -> Run:
@@ -216,13 +228,13 @@ def retry(run: Run, node: str, now: datetime) -> Run:
     work = _node(run, node)
     if work is None or not work.needs_person:
         return run
-    if work.stage is Stage.FAILED and work.has_left:  # it did not come back in time: wait again
-        return run.with_node(work.at(Stage.RESTARTING, now))
-    if work.stage is Stage.FAILED:  # roles may be running on it: begin with the drain
-        return run.with_node(replace(work.at(Stage.WAITING, now), is_patched=False))
-    if work.stage is Stage.PATCHING:
-        return run.with_node(work.at(Stage.PATCHING, now))
-    if work.stage is Stage.WAITING:
+    if work.stage is PatchingStage.FAILED and work.has_left:  # it did not come back in time: wait again
+        return run.with_node(work.at(PatchingStage.RESTARTING, now))
+    if work.stage is PatchingStage.FAILED:  # roles may be running on it: begin with the drain
+        return run.with_node(replace(work.at(PatchingStage.WAITING, now), is_patched=False))
+    if work.stage is PatchingStage.PATCHING:
+        return run.with_node(work.at(PatchingStage.PATCHING, now))
+    if work.stage is PatchingStage.WAITING:
         return replace(run.with_node(replace(work, needs_person=False)), blocked_since=None)
     return run.with_node(replace(work, attempt=work.attempt + 1, needs_person=False, message=NOTHING))
 
@@ -232,9 +244,9 @@ def go_on(run: Run, node: str, now: datetime) -> Run:
     work = _node(run, node)
     if work is None or not work.needs_person:
         return run
-    if work.stage is Stage.DRAINING:
-        return run.with_node(work.at(Stage.RETURNING, now))
-    failed = work if work.stage is Stage.FAILED else work.at(Stage.FAILED, now)
+    if work.stage is PatchingStage.DRAINING:
+        return run.with_node(work.at(PatchingStage.RETURNING, now))
+    failed = work if work.stage is PatchingStage.FAILED else work.at(PatchingStage.FAILED, now)
     return run.with_node(replace(failed, needs_person=False, message=work.message))
 
 
@@ -245,7 +257,7 @@ def pause(run: Run, node: str, now: datetime) -> Run:
 
 def resume(run: Run, node: str, now: datetime) -> Run:
     """Continue a paused run, also if it was paused because too many nodes have failed."""
-    failed = sum(work.stage is Stage.FAILED for work in run.nodes)
+    failed = sum(work.stage is PatchingStage.FAILED for work in run.nodes)
     return replace(run, paused=False, is_held=False, message=NOTHING, accepted_failures=failed, blocked_since=None)
 
 
@@ -253,14 +265,14 @@ def stop(run: Run, node: str, now: datetime) -> Run:
     """Begin no further node, and end the run when the nodes in work are back in service."""
     if run.is_held:  # it was too late for their restart
         for work in run.nodes:
-            run = skip(run, work.node, now) if work.stage is Stage.DRAINING else run
+            run = skip(run, work.node, now) if work.stage is PatchingStage.DRAINING else run
     return replace(run, stopping=True, paused=False, is_held=False, message=NOTHING)
 
 
 def end(run: Run, node: str, now: datetime) -> Run:
     """End the run now. Nodes in work stay as they are."""
     left = (
-        replace(work.at(Stage.FAILED, now), message=say("patching-ended-early", node=work.node))
+        replace(work.at(PatchingStage.FAILED, now), message=say("patching-ended-early", node=work.node))
         if work.stage in IN_WORK
         else work
         for work in run.nodes

@@ -11,7 +11,7 @@ from fractions import Fraction
 
 from clustermgr.maintenance.domain.patching.lateness import held_for_delay, is_late, noted_as_active
 from clustermgr.maintenance.domain.patching.other_updating import held_back
-from clustermgr.maintenance.domain.patching.run import ENDED, IN_WORK, NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.run import ENDED, IN_WORK, NodeWork, PatchingStage, Run
 from clustermgr.maintenance.domain.patching.updates import separated
 from clusters.domain.bookings import Bookings
 from clusters.domain.commands import Command, Failback, PatchNode, PauseNode, ResumeNode, ShutDownNode
@@ -49,7 +49,7 @@ class Request:
 
 
 @dataclass(frozen=True, slots=True)
-class Result:
+class RequestResult:
     """The state of a request: still open, or ended with or without success."""
 
     is_open: bool
@@ -57,7 +57,7 @@ class Result:
     message: Message = NOTHING
 
 
-Results = Mapping[str, Result]
+Results = Mapping[str, RequestResult]
 """By the token of the request. A request that is not stored yet is missing."""
 
 
@@ -83,8 +83,8 @@ def _without_pending_restarts(run: Run, results: Results, now: datetime) -> Run:
     """If the run is held, take back the restarts that are not requested yet. Their nodes pass all checks again."""
     pending = {request.node for request in _needed_requests(run) if request.token not in results}
     for work in run.nodes:
-        if run.is_held and work.node in pending and work.stage in (Stage.PATCHING, Stage.RESTARTING):
-            run = run.with_node(work.at(Stage.DRAINING, now))
+        if run.is_held and work.node in pending and work.stage in (PatchingStage.PATCHING, PatchingStage.RESTARTING):
+            run = run.with_node(work.at(PatchingStage.DRAINING, now))
     return run
 
 
@@ -96,7 +96,7 @@ def _is_at_rest(run: Run) -> bool:
 
 def _is_at_work(run: Run, results: Results) -> bool:
     is_open = any(results[request.token].is_open for request in requests(run) if request.token in results)
-    return is_open or any(work.stage is Stage.RESTARTING and not work.needs_person for work in run.nodes)
+    return is_open or any(work.stage is PatchingStage.RESTARTING and not work.needs_person for work in run.nodes)
 
 
 def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
@@ -107,7 +107,11 @@ def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
     too_many = len(failed) >= len(run.nodes) * MAX_FAILED_SHARE and len(failed) > run.accepted_failures
     if run.unattended and not run.paused and too_many:
         run = replace(run, paused=True, message=say("patching-too-many-failed", count=len(failed)))
-    if run.paused or run.stopping or any(work.needs_person and work.stage is Stage.FAILED for work in run.nodes):
+    if (
+        run.paused
+        or run.stopping
+        or any(work.needs_person and work.stage is PatchingStage.FAILED for work in run.nodes)
+    ):
         return run
     run = _begin_next(run, state, now)
     return run if run.paused else _check_progress(run, now)
@@ -127,13 +131,13 @@ def _needed_requests(run: Run) -> Iterator[Request]:
 
 def _command(run: Run, work: NodeWork) -> Command | None:
     match work.stage:
-        case Stage.DRAINING:
+        case PatchingStage.DRAINING:
             return PauseNode(work.node)
-        case Stage.PATCHING:
+        case PatchingStage.PATCHING:
             return PatchNode(work.node, run.return_minutes)
-        case Stage.RESTARTING if run.restarts and not work.has_left:
+        case PatchingStage.RESTARTING if run.restarts and not work.has_left:
             return ShutDownNode(work.node, restart=True)
-        case Stage.RETURNING:
+        case PatchingStage.RETURNING:
             return ResumeNode(work.node, Failback.IMMEDIATE if run.fails_back else Failback.NONE)
     return None
 
@@ -147,51 +151,51 @@ def _continue(run: Run, work: NodeWork, state: State, results: Results, now: dat
     result = results.get(token)
     is_up = node.state in IN_SERVICE
     match work.stage:
-        case Stage.DRAINING if not work.needs_person and not run.is_held:
+        case PatchingStage.DRAINING if not work.needs_person and not run.is_held:
             return _drain(run, work, node, state, result, now)
-        case Stage.DRAINED:
+        case PatchingStage.DRAINED:
             work = work.observed(is_up, now)
-            return work.at(Stage.RESTARTING, now) if work.is_patched else work
-        case Stage.PATCHING if not work.needs_person:
+            return work.at(PatchingStage.RESTARTING, now) if work.is_patched else work
+        case PatchingStage.PATCHING if not work.needs_person:
             return _patch(run, work, node, result, now)
-        case Stage.RESTARTING:
+        case PatchingStage.RESTARTING:
             return _restart(run, work.observed(is_up, now), node, result, now)
-        case Stage.RETURNING if not work.needs_person:
+        case PatchingStage.RETURNING if not work.needs_person:
             return _return(run, work, node, result, now)
         # It came back late, or its drain failed in an unattended run: roles may run there again.
-        case Stage.FAILED if is_up and node.paused and _may_return(run, work):
-            return work.at(Stage.RETURNING, now)
+        case PatchingStage.FAILED if is_up and node.paused and _may_return(run, work):
+            return work.at(PatchingStage.RETURNING, now)
     return work
 
 
 def _may_return(run: Run, work: NodeWork) -> bool:
-    was_draining = [step.stage for step in work.reached[-2:-1]] == [Stage.DRAINING]
+    was_draining = [step.stage for step in work.reached[-2:-1]] == [PatchingStage.DRAINING]
     return work.message.code == "patching-node-not-returned" if work.has_left else run.unattended and was_draining
 
 
-def _drain(run: Run, work: NodeWork, node: Node, state: State, result: Result | None, now: datetime) -> NodeWork:
+def _drain(run: Run, work: NodeWork, node: Node, state: State, result: RequestResult | None, now: datetime) -> NodeWork:
     others = _others_in_work(run, node.id)
     if result is None:  # not accepted yet, and maybe never
         reason = refusal(state, node.id, others)
-        return replace(work.at(Stage.WAITING, now), message=reason) if reason or _is_drained(node) else work
+        return replace(work.at(PatchingStage.WAITING, now), message=reason) if reason or _is_drained(node) else work
     if result.is_open:
         return work
     if not result.succeeded:
         return _ask(run, work, result.message, now)
-    if run.after_drain is Stage.DRAINED:  # after the run was stopped, nobody has to patch the node any more
-        return work.at(Stage.RETURNING if run.stopping else Stage.DRAINED, now)
+    if run.after_drain is PatchingStage.DRAINED:  # after the run was stopped, nobody has to patch the node any more
+        return work.at(PatchingStage.RETURNING if run.stopping else PatchingStage.DRAINED, now)
     if not node.paused:
-        return work.at(Stage.WAITING, now)  # a user has resumed it, so roles may be running on it
+        return work.at(PatchingStage.WAITING, now)  # a user has resumed it, so roles may be running on it
     if reason := against_restart(state, node.id, others):
         return replace(work, message=reason)
     return work.at(run.after_drain, now)
 
 
-def _patch(run: Run, work: NodeWork, node: Node, result: Result | None, now: datetime) -> NodeWork:
+def _patch(run: Run, work: NodeWork, node: Node, result: RequestResult | None, now: datetime) -> NodeWork:
     """Follow the patch command. After a success, the node may be restarting already, or do so within minutes."""
     is_up = node.state in IN_SERVICE
     if result is None and is_up and not node.paused:
-        return work.at(Stage.WAITING, now)  # a user has resumed it, so roles may be running on it
+        return work.at(PatchingStage.WAITING, now)  # a user has resumed it, so roles may be running on it
     if result is None:  # the message says why the request is refused
         is_late = now - (work.since or now) >= ACCEPTED_WITHIN
         return _ask(run, work, work.message, now) if work.message and is_late else work
@@ -201,8 +205,10 @@ def _patch(run: Run, work: NodeWork, node: Node, result: Result | None, now: dat
     if result.is_open:
         return work
     if result.succeeded:
-        restarting = work.at(Stage.RESTARTING, now).observed(is_up, now)
-        return restarting.at(Stage.RETURNING, now) if installation else restarting  # it has followed its restarts
+        restarting = work.at(PatchingStage.RESTARTING, now).observed(is_up, now)
+        return (
+            restarting.at(PatchingStage.RETURNING, now) if installation else restarting
+        )  # it has followed its restarts
     if message.code == NEVER_SENT:
         return replace(work, attempt=work.attempt + 1)
     why = say("patch-command-unknown", node=node.id) if message.code in WITHOUT_RESULT else message
@@ -211,29 +217,29 @@ def _patch(run: Run, work: NodeWork, node: Node, result: Result | None, now: dat
     return _ask(run, work, why, now)
 
 
-def _return(run: Run, work: NodeWork, node: Node, result: Result | None, now: datetime) -> NodeWork:
+def _return(run: Run, work: NodeWork, node: Node, result: RequestResult | None, now: datetime) -> NodeWork:
     if result and not result.is_open:
-        return work.at(Stage.DONE, now) if result.succeeded else _ask(run, work, result.message, now)
+        return work.at(PatchingStage.DONE, now) if result.succeeded else _ask(run, work, result.message, now)
     if result:
         return work
     if node.state not in IN_SERVICE:
         return _fail_if_late(run, work.observed(is_up=False, now=now), now)
-    return work if node.paused else work.at(Stage.DONE, now)  # a user has resumed it
+    return work if node.paused else work.at(PatchingStage.DONE, now)  # a user has resumed it
 
 
-def _restart(run: Run, work: NodeWork, node: Node, result: Result | None, now: datetime) -> NodeWork:
+def _restart(run: Run, work: NodeWork, node: Node, result: RequestResult | None, now: datetime) -> NodeWork:
     waited = now - (work.since or now)
     is_up = node.state in IN_SERVICE
     if work.needs_person and not work.has_left:
         return work
     if run.restarts and not result and not work.has_left and not node.paused:
-        return work.at(Stage.WAITING, now)  # a user has resumed it, so roles may be running on it
+        return work.at(PatchingStage.WAITING, now)  # a user has resumed it, so roles may be running on it
     if run.restarts and result and result.succeeded:  # the restart may be too short to be seen
         work = replace(work, has_left=True)
     if result and not result.is_open and not result.succeeded and not work.has_left:
         return _ask(run, work, result.message, now)
     if is_up and (work.has_left or (not run.restarts and waited >= LEAVES_WITHIN)):
-        return work.at(Stage.RETURNING, now)
+        return work.at(PatchingStage.RETURNING, now)
     return _fail_if_late(run, work, now)
 
 
@@ -246,19 +252,19 @@ def _fail_if_late(run: Run, work: NodeWork, now: datetime) -> NodeWork:
 def _ask(run: Run, work: NodeWork, message: Message, now: datetime) -> NodeWork:
     """Return the node with a question to a person. In an unattended run, it has failed."""
     if run.unattended:
-        return replace(work.at(Stage.FAILED, now), message=message)
+        return replace(work.at(PatchingStage.FAILED, now), message=message)
     return replace(work, needs_person=True, message=message)
 
 
 def _failed(run: Run, work: NodeWork, message: Message, now: datetime) -> NodeWork:
-    return replace(work.at(Stage.FAILED, now), message=message, needs_person=not run.unattended)
+    return replace(work.at(PatchingStage.FAILED, now), message=message, needs_person=not run.unattended)
 
 
 def _begin_next(run: Run, state: State, now: datetime) -> Run:
     in_work = sum(work.stage in IN_WORK for work in run.nodes)
     bookings = None
     for work in run.nodes:
-        if work.stage is not Stage.WAITING:
+        if work.stage is not PatchingStage.WAITING:
             continue
         if in_work >= run.at_once:
             break
@@ -269,7 +275,7 @@ def _begin_next(run: Run, state: State, now: datetime) -> Run:
         if held := held_back(run, work, state, now):
             return held
         node = state.find(Node, work.node)
-        first = Stage.DRAINING
+        first = PatchingStage.DRAINING
         if node and (_is_drained(node) or is_emptied(state, node)):  # since before the run
             first = run.after_drain
         run = run.with_node(work.at(first, now))
@@ -279,7 +285,7 @@ def _begin_next(run: Run, state: State, now: datetime) -> Run:
 
 def _check_progress(run: Run, now: datetime) -> Run:
     """Let nodes fail, or ask about them, if none of them could begin for a while."""
-    waiting = [work for work in run.nodes if work.stage is Stage.WAITING]
+    waiting = [work for work in run.nodes if work.stage is PatchingStage.WAITING]
     if not waiting or any(work.stage in IN_WORK for work in run.nodes):
         for work in waiting:
             run = run.with_node(replace(work, needs_person=False))

@@ -13,7 +13,7 @@ PARAMETER = "installation"
 MAX_ROUNDS = 5
 
 
-class Step(StrEnum):
+class UpdateStep(StrEnum):
     """What a node does in a round."""
 
     SEARCHING = "searching"
@@ -23,7 +23,7 @@ class Step(StrEnum):
     UNKNOWN = "unknown"  # the node cannot be read
 
 
-class Outcome(StrEnum):
+class UpdateOutcome(StrEnum):
     OPEN = "open"  # the node has reported no result
     INSTALLED = "installed"
     WITH_ERRORS = "with-errors"
@@ -32,16 +32,16 @@ class Outcome(StrEnum):
     ABORTED = "aborted"
 
 
-INSTALLED = frozenset({Outcome.INSTALLED, Outcome.WITH_ERRORS})
-FAILED = frozenset({Outcome.NOT_DOWNLOADED, Outcome.FAILED, Outcome.ABORTED})
+INSTALLED = frozenset({UpdateOutcome.INSTALLED, UpdateOutcome.WITH_ERRORS})
+FAILED = frozenset({UpdateOutcome.NOT_DOWNLOADED, UpdateOutcome.FAILED, UpdateOutcome.ABORTED})
 
 
 @dataclass(frozen=True, slots=True)
-class Update:
+class WindowsUpdate:
     """`error` is the code of Windows Update, such as 0x800F0922."""
 
     title: str
-    outcome: Outcome = Outcome.OPEN
+    outcome: UpdateOutcome = UpdateOutcome.OPEN
     error: str = ""
 
 
@@ -53,16 +53,16 @@ class Installation:
     """
 
     round: int = 1
-    step: Step = Step.SEARCHING
-    updates: tuple[Update, ...] = ()
+    step: UpdateStep = UpdateStep.SEARCHING
+    updates: tuple[WindowsUpdate, ...] = ()
     restarts: tuple[datetime, ...] = ()
     is_complete: bool = False  # the last round found no updates
     attempt: int = 0
 
 
-def merged(*rounds: Iterable[Update]) -> tuple[Update, ...]:
+def merged(*rounds: Iterable[WindowsUpdate]) -> tuple[WindowsUpdate, ...]:
     """Return the updates of several rounds. One that was tried again has its latest result."""
-    found: list[Update] = []
+    found: list[WindowsUpdate] = []
     for updates in map(tuple, rounds):
         titles = {update.title for update in updates}
         found = [*(update for update in found if update.title not in titles), *updates]

@@ -3,17 +3,17 @@
 from collections.abc import Iterator
 
 from clustermgr.maintenance.domain.patching.run import Run
-from clusters.domain.incidents.incident import Problem
+from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.rules import RULES, RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 
 
-def waiting_run(run: Run, number: int, cluster: str) -> Iterator[Problem]:
+def waiting_run(run: Run, number: int, cluster: str) -> Iterator[ObjectProblem]:
     """Return the problem of a run that waits for a person. `number` is that of the run, `cluster` a name."""
     if reason := _reason(run):
         rule = RULES[RuleCode.PATCHING_WAITS]
-        yield Problem(rule.code.value, Key("patching", str(number)), cluster, rule.level, reason)
+        yield ObjectProblem(rule.code.value, Key("patching", str(number)), cluster, rule.level, reason)
 
 
 def _reason(run: Run) -> Message:

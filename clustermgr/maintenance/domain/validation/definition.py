@@ -34,7 +34,7 @@ class Category(StrEnum):
     MACHINES = "machines"
 
 
-class Result(StrEnum):
+class ValidationVerdict(StrEnum):
     """The result of a test, worst first."""
 
     FAILED = "failed"
@@ -44,16 +44,16 @@ class Result(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class CheckFinding:
     """What a test has found, and the objects that it is about. `cause` is the message of the cluster about it."""
 
-    result: Result
+    result: ValidationVerdict
     message: Message
     objects: tuple[Key, ...] = ()
     cause: Message = NOTHING
 
 
-Findings = Iterator[Finding]
+Findings = Iterator[CheckFinding]
 Search = Callable[[State, datetime], Findings]
 """Yield what is wrong in the state at that cluster time, and what is unknown. Nothing means that the test passed."""
 
@@ -93,19 +93,19 @@ class ValidationTest:
     applies: Callable[[State], bool] = everywhere
 
 
-def failed(message: Message, objects: Iterable[Item] = ()) -> Finding:
+def failed(message: Message, objects: Iterable[Item] = ()) -> CheckFinding:
     """Return a finding that must be solved."""
-    return Finding(Result.FAILED, message, _keys(objects))
+    return CheckFinding(ValidationVerdict.FAILED, message, _keys(objects))
 
 
-def warning(message: Message, objects: Iterable[Item] = ()) -> Finding:
+def warning(message: Message, objects: Iterable[Item] = ()) -> CheckFinding:
     """Return a finding that an administrator should know."""
-    return Finding(Result.WARNING, message, _keys(objects))
+    return CheckFinding(ValidationVerdict.WARNING, message, _keys(objects))
 
 
-def unknown(message: Message, objects: Iterable[Item] = ()) -> Finding:
+def unknown(message: Message, objects: Iterable[Item] = ()) -> CheckFinding:
     """Return why the test could not be run, for the whole cluster or for some objects."""
-    return Finding(Result.NOT_RUN, message, _keys(objects))
+    return CheckFinding(ValidationVerdict.NOT_RUN, message, _keys(objects))
 
 
 def full_nodes(state: State) -> tuple[Node, ...]:

@@ -6,7 +6,7 @@
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from clustermgr.maintenance.domain.validation.definition import Category, Finding, Findings, Result
+from clustermgr.maintenance.domain.validation.definition import Category, CheckFinding, Findings, ValidationVerdict
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import MoveDisk
@@ -109,7 +109,9 @@ def findings(failover: Failover) -> Findings:
     for move in failover.moves:
         if move.progress is Progress.FAILED:
             message = say("found-failover-failed", disk=failover.name, name=move.name)
-            yield Finding(Result.FAILED, message, (disk, Key("node", move.node)), move.message)
+            yield CheckFinding(ValidationVerdict.FAILED, message, (disk, Key("node", move.node)), move.message)
     # The last move only returns the disk.
     if left_out := [move.name for move in failover.moves[:-1] if move.progress is Progress.LEFT_OUT]:
-        yield Finding(Result.NOT_RUN, say("found-failover-cancelled", disk=failover.name, nodes=", ".join(left_out)))
+        yield CheckFinding(
+            ValidationVerdict.NOT_RUN, say("found-failover-cancelled", disk=failover.name, nodes=", ".join(left_out))
+        )

@@ -4,7 +4,12 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from clustermgr.maintenance.domain.validation import configuration, machines, networks, nodes, quorum, roles, storage
-from clustermgr.maintenance.domain.validation.definition import Category, Finding, Result, ValidationTest
+from clustermgr.maintenance.domain.validation.definition import (
+    Category,
+    CheckFinding,
+    ValidationTest,
+    ValidationVerdict,
+)
 from clusters.domain.state import State
 
 TESTS: Mapping[str, ValidationTest] = {
@@ -12,7 +17,7 @@ TESTS: Mapping[str, ValidationTest] = {
     for subject in (nodes, networks, storage, quorum, configuration, roles, machines)
     for test in subject.TESTS
 }
-ORDER = tuple(Result)
+ORDER = tuple(ValidationVerdict)
 
 
 def applicable(state: State) -> tuple[ValidationTest, ...]:
@@ -22,6 +27,6 @@ def applicable(state: State) -> tuple[ValidationTest, ...]:
     return tuple(sorted(tests, key=lambda test: order.index(test.category)))
 
 
-def run_test(test: ValidationTest, state: State, at: datetime) -> tuple[Finding, ...]:
+def run_test(test: ValidationTest, state: State, at: datetime) -> tuple[CheckFinding, ...]:
     """Return what the test finds in the state at that cluster time, worst first."""
     return tuple(sorted(test.search(state, at), key=lambda finding: ORDER.index(finding.result)))

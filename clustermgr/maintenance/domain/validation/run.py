@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from clustermgr.maintenance.domain.validation import failover
-from clustermgr.maintenance.domain.validation.definition import Category, Finding, Result
+from clustermgr.maintenance.domain.validation.definition import Category, CheckFinding, ValidationVerdict
 from clustermgr.maintenance.domain.validation.failover import Failover, Progress
 from clustermgr.maintenance.domain.validation.registry import TESTS, applicable, run_test
 from clusters.domain.messages import Message, say
@@ -20,11 +20,11 @@ class Tested:
 
     test: str
     category: Category
-    findings: tuple[Finding, ...] = ()
+    findings: tuple[CheckFinding, ...] = ()
 
     @property
-    def result(self) -> Result:
-        return self.findings[0].result if self.findings else Result.PASSED
+    def result(self) -> ValidationVerdict:
+        return self.findings[0].result if self.findings else ValidationVerdict.PASSED
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +52,7 @@ class Validation:
     def is_failover_tested(self) -> bool:
         return any(outcome.test == failover.NAME for outcome in self.tested)
 
-    def count(self, result: Result) -> int:
+    def count(self, result: ValidationVerdict) -> int:
         return sum(outcome.result is result for outcome in self.tested)
 
 
@@ -94,7 +94,7 @@ def end_failover(run: Validation) -> Validation:
 
 def give_up(run: Validation, reason: Message) -> Validation:
     """Give the remaining tests no result, for this reason."""
-    findings = (Finding(Result.NOT_RUN, reason),)
+    findings = (CheckFinding(ValidationVerdict.NOT_RUN, reason),)
     rest = (Tested(name, TESTS[name].category, findings) for name in run.waiting if name in TESTS)
     return replace(run, tested=(*run.tested, *rest), waiting=())
 
@@ -113,8 +113,8 @@ def abandon(run: Validation, reason: Message) -> Validation:
     if run.failover is None or run.is_failover_tested:
         return changed
     moves = run.failover.without_any_further()
-    failed = (finding for finding in failover.findings(moves) if finding.result is Result.FAILED)
-    result = Tested(failover.NAME, failover.CATEGORY, (*failed, Finding(Result.NOT_RUN, reason)))
+    failed = (finding for finding in failover.findings(moves) if finding.result is ValidationVerdict.FAILED)
+    result = Tested(failover.NAME, failover.CATEGORY, (*failed, CheckFinding(ValidationVerdict.NOT_RUN, reason)))
     return replace(changed, failover=moves, tested=(*changed.tested, result))
 
 

@@ -9,7 +9,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clustermgr.maintenance.domain.validation.run import run_all
 from clustermgr.maintenance.presenters.validation.lines import report_text
 from clusters.ledger import sources
@@ -50,5 +50,5 @@ class Command(BaseCommand):
         run = run_all(snapshot.state, snapshot.at)
         self.stdout.write("\n".join(report_text(cluster.name, run)))
         self.stdout.write(f"\n{said}")
-        if run.count(Result.FAILED):
+        if run.count(ValidationVerdict.FAILED):
             sys.exit(1)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from statistics import median
 
-from clustermgr.maintenance.domain.patching.run import IN_WORK, Run, Stage
+from clustermgr.maintenance.domain.patching.run import IN_WORK, PatchingStage, Run
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services.patching import run_of
 from clusters.models import Cluster
@@ -55,6 +55,6 @@ def time_left(run: Run) -> timedelta | None:
     if usual is None or run.paused or run.stopping or not begun:
         return None
     now = max(reached.at for work in run.nodes for reached in work.reached)
-    waiting = sum(work.stage is Stage.WAITING for work in run.nodes)
+    waiting = sum(work.stage is PatchingStage.WAITING for work in run.nodes)
     rest = [max(usual - (now - at), timedelta(0)) for at in begun]
     return usual * -(-waiting // run.at_once) + max(rest, default=timedelta(0))

@@ -8,10 +8,10 @@ from django.utils.translation import gettext as _
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.presenters.patching.page import present_run
 from clusters.models import Cluster
-from clusters.presenters.pages.handover import HandoverLine, Section, section
+from clusters.presenters.pages.handover import HandoverLine, HandoverSection, section
 
 
-def patching_section(clusters: Sequence[Cluster]) -> Section:
+def patching_section(clusters: Sequence[Cluster]) -> HandoverSection:
     """Return the open runs of these clusters, oldest first."""
     by_id = {cluster.pk: cluster for cluster in clusters}
     rows = PatchingRun.objects.filter(cluster__in=by_id, ended_at=None).order_by("id")

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clustermgr.maintenance.domain.patching import choices
-from clustermgr.maintenance.domain.patching.run import ENDED, IN_WORK, NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.run import ENDED, IN_WORK, NodeWork, PatchingStage, Run
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.presenters.patching.earlier_runs import time_left
 from clustermgr.maintenance.presenters.patching.questions import DECISIONS, Button, Buttons, Question, present_question
@@ -30,7 +30,14 @@ from clusters.presenters.words.requesters import requester
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
-ORDER = (Stage.WAITING, Stage.DRAINING, Stage.DRAINED, Stage.PATCHING, Stage.RESTARTING, Stage.RETURNING)
+ORDER = (
+    PatchingStage.WAITING,
+    PatchingStage.DRAINING,
+    PatchingStage.DRAINED,
+    PatchingStage.PATCHING,
+    PatchingStage.RESTARTING,
+    PatchingStage.RETURNING,
+)
 STEPS = len(ORDER)
 """Of each node, for the progress bar."""
 
@@ -139,7 +146,7 @@ def _has_begun(run: Run) -> bool:
 
 def run_summary(run: Run, names: Names, has_ended: bool) -> str:
     """Return what the run does now, or how it has ended."""
-    failed = [names.get(work.node, work.node) for work in run.nodes if work.stage is Stage.FAILED]
+    failed = [names.get(work.node, work.node) for work in run.nodes if work.stage is PatchingStage.FAILED]
     if not run.nodes:
         return sentence(run.message, names)
     if has_ended:
@@ -156,7 +163,9 @@ def run_summary(run: Run, names: Names, has_ended: bool) -> str:
         return _("The run continues after your decision about %(nodes)s.") % {"nodes": ", ".join(asking)}
     if run.paused:
         return _("The run is paused. Nodes in progress are finished first.")
-    waiting = next((work for work in run.nodes if work.stage is Stage.WAITING and work.message != NOTHING), None)
+    waiting = next(
+        (work for work in run.nodes if work.stage is PatchingStage.WAITING and work.message != NOTHING), None
+    )
     if waiting and not any(work.stage in IN_WORK for work in run.nodes):
         return _("No node can be drained now. %(reason)s") % {"reason": sentence(waiting.message, names)}
     return _("Each node is drained, patched and put back into service before the next one begins.")
@@ -183,7 +192,7 @@ def _line(run: Run, work: NodeWork, slug: str, buttons: Buttons, has_ended: bool
         mark=stage_mark(run, work),
         times=times(work),
         text=explanation(run, work, buttons.names),
-        took=duration(last - first) if first and last and work.stage is Stage.DONE else "",
+        took=duration(last - first) if first and last and work.stage is PatchingStage.DONE else "",
         button=None if has_ended else _node_button(run, work, buttons),
     )
 
@@ -199,7 +208,7 @@ def _remaining(work: NodeWork, state: State, names: Names) -> str:
     """Return what is still to do after the run."""
     name = names.get(work.node, work.node)
     node = state.find(Node, work.node)
-    if work.stage is not Stage.FAILED:
+    if work.stage is not PatchingStage.FAILED:
         return _("Patch %(node)s with a new run.") % {"node": name}
     if node and node.paused and node.state in IN_SERVICE:
         text = _("%(node)s is still paused, so no roles start there. Resume it, and patch it with a new run.")
@@ -219,7 +228,7 @@ def _log(run: Run, names: Names) -> list[Happening]:
         Happening(reached.at, "", f"{names.get(work.node, work.node)}: {STAGES[reached.stage][2]}")
         for work in run.nodes
         for reached in work.reached
-        if reached.stage is Stage.FAILED
+        if reached.stage is PatchingStage.FAILED
     ]
     by_users = [
         Happening(row.at, row.by, str(DECISIONS[row.decision]) % {"node": names.get(row.node, row.node)})

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.maintenance.domain.patching.choices import for_node
-from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 from clusters.domain.items import Node
 from clusters.domain.requests.out_of_service import against_restart_now
 from clusters.domain.state import State
@@ -69,7 +69,7 @@ class Buttons:
 def present_question(run: Run, work: NodeWork, state: State, buttons: Buttons) -> Question:
     """Return what the run needs to know about a node that waits for a person."""
     node = state.find(Node, work.node)
-    if work.stage is Stage.DRAINED:
+    if work.stage is PatchingStage.DRAINED:
         return _return_or_confirm(work, node, buttons) if run.stopping else _install(work, node, state, buttons)
     return Question(
         _("%(node)s needs a decision") % {"node": buttons.names.get(work.node, work.node)},

@@ -9,7 +9,7 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 from clustermgr.maintenance.domain.patching.steps import LEAVES_WITHIN
 from clustermgr.maintenance.presenters.patching.updates import summary, update_lines
 from clustermgr.maintenance.words.stages import stage_mark
@@ -48,9 +48,9 @@ def _moves(run: Run) -> Q:
     condition = Q(pk__in=[])
     for work in run.nodes:
         for this, following in pairwise(work.reached):
-            if this.stage is Stage.DRAINING:
+            if this.stage is PatchingStage.DRAINING:
                 condition |= Q(before=work.node, at__range=(this.at, following.at))
-            elif this.stage is Stage.RETURNING:
+            elif this.stage is PatchingStage.RETURNING:
                 condition |= Q(after=work.node, at__range=(this.at, following.at))
     return condition
 
@@ -58,7 +58,12 @@ def _moves(run: Run) -> Q:
 def times(work: NodeWork) -> tuple[datetime | None, ...]:
     """Return when the node was drained, restarted and resumed, and when it finished: the columns of the table."""
     reached = {step.stage: step.at for step in work.reached}
-    return reached.get(Stage.DRAINING), work.restarted_at, reached.get(Stage.RETURNING), reached.get(Stage.DONE)
+    return (
+        reached.get(PatchingStage.DRAINING),
+        work.restarted_at,
+        reached.get(PatchingStage.RETURNING),
+        reached.get(PatchingStage.DONE),
+    )
 
 
 def explanation(run: Run, work: NodeWork, names: Names) -> str:
@@ -67,9 +72,9 @@ def explanation(run: Run, work: NodeWork, names: Names) -> str:
         return sentence(work.message, names)
     if work.installations and work.installations[-1].is_complete:
         return summary(work)
-    if work.has_left or not (work.was_patched or work.stage is Stage.RESTARTING):
+    if work.has_left or not (work.was_patched or work.stage is PatchingStage.RESTARTING):
         return ""
-    if work.stage is Stage.RESTARTING:
+    if work.stage is PatchingStage.RESTARTING:
         text = _("If it does not restart within %(minutes)s minutes, its roles return.")
         return "" if run.restarts else text % {"minutes": int(LEAVES_WITHIN.total_seconds() / 60)}
     confirmed = [row.by for row in run.decisions if (row.decision, row.node) == ("confirm", work.node)]

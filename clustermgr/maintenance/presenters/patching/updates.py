@@ -6,18 +6,18 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, Run, Stage
-from clustermgr.maintenance.domain.patching.updates import FAILED, INSTALLED, Outcome, Step, Update
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.updates import FAILED, INSTALLED, UpdateOutcome, UpdateStep, WindowsUpdate
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.states import StateMark
 
 OUTCOMES = {
-    Outcome.OPEN: ("unknown", "unk", lazy("Result unknown")),
-    Outcome.INSTALLED: ("good", "calm", lazy("Installed")),
-    Outcome.WITH_ERRORS: ("warn", "warn", lazy("Installed with errors")),
-    Outcome.NOT_DOWNLOADED: ("crit", "crit", lazy("Download failed")),
-    Outcome.FAILED: ("crit", "crit", lazy("Failed")),
-    Outcome.ABORTED: ("crit", "crit", lazy("Cancelled")),
+    UpdateOutcome.OPEN: ("unknown", "unk", lazy("Result unknown")),
+    UpdateOutcome.INSTALLED: ("good", "calm", lazy("Installed")),
+    UpdateOutcome.WITH_ERRORS: ("warn", "warn", lazy("Installed with errors")),
+    UpdateOutcome.NOT_DOWNLOADED: ("crit", "crit", lazy("Download failed")),
+    UpdateOutcome.FAILED: ("crit", "crit", lazy("Failed")),
+    UpdateOutcome.ABORTED: ("crit", "crit", lazy("Cancelled")),
 }
 
 
@@ -68,9 +68,9 @@ def _is_up_to_date(work: NodeWork) -> bool:
     return any(installation.is_complete for installation in work.installations)
 
 
-def _mark(work: NodeWork, update: Update) -> StateMark:
-    present = work.installation if work.stage is Stage.PATCHING and not work.needs_person else None
-    if update.outcome is Outcome.OPEN and present and present.step is Step.INSTALLING:
+def _mark(work: NodeWork, update: WindowsUpdate) -> StateMark:
+    present = work.installation if work.stage is PatchingStage.PATCHING and not work.needs_person else None
+    if update.outcome is UpdateOutcome.OPEN and present and present.step is UpdateStep.INSTALLING:
         return StateMark("busy", "work", _("Installing"))
     shape, tone, word = OUTCOMES[update.outcome]
     return StateMark(shape, tone, str(word))

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from clustermgr.maintenance.domain.validation.definition import Finding, Result
+from clustermgr.maintenance.domain.validation.definition import CheckFinding, ValidationVerdict
 from clustermgr.maintenance.domain.validation.registry import ORDER
 from clustermgr.maintenance.domain.validation.run import Tested, Validation
 from clustermgr.maintenance.presenters.validation.report import result_word
@@ -45,13 +45,13 @@ def report_text(name: str, run: Validation) -> Iterator[str]:
                 yield f"{INDENT}{label}: {text}"
 
 
-def _findings(run: Validation) -> list[tuple[Result, Tested, Finding | None]]:
+def _findings(run: Validation) -> list[tuple[ValidationVerdict, Tested, CheckFinding | None]]:
     problems = [(finding.result, outcome, finding) for outcome in run.tested for finding in outcome.findings]
-    passed = [(Result.PASSED, outcome, None) for outcome in run.tested if not outcome.findings]
+    passed = [(ValidationVerdict.PASSED, outcome, None) for outcome in run.tested if not outcome.findings]
     return sorted([*problems, *passed], key=lambda line: ORDER.index(line[0]))
 
 
-def advice_for(finding: Finding | None) -> tuple[str, str]:
+def advice_for(finding: CheckFinding | None) -> tuple[str, str]:
     """Return the effect and the remedy. What could not be tested has none."""
-    advice = ADVICE.get(finding.message.code) if finding and finding.result is not Result.NOT_RUN else None
+    advice = ADVICE.get(finding.message.code) if finding and finding.result is not ValidationVerdict.NOT_RUN else None
     return (str(advice.effect), str(advice.remedy)) if advice else ("", "")

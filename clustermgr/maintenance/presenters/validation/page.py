@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clustermgr.maintenance.domain.validation import failover
-from clustermgr.maintenance.domain.validation.definition import Category, Result, ValidationTest
+from clustermgr.maintenance.domain.validation.definition import Category, ValidationTest, ValidationVerdict
 from clustermgr.maintenance.domain.validation.registry import applicable
 from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import ValidationRun
@@ -25,8 +25,12 @@ from clusters.presenters.words.values import DISK_USES, word
 MAX_REPORTS = 50
 MAX_RECENT = 6
 
-MARKS = {Result.FAILED: ("crit", "crit"), Result.WARNING: ("warn", "warn"), Result.NOT_RUN: ("unknown", "unk"),
-         Result.PASSED: ("good", "calm")}  # fmt: skip
+MARKS = {
+    ValidationVerdict.FAILED: ("crit", "crit"),
+    ValidationVerdict.WARNING: ("warn", "warn"),
+    ValidationVerdict.NOT_RUN: ("unknown", "unk"),
+    ValidationVerdict.PASSED: ("good", "calm"),
+}
 """Shape and tone of each result."""
 
 
@@ -108,14 +112,14 @@ def mark_of(run: Validation, is_open: bool) -> StateMark:
     """Return the result of a run in a few words."""
     if is_open:
         return StateMark("busy", "work", _("In progress"))
-    if failed := run.count(Result.FAILED):
+    if failed := run.count(ValidationVerdict.FAILED):
         text = ngettext("%(count)s failed", "%(count)s failed", failed) % {"count": failed}
-        return StateMark(*MARKS[Result.FAILED], text)
-    if warnings := run.count(Result.WARNING):
+        return StateMark(*MARKS[ValidationVerdict.FAILED], text)
+    if warnings := run.count(ValidationVerdict.WARNING):
         text = ngettext("%(count)s warning", "%(count)s warnings", warnings) % {"count": warnings}
-        return StateMark(*MARKS[Result.WARNING], text)
+        return StateMark(*MARKS[ValidationVerdict.WARNING], text)
     if run.cancelled or not run.total:
         return StateMark("off", "calm", _("Incomplete"))
-    if run.count(Result.PASSED):
-        return StateMark(*MARKS[Result.PASSED], _("No warnings"))
-    return StateMark(*MARKS[Result.NOT_RUN], _("Not run"))
+    if run.count(ValidationVerdict.PASSED):
+        return StateMark(*MARKS[ValidationVerdict.PASSED], _("No warnings"))
+    return StateMark(*MARKS[ValidationVerdict.NOT_RUN], _("Not run"))

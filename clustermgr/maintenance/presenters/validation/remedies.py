@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.maintenance.domain.validation.definition import Finding
+from clustermgr.maintenance.domain.validation.definition import CheckFinding
 from clustermgr.maintenance.words.advice import Advice
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import CLUSTER
@@ -32,7 +32,7 @@ LABELS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Button:
+class RemedyButton:
     """`opens_dialog`: the address is that of an action, which only operators may use."""
 
     label: str
@@ -40,20 +40,22 @@ class Button:
     opens_dialog: bool = False
 
 
-def buttons(slug: str, finding: Finding, advice: Advice) -> tuple[Button, ...]:
+def buttons(slug: str, finding: CheckFinding, advice: Advice) -> tuple[RemedyButton, ...]:
     """Return the buttons. Objects that no longer exist are refused by the dialog or missing on the page."""
     return tuple(_buttons(slug, finding, advice))
 
 
-def _buttons(slug: str, finding: Finding, advice: Advice) -> Iterator[Button]:
+def _buttons(slug: str, finding: CheckFinding, advice: Advice) -> Iterator[RemedyButton]:
     action = ACTIONS.get(advice.action)
     if action:
         keys = [CLUSTER] if "cluster" in action.kinds else [key for key in finding.objects if key.kind in action.kinds]
         if keys:
             most = 1 if action.name in PAGES else MAX_OBJECTS
-            yield Button(f"{action_label(action.name)}…", address(action, slug, keys[:most]), opens_dialog=True)
+            yield RemedyButton(f"{action_label(action.name)}…", address(action, slug, keys[:most]), opens_dialog=True)
     kind = finding.objects[0].kind if finding.objects else ""
     page = advice.page or LISTS.get(kind, "")
     if page:
         selected = [("sel", key.id) for key in finding.objects[:MAX_OBJECTS] if LISTS.get(key.kind) == page]
-        yield Button(str(LABELS[page]), f"{reverse(page, args=[slug])}{f'?{urlencode(selected)}' if selected else ''}")
+        yield RemedyButton(
+            str(LABELS[page]), f"{reverse(page, args=[slug])}{f'?{urlencode(selected)}' if selected else ''}"
+        )

@@ -9,12 +9,12 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from clustermgr.maintenance.domain.validation import failover
-from clustermgr.maintenance.domain.validation.definition import Category, Finding, Result
+from clustermgr.maintenance.domain.validation.definition import Category, CheckFinding, ValidationVerdict
 from clustermgr.maintenance.domain.validation.registry import ORDER, TESTS
 from clustermgr.maintenance.domain.validation.run import Tested, Validation
 from clustermgr.maintenance.models import ValidationRun
 from clustermgr.maintenance.presenters.validation.page import MARKS, mark_of
-from clustermgr.maintenance.presenters.validation.remedies import Button, buttons
+from clustermgr.maintenance.presenters.validation.remedies import RemedyButton, buttons
 from clustermgr.maintenance.services.validation import run_of
 from clustermgr.maintenance.words.advice import ADVICE
 from clustermgr.maintenance.words.test_names import category_name, finding_text, name_of_test
@@ -24,8 +24,13 @@ from clusters.presenters.words.requesters import requester
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
-PROBLEMS = frozenset({Result.FAILED, Result.WARNING})
-SHOWN_RESULTS = (Result.FAILED, Result.WARNING, Result.PASSED, Result.NOT_RUN)
+PROBLEMS = frozenset({ValidationVerdict.FAILED, ValidationVerdict.WARNING})
+SHOWN_RESULTS = (
+    ValidationVerdict.FAILED,
+    ValidationVerdict.WARNING,
+    ValidationVerdict.PASSED,
+    ValidationVerdict.NOT_RUN,
+)
 """In the order of the page."""
 Problem = tuple[str, str]
 """The test and the code of its message, to compare two reports."""
@@ -42,7 +47,7 @@ class ShownProblem:
     cause: str
     effect: str
     remedy: str
-    buttons: tuple[Button, ...]
+    buttons: tuple[RemedyButton, ...]
     is_new: bool
 
 
@@ -137,7 +142,7 @@ def _previous(row: ValidationRun) -> ValidationRun | None:
     return ValidationRun.objects.filter(cluster=row.cluster_id, pk__lt=row.pk, ended_at__isnull=False).first()
 
 
-def _problems(run: Validation) -> dict[Problem, Finding]:
+def _problems(run: Validation) -> dict[Problem, CheckFinding]:
     return {
         (outcome.test, finding.message.code): finding
         for outcome in run.tested
@@ -200,10 +205,14 @@ def _present(run: Validation, slug: str, before: set[Problem] | None) -> Iterato
         )
 
 
-def result_word(result: Result) -> str:
+def result_word(result: ValidationVerdict) -> str:
     """Return the word for a result, as in Failover Cluster Manager."""
-    words = {Result.FAILED: _("Failed"), Result.WARNING: _("Warning"), Result.NOT_RUN: _("Not run"),
-             Result.PASSED: _("Passed")}  # fmt: skip
+    words = {
+        ValidationVerdict.FAILED: _("Failed"),
+        ValidationVerdict.WARNING: _("Warning"),
+        ValidationVerdict.NOT_RUN: _("Not run"),
+        ValidationVerdict.PASSED: _("Passed"),
+    }
     return words[result]
 
 
@@ -232,4 +241,4 @@ def _mark(tested: Tested) -> StateMark:
 
 
 def _reasons(tested: Tested) -> Iterator[str]:
-    return (finding_text(finding) for finding in tested.findings if finding.result is Result.NOT_RUN)
+    return (finding_text(finding) for finding in tested.findings if finding.result is ValidationVerdict.NOT_RUN)

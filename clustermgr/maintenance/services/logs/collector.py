@@ -10,7 +10,7 @@ from datetime import UTC
 from functools import partial
 from typing import Any
 
-from clustermgr.maintenance.domain.log_downloads import LogDownload, Stage, file_name
+from clustermgr.maintenance.domain.log_downloads import DownloadStage, LogDownload, file_name
 from clustermgr.maintenance.services.logs.archive import Archive
 from clustermgr.maintenance.words import log_notes
 from clusters.contract.backend import BackendError
@@ -69,9 +69,11 @@ class Collector:
 
     async def _collect(self, folder: _Folder) -> None:
         async with self._slots:
-            self._update(folder, stage=Stage.PREPARING)
+            self._update(folder, stage=DownloadStage.PREPARING)
             reason = await self._read(folder)
-        stage = Stage.MISSING if not folder.files else Stage.INCOMPLETE if reason else Stage.WHOLE
+        stage = (
+            DownloadStage.MISSING if not folder.files else DownloadStage.INCOMPLETE if reason else DownloadStage.WHOLE
+        )
         self._update(folder, stage=stage, reason=reason)
         if reason:
             await self._take_turn(folder)
@@ -98,14 +100,14 @@ class Collector:
 
     async def _write(self, folder: _Folder, part: LogPart) -> None:
         if self._writer is not folder:
-            self._update(folder, stage=Stage.READY)
+            self._update(folder, stage=DownloadStage.READY)
             await self._take_turn(folder)
         sent = self.download.nodes[folder.place].sent
         if part.name != folder.open_file:
             folder.open_file = part.name
             folder.files.append(file_name(part.name, [*folder.files, INCOMPLETE, MISSING]))
             self._archive.begin_file(f"{folder.name}/{folder.files[-1]}", part.size)
-            self._update(folder, stage=Stage.SENDING, size=None if part.size is None else sent + part.size)
+            self._update(folder, stage=DownloadStage.SENDING, size=None if part.size is None else sent + part.size)
         await asyncio.to_thread(self._archive.write, part.data)
         await self._send(self._archive.take())
         self._update(folder, sent=sent + len(part.data))

@@ -10,7 +10,7 @@ from django.contrib.auth.models import User
 from django.db import transaction
 from django.db.models import Exists, OuterRef, QuerySet
 
-from clustermgr.maintenance.domain.log_downloads import MAX_MINUTES, RECORDED_AS, LogDownload, NodeLogs, Stage
+from clustermgr.maintenance.domain.log_downloads import MAX_MINUTES, RECORDED_AS, DownloadStage, LogDownload, NodeLogs
 from clusters.access import permissions
 from clusters.audit.recording import record
 from clusters.domain import codec
@@ -133,7 +133,7 @@ def _download_in(blob: Blob | None, now: datetime) -> LogDownload | None:
     try:
         values = json.loads(bytes(blob.body))
         nodes = tuple(
-            NodeLogs(node, Stage(stage), sent, size, from_parameter(reason)[0])
+            NodeLogs(node, DownloadStage(stage), sent, size, from_parameter(reason)[0])
             for node, stage, sent, size, reason in values["nodes"]
         )
         began_at = datetime.fromisoformat(values["began_at"])

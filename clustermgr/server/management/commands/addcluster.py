@@ -23,7 +23,7 @@ from django.utils.translation import gettext as _
 from clustermgr.connections.forms.wizard import WINDOWS
 from clustermgr.connections.presenters import connection
 from clustermgr.connections.services import drafts, registration
-from clustermgr.connections.services.drafts import Draft
+from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.registration import Registration
 from clustermgr.server.backend_table import BACKENDS, simulated_clusters
 from clustermgr.server.management import windows_options
@@ -189,7 +189,7 @@ class Command(BaseCommand):
             registration.add(plan)
         except IntegrityError as error:
             raise CommandError(_("A cluster named %(slug)s already exists.") % {"slug": plan.slug}) from error
-        except (keyring.Unreadable, services.Refused) as error:
+        except (keyring.UnreadableSecret, services.Refused) as error:
             raise CommandError(sentence(error.message)) from error
         self.stdout.write(_("%(name)s was added.") % {"name": plan.name})
         if plan.options.get("acts") is False:
@@ -207,7 +207,7 @@ class Command(BaseCommand):
         """
         if connections.is_simulated(plan.backend):
             return plan
-        draft = Draft("", plan.backend, options=dict(plan.options))
+        draft = WizardDraft("", plan.backend, options=dict(plan.options))
         fingerprints = {JUMP if name == "jump" else name: fingerprint for name, fingerprint in compared.items()}
         # At most twice: nodes behind a jump host can be reached only after its key is confirmed.
         while waiting := draft.unconfirmed():
@@ -231,7 +231,7 @@ class Command(BaseCommand):
             self.stderr.write(warning)
         return replace(plan, options=draft.options)
 
-    def _print_host_keys(self, draft: Draft) -> str:
+    def _print_host_keys(self, draft: WizardDraft) -> str:
         """Print the host keys to compare, and return the options that confirm them."""
         waiting = tuple(name for name in draft.unconfirmed() if name in draft.shown or name in draft.unseen)
         for host in connection.hosts(draft.options, draft.shown, draft.unseen, waiting):

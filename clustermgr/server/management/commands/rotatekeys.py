@@ -31,7 +31,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         try:
             self._rotate(options["keep_old"])
-        except keyring.Unreadable as unreadable:
+        except keyring.UnreadableSecret as unreadable:
             raise CommandError(sentence(unreadable.message)) from unreadable
 
     def _rotate(self, keep_old: bool) -> None:

@@ -10,7 +10,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
-from clustermgr.server.backend_table import MAX_BYTES, Result, ScenarioError, decoded, run_scenario
+from clustermgr.server.backend_table import MAX_BYTES, ScenarioError, ScenarioResult, decoded, run_scenario
 from clusters.domain.codec import encode
 
 
@@ -48,7 +48,7 @@ class Command(BaseCommand):
             self.stdout.write(result.text)
         return self._report(path, result)
 
-    def _report(self, path: Path, result: Result) -> bool:
+    def _report(self, path: Path, result: ScenarioResult) -> bool:
         for failure in result.failures:
             self.stderr.write(f"{path}: {failure}")
         return not result.failures

@@ -6,7 +6,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.domain.items import ActiveFault
 
@@ -29,4 +29,4 @@ def describe_fault(fault: ActiveFault, others: References) -> FaultData:
     }
 
 
-FAULTS = Kind(ActiveFault, "faults", "fault", FaultData, describe_fault, ("type",))
+FAULTS = ObjectKind(ActiveFault, "faults", "fault", FaultData, describe_fault, ("type",))

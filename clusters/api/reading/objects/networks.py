@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
 from clusters.domain.items import Interface, Network, Node
@@ -67,7 +67,7 @@ def describe_interface(interface: Interface, others: References) -> InterfaceDat
 
 
 STATES = frozenset(NetworkState)
-NETWORKS = Kind(
+NETWORKS = ObjectKind(
     item=Network,
     address="networks",
     singular="network",
@@ -77,4 +77,6 @@ NETWORKS = Kind(
     states=STATES,
     page_kind="network",
 )
-INTERFACES = Kind(Interface, "interfaces", "interface", InterfaceData, describe_interface, ("state", "node"), STATES)
+INTERFACES = ObjectKind(
+    Interface, "interfaces", "interface", InterfaceData, describe_interface, ("state", "node"), STATES
+)

@@ -6,7 +6,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
 from clusters.domain.items import Node
@@ -60,7 +60,7 @@ def describe_node(node: Node, others: References) -> NodeData:
     }
 
 
-NODES = Kind(
+NODES = ObjectKind(
     item=Node,
     address="nodes",
     singular="node",

@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.items import GroupSet, Role
@@ -57,5 +57,5 @@ def describe_set(start_set: GroupSet, others: References) -> StartSetData:
     }
 
 
-AFFINITY_RULES = Kind(AffinityRule, "affinity-rules", "affinity rule", AffinityRuleData, describe_rule, ("role",))
-START_SETS = Kind(GroupSet, "start-sets", "start set", StartSetData, describe_set, ("role",))
+AFFINITY_RULES = ObjectKind(AffinityRule, "affinity-rules", "affinity rule", AffinityRuleData, describe_rule, ("role",))
+START_SETS = ObjectKind(GroupSet, "start-sets", "start set", StartSetData, describe_set, ("role",))

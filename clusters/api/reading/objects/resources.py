@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
 from clusters.domain.items import Node, Resource, Role
@@ -78,4 +78,4 @@ def describe_resource(resource: Resource, others: References) -> ResourceData:
 
 
 FILTERS = ("state", "node", "role", "type")
-RESOURCES = Kind(Resource, "resources", "resource", ResourceData, describe_resource, FILTERS, set(ResourceState))
+RESOURCES = ObjectKind(Resource, "resources", "resource", ResourceData, describe_resource, FILTERS, set(ResourceState))

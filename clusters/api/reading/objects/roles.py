@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut, Output
 from clusters.domain.items import Disk, Node, Role
@@ -112,7 +112,7 @@ def describe_role(role: Role, others: References) -> RoleData:
     }
 
 
-ROLES = Kind(
+ROLES = ObjectKind(
     item=Role,
     address="roles",
     singular="role",

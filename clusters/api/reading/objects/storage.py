@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
 from clusters.domain.items import Disk, Node, Role, VolumeAccess
@@ -119,7 +119,7 @@ def describe_unclustered(disk: UnclusteredDisk, others: References) -> Uncluster
 
 
 FILTERS = ("state", "node")
-DISKS = Kind(
+DISKS = ObjectKind(
     item=Disk,
     address="disks",
     singular="disk",
@@ -129,10 +129,10 @@ DISKS = Kind(
     states=set(DiskState),
     page_kind="disk",
 )
-VOLUME_ACCESS = Kind(
+VOLUME_ACCESS = ObjectKind(
     VolumeAccess, "volume-access", "volume access", VolumeAccessData, describe_access, FILTERS, set(AccessState)
 )
-POOLS = Kind(StoragePool, "pools", "pool", PoolData, describe_pool, FILTERS, set(ResourceState))
-UNCLUSTERED_DISKS = Kind(
+POOLS = ObjectKind(StoragePool, "pools", "pool", PoolData, describe_pool, FILTERS, set(ResourceState))
+UNCLUSTERED_DISKS = ObjectKind(
     UnclusteredDisk, "unclustered-disks", "unclustered disk", UnclusteredDiskData, describe_unclustered
 )

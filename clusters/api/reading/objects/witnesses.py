@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from clusters.api.reading.fields import Identity
-from clusters.api.reading.kinds import Kind
+from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.domain.items import Disk, Witness
 from clusters.domain.states import WitnessKind, WitnessState
@@ -33,4 +33,4 @@ def describe_witness(witness: Witness, others: References) -> WitnessData:
     }
 
 
-WITNESSES = Kind(Witness, "witnesses", "witness", WitnessData, describe_witness)
+WITNESSES = ObjectKind(Witness, "witnesses", "witness", WitnessData, describe_witness)

@@ -6,14 +6,14 @@ from typing import Any
 
 from clusters.domain.items import Item, Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.observing.changes import Change, between
+from clusters.domain.observing.changes import ItemChange, between
 from clusters.domain.observing.identities import parts_of
 from clusters.domain.state import State
 from clusters.domain.times.comparison.fields import COMPARED, EXISTENCE, PARENTS, UNREAD, Topic, topic_of, values_of
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Difference:
+class FieldDifference:
     """A field with two values. `item` is the later object or, if it was removed, the earlier one."""
 
     item: Item
@@ -46,7 +46,7 @@ def subject_of(item: Item) -> Key:
     return Key(kind, getattr(item, field)) if getattr(item, field) else key_of(item)
 
 
-def differences(old: State, new: State) -> list[Difference]:
+def differences(old: State, new: State) -> list[FieldDifference]:
     """Return what differs. An object that was added or removed is one difference, with all its parts."""
     found = (
         difference
@@ -56,7 +56,7 @@ def differences(old: State, new: State) -> list[Difference]:
         if difference.subject == change.key or (difference.subject in old and difference.subject in new)
     )
     # A setting of a role is often stored in each of its resources.
-    distinct: dict[object, Difference] = {}
+    distinct: dict[object, FieldDifference] = {}
     for difference in found:
         is_shared = difference.field in ("possible_owners", "name")
         values = (difference.subject, difference.field, difference.before, difference.after)
@@ -66,7 +66,7 @@ def differences(old: State, new: State) -> list[Difference]:
     return [one for one in distinct.values() if not (one.item.kind == "interface" and _follows(one, nodes))]
 
 
-def with_replaced(old: State, new: State, ended: Iterable[str]) -> tuple[State, list[Difference]]:
+def with_replaced(old: State, new: State, ended: Iterable[str]) -> tuple[State, list[FieldDifference]]:
     """Return the earlier state without the `ended` roles whose ids others have in the later one, and what differs.
 
     Each of them was removed, and the other one added.
@@ -74,21 +74,21 @@ def with_replaced(old: State, new: State, ended: Iterable[str]) -> tuple[State, 
     replaced = [old[key] for role in sorted(ended) if (key := Key(Role.kind, role)) in old and key in new]
     if parts := [part for role in replaced for part in parts_of(role.id, old) if part in old]:
         old = old.with_changes(dict.fromkeys(parts).items())
-    return old, [*(Difference(role, EXISTENCE, True, False) for role in replaced), *differences(old, new)]
+    return old, [*(FieldDifference(role, EXISTENCE, True, False) for role in replaced), *differences(old, new)]
 
 
-def _follows(difference: Difference, nodes: set[Key]) -> bool:
+def _follows(difference: FieldDifference, nodes: set[Key]) -> bool:
     return difference.field == "state" and difference.subject in nodes
 
 
-def of_change(change: Change) -> Iterator[Difference]:
+def of_change(change: ItemChange) -> Iterator[FieldDifference]:
     """Yield the differences between two values of one object."""
     if change.before is None or change.after is None:
         if item := change.after or change.before:
-            yield Difference(item, EXISTENCE, change.before is not None, change.after is not None)
+            yield FieldDifference(item, EXISTENCE, change.before is not None, change.after is not None)
         return
     before = values_of(change.before)
     after = values_of(change.after)
     for field in before | after:
         if before.get(field) != after.get(field):
-            yield Difference(change.after, field, before.get(field), after.get(field))
+            yield FieldDifference(change.after, field, before.get(field), after.get(field))

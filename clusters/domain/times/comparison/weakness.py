@@ -14,7 +14,7 @@ from clusters.domain.keys import Key
 from clusters.domain.placement.node_losses import losses
 from clusters.domain.state import State
 from clusters.domain.states import Priority, WitnessState
-from clusters.domain.times.comparison.differences import Difference
+from clusters.domain.times.comparison.differences import FieldDifference
 from clusters.domain.times.comparison.fields import EXISTENCE, PROPERTY, Topic
 from clusters.domain.values.item_copies import changed
 from clusters.domain.values.node_states import IN_SERVICE
@@ -32,7 +32,7 @@ class Weakness(StrEnum):
     QUORUM = "quorum"  # fewer failures stop the cluster
 
 
-def weaknesses(old: State, new: State, found: Sequence[Difference]) -> dict[Difference, Weakness]:
+def weaknesses(old: State, new: State, found: Sequence[FieldDifference]) -> dict[FieldDifference, Weakness]:
     """Return the differences that make the cluster weaker, each with the reason."""
     weaker = {difference: reason for difference in found if (reason := _by_itself(difference, old, new))}
     if (voting := [difference for difference in found if _costs_votes(difference)]) and _has_less_quorum(old, new):
@@ -41,7 +41,7 @@ def weaknesses(old: State, new: State, found: Sequence[Difference]) -> dict[Diff
     return dict.fromkeys(_taking_room(old, new, found, explained), Weakness.NO_ROOM) | weaker
 
 
-def _by_itself(difference: Difference, old: State, new: State) -> Weakness | None:
+def _by_itself(difference: FieldDifference, old: State, new: State) -> Weakness | None:
     before = difference.before
     after = difference.after
     match difference.item.kind, difference.field:
@@ -61,7 +61,7 @@ def _owners(state: State, listed: tuple[str, ...] | None) -> int:
     return sum(listed is None or node.id in listed for node in state.all(Node))
 
 
-def _costs_votes(difference: Difference) -> bool:
+def _costs_votes(difference: FieldDifference) -> bool:
     match difference.item.kind, difference.field:
         case "node", "state":
             return difference.before in IN_SERVICE and difference.after not in IN_SERVICE
@@ -84,19 +84,21 @@ def _has_less_quorum(old: State, new: State) -> bool:
     return after < before
 
 
-def _taking_room(old: State, new: State, found: Sequence[Difference], explained: set[str]) -> Iterator[Difference]:
+def _taking_room(
+    old: State, new: State, found: Sequence[FieldDifference], explained: set[str]
+) -> Iterator[FieldDifference]:
     """Yield the differences because of which roles no longer fit on another node."""
     suspects = _suspects(found)
     stranded = _stranded(new) - explained if suspects else set()
     if not stranded or not (stranded := stranded - _stranded(old)):
         return
 
-    def helps(taken_back: Iterable[Difference]) -> bool:
+    def helps(taken_back: Iterable[FieldDifference]) -> bool:
         return bool(stranded - _stranded(_without(old, new, taken_back)))
 
     # A failover moves roles, but its cause is the node: moves count only if nothing else explains the lack.
     moves = suspects.pop("moves", [])
-    guilty: list[Difference] = []
+    guilty: list[FieldDifference] = []
     for group in suspects.values():
         if helps(group):
             is_small = 1 < len(group) <= MAX_TRIED_ROLES // len(new.kinds[Role.kind])
@@ -107,7 +109,7 @@ def _taking_room(old: State, new: State, found: Sequence[Difference], explained:
     yield from guilty or (move for move in moves if move.subject.id in stranded)
 
 
-def _suspects(found: Iterable[Difference]) -> dict[str, list[Difference]]:
+def _suspects(found: Iterable[FieldDifference]) -> dict[str, list[FieldDifference]]:
     suspects = defaultdict(list)
     for difference in found:
         kind = difference.item.kind
@@ -129,7 +131,7 @@ def _stranded(state: State) -> set[str]:
     return {role.id for loss in losses(state) for role in loss.stranded}
 
 
-def _without(old: State, new: State, taken_back: Iterable[Difference]) -> State:
+def _without(old: State, new: State, taken_back: Iterable[FieldDifference]) -> State:
     """Return the later state as it would be without these differences."""
     restored: dict[Key, Item | None] = {}
     unlimited = set()

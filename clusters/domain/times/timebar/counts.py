@@ -52,7 +52,7 @@ FIELDS = frozenset(_ORDER)
 
 
 @dataclass(frozen=True, slots=True)
-class Outcome:
+class FieldOutcome:
     """A new value of a field of `count` objects. `key` is one of them."""
 
     key: Key
@@ -80,7 +80,7 @@ class Commit:
     at: datetime
     count: int
     key: Key
-    outcomes: tuple[Outcome, ...] = ()
+    outcomes: tuple[FieldOutcome, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,7 +127,7 @@ def _counted(commit: Commit) -> Iterator[tuple[str, int, Weight]]:
             yield cause, count, Weight.CALM
 
 
-def most_telling(commits: Iterable[Commit]) -> Outcome | None:
+def most_telling(commits: Iterable[Commit]) -> FieldOutcome | None:
     """Return what describes these commits best: the worst outcome, a node before its roles, then the latest."""
     ranked = (
         ((outcome.weight, -_ORDER[outcome.key.kind, outcome.what], commit.seq, outcome.is_move, outcome.count), outcome)

@@ -24,15 +24,15 @@ LAST_FIFTH = 0.8
 
 
 @dataclass(frozen=True, slots=True)
-class Screen:
+class BarSize:
     """The width of the bar in pixels, and how many columns become one."""
 
     pixels: int
     joined: int
 
 
-WIDE = Screen(1200, 1)
-PHONE = Screen(360, 3)
+WIDE = BarSize(1200, 1)
+PHONE = BarSize(360, 3)
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +50,7 @@ def height(count: int, highest: int) -> int:
     return max(MIN_HEIGHT, round(MAX_HEIGHT * log2(1 + count) / log2(1 + highest)))
 
 
-def columns(counts: Iterable[Tally], window: Window, screen: Screen) -> list[Column]:
+def columns(counts: Iterable[Tally], window: Window, screen: BarSize) -> list[Column]:
     """Return the columns that have changes, from left to right."""
     slots = window.slots
     joined: dict[int, Tally] = {}
@@ -84,7 +84,7 @@ class Episode:
         return max(self.began, self.seen or self.began)
 
 
-def grouped(episodes: Iterable[Episode], window: Window, screen: Screen) -> list[Episode]:
+def grouped(episodes: Iterable[Episode], window: Window, screen: BarSize) -> list[Episode]:
     """Return the episodes of the window from left to right. Those that begin close to each other become one."""
     groups: list[Episode] = []
     shown = (episode for episode in episodes if episode.began < window.end and episode.ended >= window.start)
@@ -114,7 +114,7 @@ class Side(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Mark:
+class EpisodeMark:
     """The place of an episode."""
 
     left: float
@@ -122,7 +122,7 @@ class Mark:
     side: Side
 
 
-def marks(episodes: Sequence[Episode], window: Window, screen: Screen) -> list[Mark]:
+def marks(episodes: Sequence[Episode], window: Window, screen: BarSize) -> list[EpisodeMark]:
     """Return the place of each episode and of its name. The episodes are those of `grouped`, with names."""
     least = MIN_MARK / screen.pixels
     lefts = [min(window.share(episode.began), 1 - least) for episode in episodes]
@@ -140,6 +140,6 @@ def marks(episodes: Sequence[Episode], window: Window, screen: Screen) -> list[M
         else:
             side = Side.LEFT if limit >= LAST_FIFTH and left - room >= taken else Side.NOWHERE
             end = min(right, limit)
-        found.append(Mark(left, right, side))
+        found.append(EpisodeMark(left, right, side))
         taken = end
     return found

@@ -7,7 +7,13 @@ from pathlib import Path
 from clustermgr.backends.pacemaker.acting import drains
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.state import drained_roles
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, continuation_key, failback_key
+from clustermgr.backends.pacemaker.state.moves import (
+    EXPIRES_AFTER,
+    MoveConstraint,
+    MoveKind,
+    continuation_key,
+    failback_key,
+)
 from clusters.domain.commands import Failback, PauseNode, ResumeNode
 from clusters.domain.items import Role
 from tests.backends.pacemaker import pacemaker_programs
@@ -72,7 +78,7 @@ def test_pausing_a_paused_node_adds_to_its_drained_roles(tmp_path: Path) -> None
 
 
 def resume_constraint(child: str) -> str:
-    return Move(child, "gone", "node2", MoveKind.LIVE, until=NOON + EXPIRES_AFTER).xml()
+    return MoveConstraint(child, "gone", "node2", MoveKind.LIVE, until=NOON + EXPIRES_AFTER).xml()
 
 
 def test_a_drained_role_belongs_to_its_node_until_the_resume_has_ended(tmp_path: Path) -> None:

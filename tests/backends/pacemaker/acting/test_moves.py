@@ -13,7 +13,7 @@ from clustermgr.backends.pacemaker.parsing.cib import ResourceOperation, read_ci
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.moves import (
     EXPIRES_AFTER,
-    Move,
+    MoveConstraint,
     MoveKind,
     failback_key,
     is_console_move,
@@ -37,15 +37,15 @@ def move_result(name: str) -> Task:
 
 def earlier_move(
     name: str, node: str, role: str, before: timedelta, kind: MoveKind = MoveKind.LIVE
-) -> tuple[Move, View, datetime]:
+) -> tuple[MoveConstraint, View, datetime]:
     """Return a move that was requested some time before the recording."""
     view = recorded_view(name)
     now = view.monitor.at
     assert now
-    return Move("k", role, node, kind, until=now - before + EXPIRES_AFTER), view, now
+    return MoveConstraint("k", role, node, kind, until=now - before + EXPIRES_AFTER), view, now
 
 
-def cib_with(move: Move) -> str:
+def cib_with(move: MoveConstraint) -> str:
     return text("healthy.cib.xml").replace("</constraints>", move.xml() + "</constraints>")
 
 
@@ -53,12 +53,12 @@ def cib_with(move: Move) -> str:
 @pytest.mark.parametrize("away", [True, False])
 @pytest.mark.parametrize("withdrawn", [True, False])
 def test_a_move_is_read_back_from_its_constraint(kind: MoveKind, away: bool, withdrawn: bool) -> None:
-    move = Move("0f8a-1", "vm1", "node2", kind, away, NOON, withdrawn)
+    move = MoveConstraint("0f8a-1", "vm1", "node2", kind, away, NOON, withdrawn)
     assert read_moves(read_cib(cib_with(move))) == (move,)
 
 
 def test_names_are_escaped_in_the_constraint() -> None:
-    move = Move("k", 'vm"><evil a="', "node&'<2", MoveKind.LIVE, until=NOON)
+    move = MoveConstraint("k", 'vm"><evil a="', "node&'<2", MoveKind.LIVE, until=NOON)
     assert read_moves(read_cib(cib_with(move))) == (move,)
 
 
@@ -72,7 +72,7 @@ def test_only_constraints_with_the_label_of_the_console_are_moves() -> None:
 
 
 def test_names_are_arguments_and_never_shell_text() -> None:
-    move = Move("k", "$(reboot)", "node2", MoveKind.LIVE, until=NOON)
+    move = MoveConstraint("k", "$(reboot)", "node2", MoveKind.LIVE, until=NOON)
     for argv in (create_moves([(move, ())], recorded_view("healthy").cib), withdraw_move(move)):
         assert argv[0] == "cibadmin"
         assert argv[-1].startswith("<rsc_location")
@@ -333,7 +333,9 @@ async def test_a_delayed_move_can_be_cancelled() -> None:
     backend, nodes = cluster("healthy")
     view = recorded_view("healthy")
     assert view.monitor.at
-    waiting = Move("op-1", "vm1", "node2", MoveKind.LIVE, until=view.monitor.at - timedelta(seconds=30) + EXPIRES_AFTER)
+    waiting = MoveConstraint(
+        "op-1", "vm1", "node2", MoveKind.LIVE, until=view.monitor.at - timedelta(seconds=30) + EXPIRES_AFTER
+    )
     replay(nodes, "healthy", lambda out: out.replace("</constraints>", waiting.xml() + "</constraints>"))
     await backend.observe("")
     await backend.cancel("op-1")
@@ -346,7 +348,9 @@ async def test_the_constraint_of_a_failed_move_is_removed_before_its_failure() -
     backend, nodes = cluster("migration-failed-blocked")
     view = recorded_view("migration-failed-blocked")
     assert view.monitor.at
-    failed = Move("op-1", "vm1", "node2", MoveKind.LIVE, until=view.monitor.at - timedelta(seconds=10) + EXPIRES_AFTER)
+    failed = MoveConstraint(
+        "op-1", "vm1", "node2", MoveKind.LIVE, until=view.monitor.at - timedelta(seconds=10) + EXPIRES_AFTER
+    )
     replay(
         nodes, "migration-failed-blocked", lambda out: out.replace("</constraints>", failed.xml() + "</constraints>")
     )

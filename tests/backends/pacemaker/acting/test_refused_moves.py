@@ -10,7 +10,7 @@ import pytest
 from clustermgr.backends.pacemaker.acting import move_cancellation, move_results
 from clustermgr.backends.pacemaker.acting.stalls import Stalled
 from clustermgr.backends.pacemaker.backend import Pacemaker
-from clustermgr.backends.pacemaker.state.moves import Move, MoveKind
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind
 from clusters.contract.ssh.errors import TimedOut
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.messages import Message, from_parameter
@@ -181,7 +181,7 @@ async def test_of_several_waiting_moves_only_those_without_capacity_are_refused(
 def results_of_move_away(folder: Path, **facts: Any) -> tuple[Task, Task]:
     """Return the result of a move away from node1, as observed and as shown to users."""
     until = datetime.now(UTC) + timedelta(hours=23)
-    move = Move("op", "vm", "node1", MoveKind.LIVE, away=True, until=until)
+    move = MoveConstraint("op", "vm", "node1", MoveKind.LIVE, away=True, until=until)
     view = read_view(build_cib(VM, move.xml(), **facts), folder)
     assert view.monitor.at
     return move_results.move_task(move, view, view.monitor.at), move_cancellation.cancellable_task(

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, continuation_key
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, continuation_key
 from clusters.domain.commands import Failback, ResumeNode
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.recordings import RecordedNode, recorded_view, script
@@ -40,7 +40,7 @@ def with_drained_role(out: str) -> str:
 def continuation_constraint() -> str:
     at = recorded_view(RECORDING).monitor.at
     assert at
-    return Move(
+    return MoveConstraint(
         continuation_key(INDEX, "k"), "vm2", "node1", MoveKind.LIVE, until=at + EXPIRES_AFTER - timedelta(seconds=30)
     ).xml()
 

@@ -11,7 +11,7 @@ from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.parsing.cib import Cib, read_cib
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_xml
 from clustermgr.backends.pacemaker.state import overrides
-from clustermgr.backends.pacemaker.state.moves import Move, MoveKind, read_moves
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, read_moves
 from clustermgr.backends.pacemaker.state.overrides import Override
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import PauseNode, StopRole
@@ -32,7 +32,7 @@ def overrides_for_move(kind: MoveKind, role: str, stopping: Mapping[str, str]) -
     view = recorded_view("healthy")
     unit = find_unit(view, role)
     assert unit
-    return overrides.of_move(Move("op-1", role, "node2", kind, until=NOON), unit, view.cib, stopping)
+    return overrides.of_move(MoveConstraint("op-1", role, "node2", kind, until=NOON), unit, view.cib, stopping)
 
 
 def test_a_live_migration_changes_nothing_but_its_constraint() -> None:

@@ -8,7 +8,7 @@ import pytest
 from clustermgr.backends.pacemaker.acting import commands
 from clustermgr.backends.pacemaker.acting.move_results import move_task
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Role
 from clusters.domain.messages import say
@@ -24,7 +24,9 @@ def move_result(name: str, role: str, node: str, limit: str = "", age_s: float =
     """Return the result of a live migration that was requested some seconds ago."""
     view = with_migration_limit(recorded_view(name), limit)
     assert view.monitor.at
-    move = Move("k", role, node, MoveKind.LIVE, until=view.monitor.at + EXPIRES_AFTER - timedelta(seconds=age_s))
+    move = MoveConstraint(
+        "k", role, node, MoveKind.LIVE, until=view.monitor.at + EXPIRES_AFTER - timedelta(seconds=age_s)
+    )
     return move_task(move, view, view.monitor.at)
 
 
@@ -50,7 +52,7 @@ def test_a_new_move_is_not_shown_as_waiting() -> None:
 def test_a_role_whose_migration_waits_is_queued() -> None:
     view = recorded_view("healthy")
     assert view.monitor.at
-    waiting = Move("k", "vm1", "node2", MoveKind.LIVE, until=view.monitor.at + EXPIRES_AFTER).xml()
+    waiting = MoveConstraint("k", "vm1", "node2", MoveKind.LIVE, until=view.monitor.at + EXPIRES_AFTER).xml()
     role = state("healthy", cib=lambda cib: cib.replace("</constraints>", f"{waiting}</constraints>")).find(Role, "vm1")
     assert role
     assert (role.status, role.target) == ("queued", "2")

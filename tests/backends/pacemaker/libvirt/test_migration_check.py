@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.checks.migration_check import MAX_TARGETS, migrations_reach
-from clusters.contract.access_checks import Verdict
+from clusters.contract.access_checks import AccessVerdict
 from clusters.contract.ssh.transport import Finished, Local
 from clusters.presenters.words.sentences import sentence
 
@@ -42,7 +42,7 @@ class Host(Local):
 
 async def test_a_node_that_reaches_the_others_passes(tmp_path: Path) -> None:
     found = await migrations_reach(Host(tmp_path), NODES, "ssh")
-    assert (found.verdict, dict(found.message.params)) == (Verdict.WELL, {"nodes": "node2, node3"})
+    assert (found.verdict, dict(found.message.params)) == (AccessVerdict.WELL, {"nodes": "node2, node3"})
     assert "qemu+ssh://node3/system?no_tty=1" in (tmp_path / "log").read_text()
 
 
@@ -51,7 +51,7 @@ async def test_a_node_that_reaches_the_others_passes(tmp_path: Path) -> None:
 ])  # fmt: skip
 async def test_the_cause_of_a_failure_is_named(tmp_path: Path, text: str, expected: str) -> None:
     found = await migrations_reach(Host(tmp_path, text), NODES, "tls")
-    assert (found.verdict, dict(found.message.params)["nodes"]) == (Verdict.WARNING, "node2")
+    assert (found.verdict, dict(found.message.params)["nodes"]) == (AccessVerdict.WARNING, "node2")
     assert expected in sentence(found.message)
     assert "storage" not in sentence(found.message)
 
@@ -59,9 +59,9 @@ async def test_the_cause_of_a_failure_is_named(tmp_path: Path, text: str, expect
 async def test_another_account_needs_permission_for_the_test(tmp_path: Path) -> None:
     host = Host(tmp_path, account="1000")
     host._add("sudo", "exit 1")
-    assert (await migrations_reach(host, NODES, "ssh")).verdict is Verdict.SKIPPED
+    assert (await migrations_reach(host, NODES, "ssh")).verdict is AccessVerdict.SKIPPED
     host.allow()
-    assert (await migrations_reach(host, NODES, "ssh")).verdict is Verdict.WELL
+    assert (await migrations_reach(host, NODES, "ssh")).verdict is AccessVerdict.WELL
 
 
 async def test_a_node_of_a_large_cluster_tests_only_some_others(tmp_path: Path) -> None:

@@ -16,7 +16,7 @@ from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
 from clustermgr.backends.pacemaker.observing.event_history import LIVE_MIGRATION_CANCELLED
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, read_moves
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, read_moves
 from clustermgr.backends.pacemaker.state.overrides import cancel, delete
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Finished
@@ -48,12 +48,12 @@ def with_cancelled_move(cib: str) -> str:
     return cib.replace('<meta_attributes id="big-meta', mark + '<meta_attributes id="big-meta', 1)
 
 
-def cancelled_move_and_view(withdrawn: bool = False) -> tuple[Move, View]:
+def cancelled_move_and_view(withdrawn: bool = False) -> tuple[MoveConstraint, View]:
     """Return a cancelled move of vm1 whose migration was aborted."""
     view = recorded_view(FAILED)
     assert view.monitor.at
     until = view.monitor.at - timedelta(seconds=10) + EXPIRES_AFTER
-    return Move("op-1", "vm1", "node2", MoveKind.LIVE, until=until, withdrawn=withdrawn, cancelled=True), view
+    return MoveConstraint("op-1", "vm1", "node2", MoveKind.LIVE, until=until, withdrawn=withdrawn, cancelled=True), view
 
 
 def change_programs(nodes: list[RecordedNode]) -> list[str]:

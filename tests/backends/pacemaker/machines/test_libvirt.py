@@ -13,7 +13,7 @@ from clustermgr.backends.pacemaker.libvirt.migration_addresses import address_of
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
 from clustermgr.backends.pacemaker.observing.queries import CIB
 from clustermgr.backends.pacemaker.parsing.cib import Definition
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Observation, Refused
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import CLUSTER, SetMigrationNetworks, SetNetwork, StopRole
@@ -80,7 +80,7 @@ def test_memory_is_read_in_every_unit(unit: str, amount: int, mb: int) -> None:
 
 
 def test_an_incomplete_definition_is_read_and_another_document_is_an_error() -> None:
-    with pytest.raises(Unreadable):
+    with pytest.raises(UnreadableOutput):
         read_domain("<network/>")
     assert read_domain("<domain><vcpu>many</vcpu></domain>") == Domain("")
 

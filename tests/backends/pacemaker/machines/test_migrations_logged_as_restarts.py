@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, continuation_key
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, continuation_key
 from clusters.domain.commands import Failback, ResumeNode
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, recorded_view, script
@@ -22,7 +22,8 @@ async def cluster_after_restart(monkeypatch: pytest.MonkeyPatch, *keys: str) -> 
     at = recorded_view(RECORDING).monitor.at
     assert at
     constraints = [
-        Move(key, "vm2", "node3", MoveKind.LIVE, until=at - timedelta(minutes=1) + EXPIRES_AFTER).xml() for key in keys
+        MoveConstraint(key, "vm2", "node3", MoveKind.LIVE, until=at - timedelta(minutes=1) + EXPIRES_AFTER).xml()
+        for key in keys
     ]
     replay(nodes, lambda out: out.replace("</constraints>", "".join(constraints) + "</constraints>"))
     backend = Pacemaker(nodes)

@@ -11,7 +11,7 @@ from clustermgr.backends.pacemaker.state.failure_causes import find_cause
 from clustermgr.backends.pacemaker.state.nodes import node_items
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.incidents.evaluation import ObservedStep, continue_incidents
-from clusters.domain.incidents.incident import Incident, Outcome
+from clusters.domain.incidents.incident import Incident, IncidentOutcome
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
@@ -57,7 +57,7 @@ async def test_a_blocked_machine_that_has_ended_is_failed_and_its_incident_is_cr
     assert (ended.state.find(Role, "vm1").status, machine(ended, "vm1").power) == ("failed", Power.OFF)
     incident = incidents_after(runs.state, ended.state)[RuleCode.ROLE_FAILED, "vm1"]
     assert (incident.level, incident.summary.code) == (IncidentLevel.CRITICAL, "blocked-guest-ended")
-    assert [(role.state, role.stopped_at) for role in incident.roles] == [(Outcome.FAILED, after(26))]
+    assert [(role.state, role.stopped_at) for role in incident.roles] == [(IncidentOutcome.FAILED, after(26))]
 
 
 def test_a_blocked_machine_belongs_to_the_incident_of_its_node():

@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.acting.targets import against_target, forbidden_nodes
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state.moves import Move, MoveKind
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind
 from clusters.contract.backend import Refused
 from clusters.domain.items import Role
 from clusters.domain.messages import Message
@@ -80,7 +80,7 @@ def cluster_after_move(folder: Path, key: str = "first") -> tuple[Pacemaker, lis
     plain = build_cib(dummy("a"), running=[("a", "node1")])
     at = read_view(plain, folder).monitor.at
     assert at
-    move = Move(key, "a", "node3", MoveKind.MOVE, away=True, until=at + timedelta(hours=23))
+    move = MoveConstraint(key, "a", "node3", MoveKind.MOVE, away=True, until=at + timedelta(hours=23))
     cib = plain.replace("<constraints>", f"<constraints>{move.xml()}")
     nodes = scheduler_nodes(cib, folder)
     return Pacemaker(nodes), nodes, cib

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends.pacemaker.state.moves import Move, MoveKind
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind
 from clusters.domain.items import Resource, Role
 from clusters.domain.placement import choice as placement
 from clusters.domain.state import State
@@ -93,7 +93,7 @@ def reachable(cib: str, role: str, folder: Path) -> set[str]:
     """Return the nodes on which the scheduler would run the whole role after a move there."""
     found = set()
     for node in NODES[1:]:
-        move = Move("key", role, node, MoveKind.MOVE, until=datetime.now(UTC) + timedelta(hours=1))
+        move = MoveConstraint("key", role, node, MoveKind.MOVE, until=datetime.now(UTC) + timedelta(hours=1))
         changed = cib.replace("</constraints>", f"{move.xml()}</constraints>")
         plan = run_program(changed, folder, "crm_simulate", "--simulate", "--live-check")
         members = ("db", "web") if role == "shop" else (role,)

@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.forecasting.drafts import PROGRAM, Draft, MoveLive, draft_commands
 from clustermgr.backends.pacemaker.forecasting.scheduler import read_plan
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clusters.contract.backend import Answer, Question, Refused, Unreachable
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import (
@@ -204,7 +204,7 @@ def test_the_question_contains_only_the_requested_changes() -> None:
 
 @pytest.mark.parametrize("cut", [0, 100, 1500, 4000])
 def test_a_truncated_forecast_is_an_error(cut: int) -> None:
-    with pytest.raises(Unreadable):
+    with pytest.raises(UnreadableOutput):
         read_plan(recorded_forecast("lose-node1").out[:cut])
 
 

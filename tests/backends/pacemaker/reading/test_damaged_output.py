@@ -10,7 +10,7 @@ from xml.etree import ElementTree
 import pytest
 
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
-from clustermgr.backends.pacemaker.parsing.document import MAX_DEPTH, Unreadable, parse_bool, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import MAX_DEPTH, UnreadableOutput, parse_bool, parse_xml
 from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
 from clusters.domain.items import Node, Role
 from clusters.domain.state import State
@@ -47,7 +47,7 @@ def test_a_missing_attribute_of_crm_mon_never_improves_a_state(name: str) -> Non
     for attribute, changed in _without_each_attribute(text(f"{name}.crm_mon.xml")):
         try:
             after = healthy_items(state(name, monitor=partial(_replacement, changed)))
-        except Unreadable:
+        except UnreadableOutput:
             continue
         assert after <= before, attribute
 
@@ -58,7 +58,7 @@ def test_a_missing_attribute_of_the_cib_never_improves_a_state(name: str) -> Non
     for attribute, changed in _without_each_attribute(text(f"{name}.cib.xml")):
         try:
             after = healthy_items(state(name, cib=partial(_replacement, changed)))
-        except Unreadable:
+        except UnreadableOutput:
             continue
         assert after <= before, attribute
 
@@ -85,14 +85,14 @@ def test_truncated_output_is_an_error(name: str) -> None:
     for file, read in ((f"{name}.crm_mon.xml", read_monitor), (f"{name}.cib.xml", read_cib)):
         whole = text(file)
         for _ in range(20):
-            with pytest.raises(Unreadable):
+            with pytest.raises(UnreadableOutput):
                 read(whole[: generator.randrange(len(whole.strip()) - 1)])
 
 
 @pytest.mark.parametrize("document", ["", " ", "crm_mon: command not found", "<html/>", "<cib/>", "\x00", "<a", "🙈"])
 def test_output_that_is_no_cluster_document_is_an_error(document: str) -> None:
     for read in (read_monitor, read_cib):
-        with pytest.raises(Unreadable):
+        with pytest.raises(UnreadableOutput):
             read(document)
 
 
@@ -112,7 +112,7 @@ def test_an_unknown_state_of_a_resource_is_unknown() -> None:
 
 def test_output_that_is_repeated_is_an_error() -> None:
     for name, read in (("healthy.crm_mon.xml", read_monitor), ("healthy.cib.xml", read_cib)):
-        with pytest.raises(Unreadable):
+        with pytest.raises(UnreadableOutput):
             read(text(name) * 2)
 
 
@@ -175,13 +175,13 @@ def test_a_machine_that_runs_on_two_nodes_after_its_migration_is_not_migrating(c
 
 def test_a_document_with_entity_declarations_is_refused() -> None:
     bomb = '<!DOCTYPE cib [<!ENTITY a "ha"><!ENTITY b "&a;&a;&a;">]><cib>&b;</cib>'
-    with pytest.raises(Unreadable, match="declaration"):
+    with pytest.raises(UnreadableOutput, match="declaration"):
         read_cib(bomb)
 
 
 def test_a_document_that_is_nested_too_deeply_is_refused() -> None:
     deep = 10_000
-    with pytest.raises(Unreadable, match="deep"):
+    with pytest.raises(UnreadableOutput, match="deep"):
         parse_xml("<cib>" + "<a>" * deep + "</a>" * deep + "</cib>", "cib")
     assert parse_xml("<a>" * MAX_DEPTH + "</a>" * MAX_DEPTH, "a") is not None
 

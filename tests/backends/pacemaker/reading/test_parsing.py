@@ -13,7 +13,7 @@ from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
 from clustermgr.backends.pacemaker.libvirt.misplaced_machines import find_misplaced
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clustermgr.backends.pacemaker.parsing.cib import read_cib, read_stamp
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.links import read_links
 from clustermgr.backends.pacemaker.parsing.monitor import Failure, read_monitor
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
@@ -53,7 +53,7 @@ def refusal_of(read: Callable[[str], Any], answer: str) -> Message | None:
     """Return why the output is refused; None if it is accepted."""
     try:
         read(answer)
-    except Unreadable as unreadable:
+    except UnreadableOutput as unreadable:
         return unreadable.message
     return None
 
@@ -66,7 +66,7 @@ def test_every_accepted_configuration_can_be_shown(name: str, data: st.DataObjec
     cib = data.draw(damaged_xml(example_clusters.text(f"{name}.cib.xml"), "cib"))
     try:
         view = View("node1", read_monitor(monitor), read_cib(cib))
-    except Unreadable:
+    except UnreadableOutput:
         return
     assert build_state(ChosenView(view, trusted=True), {"node1": view}, "", State()).cluster
 

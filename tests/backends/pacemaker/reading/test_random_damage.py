@@ -17,7 +17,7 @@ from clustermgr.backends.pacemaker.forecasting.scheduler import predicted_state,
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats, read_job, read_load, read_nodeinfo
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clustermgr.backends.pacemaker.parsing.cib import read_cib, read_stamp
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clustermgr.backends.pacemaker.parsing.links import read_addresses, read_links
 from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view
@@ -82,7 +82,7 @@ def test_no_role_runs_that_is_not_active_in_the_damaged_output(name: str, data: 
     monitor = data.draw(damaged_xml(text(f"{name}.crm_mon.xml"), "pacemaker-result"))
     try:
         chosen = chosen_from(monitor, text(f"{name}.cib.xml"))
-    except Unreadable:
+    except UnreadableOutput:
         return
     assert chosen
     state = build_state(chosen, {"node1": chosen.view}, "", State())
@@ -99,7 +99,7 @@ def test_no_node_is_up_that_is_not_online_in_the_damaged_output(name: str, data:
     monitor = data.draw(damaged_xml(text(f"{name}.crm_mon.xml"), "pacemaker-result"))
     try:
         chosen = chosen_from(monitor, text(f"{name}.cib.xml"))
-    except Unreadable:
+    except UnreadableOutput:
         return
     assert chosen
     top = parse_xml(monitor, "pacemaker-result")
@@ -116,7 +116,7 @@ def test_a_damaged_configuration_is_an_error_or_is_read(name: str, data: st.Data
     monitor = text(f"{name}.crm_mon.xml")
     try:
         chosen = chosen_from(monitor, cib)
-    except Unreadable:
+    except UnreadableOutput:
         return
     assert chosen
     state = build_state(chosen, {"node1": chosen.view}, "", State())
@@ -132,7 +132,7 @@ def test_a_damaged_forecast_is_an_error_or_shows_only_what_it_contains(data: st.
     work = drafted(text("healthy.cib.xml"), [StopRole("vm1")], chosen.view, NOON)
     try:
         plan = read_plan(answer)
-    except Unreadable:
+    except UnreadableOutput:
         return
     after = predicted_state(plan, work, chosen, {}, build_state(chosen, {}, "", State()))
     assert list(predicted_transitions(plan, chosen.view, NOON)) is not None
@@ -191,7 +191,7 @@ def test_random_text_is_read_like_empty_text(read: Callable[[str], Any], noise: 
 @many
 @given(data=st.data())
 def test_a_damaged_machine_definition_is_an_error_or_is_read(data: st.DataObject) -> None:
-    with suppress(Unreadable):
+    with suppress(UnreadableOutput):
         domain = read_domain(data.draw(damaged_xml(text("vm2.dumpxml.xml"), "domain")))
         assert domain.memory_mb >= 0
         assert domain.cpus >= 0
@@ -201,5 +201,5 @@ def test_a_damaged_machine_definition_is_an_error_or_is_read(data: st.DataObject
 @given(noise=st.text(max_size=300))
 def test_text_that_is_no_xml_is_an_error(noise: str) -> None:
     for read in (read_monitor, read_cib, read_stamp, read_domain, read_plan):
-        with pytest.raises(Unreadable):
+        with pytest.raises(UnreadableOutput):
             read(noise)

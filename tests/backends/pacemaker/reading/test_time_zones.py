@@ -19,7 +19,7 @@ from clustermgr.backends.pacemaker.parsing.cib import read_cib
 from clustermgr.backends.pacemaker.parsing.document import format_time, parse_time
 from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, Move, MoveKind, read_moves
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, read_moves
 from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clusters.domain.items import Role
 from clusters.domain.log import LogEntry
@@ -62,7 +62,7 @@ def without_dates(recording: str) -> str:
 def migration_results(view: View, at: datetime) -> list[Task]:
     """Return the result of a live migration of each role to each node, requested at different times."""
     return [
-        move_task(Move("k", unit.id, node.name, MoveKind.LIVE, until=at - ago + EXPIRES_AFTER), view, at)
+        move_task(MoveConstraint("k", unit.id, node.name, MoveKind.LIVE, until=at - ago + EXPIRES_AFTER), view, at)
         for unit in view.monitor.units
         for node in view.monitor.nodes
         for ago in (timedelta(seconds=10), timedelta(minutes=5), timedelta(hours=2))
@@ -165,7 +165,7 @@ def test_times_of_crm_mon_agree_with_the_configuration_in_every_time_zone(name: 
 def test_written_times_mean_the_same_on_every_host(tz: str) -> None:
     assert pacemaker_time(format_time(NOON), tz) == NOON
     assert pacemaker_time(format_time(NOON.astimezone(TIME_ZONES[2])), tz) == NOON
-    move = Move("k", "vm1", "node2", MoveKind.LIVE, until=NOON)
+    move = MoveConstraint("k", "vm1", "node2", MoveKind.LIVE, until=NOON)
     assert f'end="{format_time(NOON)}"' in move.xml()
 
 
@@ -195,7 +195,7 @@ def test_a_constraint_has_expired_only_if_it_has_on_every_host(end: str) -> None
 
 
 def test_a_move_is_read_back_with_its_expiry() -> None:
-    move = Move("k", "vm1", "node2", MoveKind.LIVE, until=NOON)
+    move = MoveConstraint("k", "vm1", "node2", MoveKind.LIVE, until=NOON)
     (found,) = read_moves(read_cib(text("healthy.cib.xml").replace("</constraints>", f"{move.xml()}</constraints>")))
     assert found == move
 

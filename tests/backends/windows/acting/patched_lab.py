@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
 from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
-from clustermgr.maintenance.domain.patching.steps import Result, continue_run, requests
+from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, requests
 from clusters.contract.backend import Question
 from clusters.domain.items import Node
 from clusters.domain.operations import ENDINGS, Phase
@@ -33,9 +33,9 @@ class PatchedLab:
     async def _step(self):
         tasks = {token: self.console.tasks.get(key, [None])[-1] for token, key in self._keys.items()}
         results = {
-            token: Result(task.phase not in ENDINGS, task.phase is Phase.SUCCEEDED, task.message)
+            token: RequestResult(task.phase not in ENDINGS, task.phase is Phase.SUCCEEDED, task.message)
             if task
-            else Result(True)
+            else RequestResult(True)
             for token, task in tasks.items()
         }
         self.run = continue_run(self.run, self.console.state, results, self.now)

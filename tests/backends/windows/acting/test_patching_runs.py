@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 from django.utils import timezone
 
-from clustermgr.maintenance.domain.patching.run import Stage
-from clustermgr.maintenance.domain.patching.updates import Step
+from clustermgr.maintenance.domain.patching.run import PatchingStage
+from clustermgr.maintenance.domain.patching.updates import UpdateStep
 from clustermgr.maintenance.models import PatchingRun
 from clusters.domain import codec
 from clusters.domain.items import Node
@@ -35,14 +35,14 @@ async def patch_six_nodes(lab):
     """Return the run while N2 installs in its second round, the ended run, and the last observation."""
     async with controlled(lab, longest_check_s=0.01) as console:
         patching, second = PatchedLab(console, ROUNDS, runs_command=True), lab.nodes["N2"].updates
-        await patching.until(lambda: patching.work("N1").stage is Stage.DONE)
+        await patching.until(lambda: patching.work("N1").stage is PatchingStage.DONE)
         await patching.until(lambda: not second.rounds and second.report["state"] == "installing")
         await patching.until(lambda: len(patching.work("N2").updates) == 3, step_s=0)
         in_progress = patching.run
         await patching.until(lambda: patching.work("N3").needs_person)
         patching.decide("go-on", "N3")
         await patching.until(lambda: lab.nodes["N6"].updates.result == 11)
-        await patching.until(lambda: patching.work("N6").installation.step is Step.RESTARTING, step_s=0)
+        await patching.until(lambda: patching.work("N6").installation.step is UpdateStep.RESTARTING, step_s=0)
         await patching.until(lambda: console.find(Node, "N6").state is NodeState.DOWN)
         await console.restart(restart_s=0)  # the time for the restart is over
         await patching.until(lambda: patching.work("N6").needs_person)
@@ -124,7 +124,7 @@ async def test_a_run_waits_until_a_person_has_patched_and_restarted_the_node():
     lab = Lab.sized(nodes=3, machines=3)
     async with controlled(lab) as console:
         patching = PatchedLab(console, ["N2"])
-        await patching.until(lambda: patching.work("N2").stage is Stage.DRAINED)
+        await patching.until(lambda: patching.work("N2").stage is PatchingStage.DRAINED)
         lab.run("shut-down-node N2 restart\nrun 5s")
         await console.read_everything()
         await patching.until(lambda: patching.work("N2").has_left, step_s=0)

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
-from clustermgr.maintenance.domain.patching.updates import Outcome, Step, separated
+from clustermgr.maintenance.domain.patching.updates import UpdateOutcome, UpdateStep, separated
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Node
 from clusters.domain.log import Cause
@@ -50,7 +50,7 @@ async def reach(console, key, step):
         found = installation(console.tasks[key][-1]) if key in console.tasks else None
         return found and found.step is step
 
-    if step is Step.RESTARTING:
+    if step is UpdateStep.RESTARTING:
         await console.until(lambda: console.task.result == 11, 5)
     else:
         await console.until(lambda: console.task.report.get("state") == step, 5)
@@ -79,14 +79,14 @@ async def test_each_step_is_reported_and_an_update_has_no_result_while_it_is_ins
     async with drained("fail") as console:
         console.task.rounds[0] = replace(console.task.rounds[0], not_downloaded=["Driver"])
         key = await console.begin(console.command)
-        for step in (Step.SEARCHING, Step.DOWNLOADING, Step.INSTALLING):
+        for step in (UpdateStep.SEARCHING, UpdateStep.DOWNLOADING, UpdateStep.INSTALLING):
             await reach(console, key, step)
-        assert set(outcomes(console.tasks[key][-1]).values()) == {(Outcome.OPEN, "")}
+        assert set(outcomes(console.tasks[key][-1]).values()) == {(UpdateOutcome.OPEN, "")}
         task = await console.end(key, STEP_SECONDS)
     assert (task.phase, dict(task.message.params)["count"]) == (Phase.FAILED, "2")
     assert outcomes(task) == {
-        DEFENDER: (Outcome.INSTALLED, ""), CUMULATIVE: (Outcome.FAILED, "0x800F0922"),
-        "Driver": (Outcome.NOT_DOWNLOADED, ""),
+        DEFENDER: (UpdateOutcome.INSTALLED, ""), CUMULATIVE: (UpdateOutcome.FAILED, "0x800F0922"),
+        "Driver": (UpdateOutcome.NOT_DOWNLOADED, ""),
     }  # fmt: skip
 
 
@@ -95,7 +95,7 @@ async def test_an_update_that_failed_before_a_restart_is_tried_again():
     async with drained("none") as console:
         console.task.rounds = [Round(["A"], fails=["B"], restarts=True), Round(["B"])]
         task = await console.carry_out(console.command, STEP_SECONDS)
-    assert (task.phase, outcomes(task)) == (Phase.SUCCEEDED, dict.fromkeys("AB", (Outcome.INSTALLED, "")))
+    assert (task.phase, outcomes(task)) == (Phase.SUCCEEDED, dict.fromkeys("AB", (UpdateOutcome.INSTALLED, "")))
 
 
 @simulation
@@ -105,7 +105,7 @@ async def test_a_task_that_is_running_already_is_followed_and_its_restart_is_pla
         key = await console.begin(console.command)
         await console.until(lambda: key in console.store.journals)
         await console.restart()
-        await reach(console, key, Step.RESTARTING)
+        await reach(console, key, UpdateStep.RESTARTING)
         console.lab.advance(35)
         await console.until(lambda: console.find(Node, "N2").state is NodeState.DOWN)
         task = await console.end(key, STEP_SECONDS)
@@ -115,7 +115,7 @@ async def test_a_task_that_is_running_already_is_followed_and_its_restart_is_pla
 
 
 @pytest.mark.parametrize("missed_s", [pytest.param(0, marks=storm), pytest.param(600, marks=simulation)])
-@pytest.mark.parametrize("step", [Step.INSTALLING, Step.RESTARTING])
+@pytest.mark.parametrize("step", [UpdateStep.INSTALLING, UpdateStep.RESTARTING])
 async def test_a_restarted_console_continues_the_round(step, missed_s):
     async with drained("restart") as console:
         key = await console.begin(console.command)
@@ -124,31 +124,31 @@ async def test_a_restarted_console_continues_the_round(step, missed_s):
         console.lab.advance(missed_s)
         task = await console.end(key, STEP_SECONDS)
     assert (task.phase, starts(console), len(installation(task).restarts)) == (Phase.SUCCEEDED, 2, 1)
-    assert outcomes(task)[CUMULATIVE] == (Outcome.INSTALLED, "")
+    assert outcomes(task)[CUMULATIVE] == (UpdateOutcome.INSTALLED, "")
 
 
 @simulation
 async def test_a_cancelled_operation_ends_its_round_and_begins_no_other():
     async with drained("restart install") as console:
         key = await console.begin(console.command)
-        await reach(console, key, Step.INSTALLING)
+        await reach(console, key, UpdateStep.INSTALLING)
         await console.backend.cancel(key)
         await console.until(lambda: console.tasks[key][-1].message.code == "windows-updates-cancelling")
         task = await console.end(key, STEP_SECONDS)
     assert (task.phase, starts(console), console.find(Node, "N2").state) == (Phase.CANCELLED, 1, NodeState.PAUSED)
-    assert outcomes(task)[CUMULATIVE] == (Outcome.INSTALLED, "")
+    assert outcomes(task)[CUMULATIVE] == (UpdateOutcome.INSTALLED, "")
 
 
 @storm
 async def test_a_task_that_a_power_failure_has_ended_is_no_success():
     async with drained("install") as console:
         key = await console.begin(console.command)
-        await reach(console, key, Step.INSTALLING)
+        await reach(console, key, UpdateStep.INSTALLING)
         console.lab.run("fail power N2")
-        await console.until(lambda: installation(console.tasks[key][-1]).step is Step.UNKNOWN)
+        await console.until(lambda: installation(console.tasks[key][-1]).step is UpdateStep.UNKNOWN)
         console.lab.run("heal power N2")
         task = await console.end(key, STEP_SECONDS)
-    assert (task.message.code, outcomes(task)) == ("windows-update-task-stopped", {DEFENDER: (Outcome.OPEN, "")})
+    assert (task.message.code, outcomes(task)) == ("windows-update-task-stopped", {DEFENDER: (UpdateOutcome.OPEN, "")})
 
 
 @simulation
@@ -167,7 +167,7 @@ async def test_a_task_that_has_ended_before_its_first_report_is_no_success():
 async def test_a_node_that_was_resumed_meanwhile_is_not_restarted():
     async with drained("restart") as console:
         key = await console.begin(console.command)
-        await reach(console, key, Step.INSTALLING)
+        await reach(console, key, UpdateStep.INSTALLING)
         console.lab.run("resume N2")
         task = await console.end(key, STEP_SECONDS)
     assert (task.message.code, console.lab.nodes["N2"].service_starts) == ("windows-updates-need-drain", 0)

@@ -6,7 +6,7 @@ from urllib.parse import parse_qsl, urljoin, urlsplit
 import pytest
 from django.urls import resolve
 
-from clustermgr.alerts.domain.stages import Stage
+from clustermgr.alerts.domain.stages import AlertStage
 from clustermgr.alerts.services.report import report
 from clusters.models import Grant, Incident
 from tests.clusters.live.simulated_browser import read
@@ -83,7 +83,7 @@ def test_pages_and_alerts_show_names(twins_after):
     start += [address for _, address, _ in console.further_pages()]
     texts = dict(crawl(console, start))
     for row in Incident.objects.filter(cluster=console.cluster):
-        texts |= {f"{stage} of {row.name}": repr(report(row, stage)) for stage in Stage}
+        texts |= {f"{stage} of {row.name}": repr(report(row, stage)) for stage in AlertStage}
     ids = re.compile("|".join(rf"\b{re.escape(key.id)}\b" for key in state if re.match(r"[0-9a-f]{4}", key.id)))
     assert len(texts) > 50
     assert not [(place, line) for place, shown in texts.items() for line in shown.splitlines() if ids.search(line)]

@@ -3,7 +3,7 @@
 import pytest
 
 from clustermgr.backends.windows.reads import Part, Read
-from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clustermgr.maintenance.domain.validation.registry import TESTS, run_test
 from clustermgr.maintenance.domain.validation.run import run_all
 from tests.backends.windows.lab_reader import LabReader
@@ -21,7 +21,7 @@ def read(lab):
 
 def problems(state, at):
     findings = (finding for tested in run_all(state, at).tested for finding in tested.findings)
-    return {finding.message.code for finding in findings if finding.result is not Result.NOT_RUN}
+    return {finding.message.code for finding in findings if finding.result is not ValidationVerdict.NOT_RUN}
 
 
 @pytest.mark.parametrize("version", ["2012R2", "2025"])
@@ -37,7 +37,9 @@ def test_windows_has_the_same_problems_as_the_simulated_cluster(version):
 def test_a_table_that_cannot_be_read_gives_no_result(table, name):
     lab = Lab.sized(machines=1)
     lab.set(failing={table})
-    assert {finding.result for finding in run_test(TESTS[name], read(lab), lab.engine.moment())} == {Result.NOT_RUN}
+    assert {finding.result for finding in run_test(TESTS[name], read(lab), lab.engine.moment())} == {
+        ValidationVerdict.NOT_RUN
+    }
 
 
 def test_an_internal_switch_on_one_node_is_found(monkeypatch):
@@ -46,4 +48,6 @@ def test_an_internal_switch_on_one_node_is_found(monkeypatch):
     monkeypatch.setattr(host, "EXTERNAL", 1)
     reader.read(Read(Part.HOST, "N2"))
     findings = run_test(TESTS["machine-switch-types"], reader.state, lab.engine.moment())
-    assert {(found.result, dict(found.message.params)["nodes"]) for found in findings} == {(Result.WARNING, "N2")}
+    assert {(found.result, dict(found.message.params)["nodes"]) for found in findings} == {
+        (ValidationVerdict.WARNING, "N2")
+    }

@@ -19,7 +19,7 @@ from clustermgr.backends.windows.selftest.measurements import Call, Measurements
 from clustermgr.backends.windows.selftest.node_reader import _with_short_log
 from clustermgr.backends.windows.selftest.read_findings import read_finding
 from clustermgr.backends.windows.tables import Table, parse_tables
-from clusters.contract.access_checks import Verdict
+from clusters.contract.access_checks import AccessVerdict
 from clusters.domain.messages import say
 from clusters.presenters.words.sentences import sentence
 
@@ -48,8 +48,8 @@ def empty(visit, part, table, column):
 
 def test_slow_read_is_a_warning():
     assert sentence(read_finding(call_of(Part.LOAD), has_machines=True).message) == "2 rows in 250 ms."
-    assert read_finding(call_of(Part.CLUSTER, 3), has_machines=True).verdict is Verdict.WELL
-    assert read_finding(call_of(Part.GROUPS, 3), has_machines=True).verdict is Verdict.WARNING
+    assert read_finding(call_of(Part.CLUSTER, 3), has_machines=True).verdict is AccessVerdict.WELL
+    assert read_finding(call_of(Part.GROUPS, 3), has_machines=True).verdict is AccessVerdict.WARNING
 
 
 def test_rows_of_a_log_are_counted_also_if_they_are_not_kept():
@@ -62,8 +62,8 @@ def test_rows_of_a_log_are_counted_also_if_they_are_not_kept():
 def test_hyper_v_is_only_needed_for_virtual_machines():
     error = CallRefused(say("windows-command-missing", node="N1", command="Get-VMHost"), "CommandNotFoundException")
     call = replace(call_of(Part.HOST), tables={}, error=error)
-    assert read_finding(call, has_machines=False).verdict is Verdict.SKIPPED
-    assert read_finding(call, has_machines=True).verdict is Verdict.FAILED
+    assert read_finding(call, has_machines=False).verdict is AccessVerdict.SKIPPED
+    assert read_finding(call, has_machines=True).verdict is AccessVerdict.FAILED
 
 
 def test_machines_that_the_list_of_the_cluster_lacks_are_counted(seen):

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from clusters.domain.commands import AddNode
-from clusters.domain.editing.new_nodes import Result, findings, next_name, refusal
+from clusters.domain.editing.new_nodes import NewNodeResult, findings, next_name, refusal
 from clusters.domain.items import ClusterInfo, Network
 from clusters.domain.states import NetworkUse
 from clusters.domain.values.traits import Trait
@@ -19,34 +19,36 @@ STATE = cluster(LAN, FAST, ISCSI, ClusterInfo("self", "C", "2025", traits=(Trait
 EQUAL: dict[str, Any] = {"server": "HV04", "cpus": 16, "memory_mb": 64_000, "version": "2025"}
 
 
-def found(**different: Any) -> dict[str, Result]:
+def found(**different: Any) -> dict[str, NewNodeResult]:
     """Return the checks that a server fails. Without changes, it is like the nodes of the cluster."""
     command = AddNode(**EQUAL | different)
     return {
         finding.message.code: finding.result
         for finding in findings(STATE, command)
-        if finding.result is not Result.PASSED
+        if finding.result is not NewNodeResult.PASSED
     }
 
 
 @pytest.mark.parametrize(
     ("different", "code", "result"),
     [
-        ({"server": "hv01"}, "node-name-in-use", Result.FAILED),
-        ({"server": "HV04.example.org"}, "node-name-invalid", Result.FAILED),
-        ({"server": "N4@lan"}, "node-name-invalid", Result.FAILED),
-        ({"server": ""}, "node-name-invalid", Result.FAILED),
-        ({"version": "2016"}, "node-version-differs", Result.FAILED),
-        ({"cpus": 0}, "node-size-invalid", Result.FAILED),
-        ({"memory_mb": 32_000}, "node-hardware-differs", Result.WARNING),
-        ({"without_networks": ("lan", "fast")}, "node-without-cluster-network", Result.FAILED),
-        ({"without_networks": ("iscsi",)}, "node-misses-networks", Result.WARNING),
-        ({"has_storage": False}, "node-misses-storage", Result.WARNING),
+        ({"server": "hv01"}, "node-name-in-use", NewNodeResult.FAILED),
+        ({"server": "HV04.example.org"}, "node-name-invalid", NewNodeResult.FAILED),
+        ({"server": "N4@lan"}, "node-name-invalid", NewNodeResult.FAILED),
+        ({"server": ""}, "node-name-invalid", NewNodeResult.FAILED),
+        ({"version": "2016"}, "node-version-differs", NewNodeResult.FAILED),
+        ({"cpus": 0}, "node-size-invalid", NewNodeResult.FAILED),
+        ({"memory_mb": 32_000}, "node-hardware-differs", NewNodeResult.WARNING),
+        ({"without_networks": ("lan", "fast")}, "node-without-cluster-network", NewNodeResult.FAILED),
+        ({"without_networks": ("iscsi",)}, "node-misses-networks", NewNodeResult.WARNING),
+        ({"has_storage": False}, "node-misses-storage", NewNodeResult.WARNING),
     ],
 )
-def test_each_difference_from_the_other_nodes_is_found(different: dict[str, Any], code: str, result: Result) -> None:
+def test_each_difference_from_the_other_nodes_is_found(
+    different: dict[str, Any], code: str, result: NewNodeResult
+) -> None:
     assert found(**different).get(code) is result
-    assert (refusal(STATE, AddNode(**EQUAL | different)).code == code) is (result is Result.FAILED)
+    assert (refusal(STATE, AddNode(**EQUAL | different)).code == code) is (result is NewNodeResult.FAILED)
 
 
 def test_the_proposed_name_continues_the_numbers_of_the_nodes() -> None:

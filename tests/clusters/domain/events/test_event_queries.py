@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from clusters.domain.events.ids import InvalidIds, parse_ids
 from clusters.domain.events.logs import LOGS, log_of
 from clusters.domain.events.origins import CATEGORIES, category_of, source_of
-from clusters.domain.times.periods import InvalidMoment, Period, ReversedPeriod
+from clusters.domain.times.periods import InvalidMoment, ReversedPeriod, TimePeriod
 
 NOON = datetime(2026, 12, 20, 12, tzinfo=UTC)
 CODES = (1135, 1176, 1177, 1178, 1180, 1196, 1201)
@@ -60,18 +60,18 @@ def test_every_event_is_in_one_log() -> None:
 
 
 def test_the_last_minute_and_the_last_day_belong_to_a_period() -> None:
-    assert Period("hour").bounds(NOON) == (NOON - timedelta(hours=1), None)
-    assert Period("", "2026-12-20T12:00Z", "2026-12-20T12:00Z").bounds(NOON) == (NOON, NOON + timedelta(minutes=1))
+    assert TimePeriod("hour").bounds(NOON) == (NOON - timedelta(hours=1), None)
+    assert TimePeriod("", "2026-12-20T12:00Z", "2026-12-20T12:00Z").bounds(NOON) == (NOON, NOON + timedelta(minutes=1))
     day = datetime(2026, 12, 20, tzinfo=UTC)
-    assert Period("", "2026-12-20", "2026-12-20").bounds(NOON) == (day, day + timedelta(days=1))
+    assert TimePeriod("", "2026-12-20", "2026-12-20").bounds(NOON) == (day, day + timedelta(days=1))
 
 
 def test_wrong_periods_are_refused() -> None:
     for text in ("tomorrow", "0001-01-01", "9999-12-31"):
         with pytest.raises(InvalidMoment):
-            Period("", text).bounds(NOON)
+            TimePeriod("", text).bounds(NOON)
     with pytest.raises(ReversedPeriod):
-        Period("", "2026-12-20", "2026-12-19").bounds(NOON)
+        TimePeriod("", "2026-12-20", "2026-12-19").bounds(NOON)
 
 
 def test_every_event_has_one_source_and_one_task_category() -> None:

@@ -9,7 +9,7 @@ import pytest
 from clusters.domain.incidents.earlier_incident import incident_before
 from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
 from clusters.domain.incidents.failures import MAX_EARLIER_ROLES
-from clusters.domain.incidents.incident import Incident, Outcome
+from clusters.domain.incidents.incident import Incident, IncidentOutcome
 from clusters.domain.incidents.problems import find_problems
 from clusters.domain.incidents.rules import RULES, RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Role, VolumeAccess, Witness
@@ -59,7 +59,9 @@ def test_a_node_that_will_be_fenced_and_is_then_down_is_one_incident() -> None:
     assert history.change(replace(N3, state=NodeState.DOWN)) == ("node-down HV3",)
     history.change(replace(WEB, owner="n1"))
     (incident,) = history.known.values()
-    assert [(role.name, role.state, role.node) for role in incident.roles] == [("WEB-01", Outcome.RESTARTED, "n1")]
+    assert [(role.name, role.state, role.node) for role in incident.roles] == [
+        ("WEB-01", IncidentOutcome.RESTARTED, "n1")
+    ]
 
 
 @pytest.mark.parametrize("status", ["running-twice", "running-outside"])
@@ -94,7 +96,7 @@ def test_roles_that_move_and_restart_in_one_step_belong_to_their_node() -> None:
     history = IncidentHistory(WEB)
     history.change(replace(N3, state=NodeState.DOWN), replace(WEB, owner="n1"))
     (incident,) = history.known.values()
-    assert [(role.id, role.state, role.node) for role in incident.roles] == [("web", Outcome.RESTARTED, "n1")]
+    assert [(role.id, role.state, role.node) for role in incident.roles] == [("web", IncidentOutcome.RESTARTED, "n1")]
 
 
 def test_an_incident_lasts_until_its_roles_run() -> None:
@@ -160,7 +162,7 @@ def test_a_role_that_kept_running_on_an_isolated_node_is_affected_at_an_earlier_
     assert incident.roles == ()
     then = incident_before(incident, end, state)
     assert then
-    assert [(role.id, role.state) for role in then.roles] == [("web", Outcome.UNKNOWN)]
+    assert [(role.id, role.state) for role in then.roles] == [("web", IncidentOutcome.UNKNOWN)]
 
 
 def test_a_restart_is_known_for_earlier_moments_after_the_role_has_stopped_again_in_the_same_incident() -> None:
@@ -176,7 +178,7 @@ def test_a_restart_is_known_for_earlier_moments_after_the_role_has_stopped_again
         then = incident_before(incident, end, state)
         assert then
         assert [(role.state, role.since) for role in then.roles if role.id == "web"] == [
-            (Outcome.RESTARTED, restarted_at)
+            (IncidentOutcome.RESTARTED, restarted_at)
         ]
 
 
@@ -232,7 +234,9 @@ def test_a_role_that_a_second_failure_interrupts_is_counted_from_there() -> None
     history.change(replace(N3, state=NodeState.DOWN), replace(WEB, state=RoleState.PENDING), minutes=10)
     history.change(replace(WEB, owner="n1"), minutes=0.5)
     (incident,) = history.known.values()
-    after = {role.name: incident.restarted_after(role) for role in incident.roles if role.state is Outcome.RESTARTED}
+    after = {
+        role.name: incident.restarted_after(role) for role in incident.roles if role.state is IncidentOutcome.RESTARTED
+    }
     assert (incident.times, after) == (2, {"WEB-01": timedelta(minutes=0.5)})
 
 
@@ -284,8 +288,8 @@ def test_a_role_that_needs_a_failed_role_belongs_to_its_incident() -> None:
     assert history.change(stopped, replace(database, state=RoleState.FAILED, status="failed")) == ("role-failed DB",)
     (incident,) = history.known.values()
     assert [(role.name, role.state, role.reason) for role in incident.roles] == [
-        ("DB", Outcome.FAILED, NOTHING),
-        ("SHOP", Outcome.WAITING, reason),
+        ("DB", IncidentOutcome.FAILED, NOTHING),
+        ("SHOP", IncidentOutcome.WAITING, reason),
     ]
     assert history.change(database) == ("role-failed DB",)
     assert history.change(shop) == ()
@@ -298,4 +302,4 @@ def test_a_role_that_nobody_starts_for_a_day_is_not_needed() -> None:
     assert history.change(N3) == ("node-down HV3",)
     assert history.change(minutes=23 * 60) == ("node-down HV3",)
     assert history.change(minutes=60) == ()
-    assert [role.state for incident in history.known.values() for role in incident.roles] == [Outcome.STOPPED]
+    assert [role.state for incident in history.known.values() for role in incident.roles] == [IncidentOutcome.STOPPED]

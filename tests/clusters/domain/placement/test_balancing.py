@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from clusters.domain.affinity import AffinityRule, RuleType
 from clusters.domain.items import ClusterInfo, Item, Node, Resource, Role, key_of
 from clusters.domain.messages import say
-from clusters.domain.placement.balancing import Level, Mode, ProcessorUse, level, mode, recommend
+from clusters.domain.placement.balancing import BalancerLevel, Mode, ProcessorUse, level, mode, recommend
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
 from clusters.domain.versions.profiles import PROFILES
@@ -28,7 +28,7 @@ def machine(name, owner="N1", memory_gb=10, **more):
     )
 
 
-def cluster(*items: Item, at=Level.LOW, **info):
+def cluster(*items: Item, at=BalancerLevel.LOW, **info):
     return State.of([ClusterInfo("self", "C", properties=(("AutoBalancerLevel", str(int(at))),), **info), *items])
 
 
@@ -68,12 +68,12 @@ def test_memory_of_a_machine_that_leaves_is_not_free_before_its_migration_has_en
 
 def test_medium_is_70_percent_and_high_is_5_percent_above_the_average():
     at_75 = node("N1"), node("N2"), machine("a", memory_gb=60), machine("b", memory_gb=15), machine("c", "N2", 70)
-    assert moves(cluster(*at_75, at=Level.MEDIUM)) == []
-    assert moves(cluster(*at_75[:4], at=Level.MEDIUM)) == [("b", "N1", "N2")]
-    assert moves(cluster(*at_75[:4], at=Level.LOW)) == []
+    assert moves(cluster(*at_75, at=BalancerLevel.MEDIUM)) == []
+    assert moves(cluster(*at_75[:4], at=BalancerLevel.MEDIUM)) == [("b", "N1", "N2")]
+    assert moves(cluster(*at_75[:4], at=BalancerLevel.LOW)) == []
     above = node("N1"), node("N2"), machine("a", memory_gb=41), machine("b", memory_gb=5), machine("c", "N2", 34)
-    assert moves(cluster(*above, at=Level.HIGH)) == [("b", "N1", "N2")]  # 46 %, with an average of 40 %
-    assert moves(cluster(*above[:3], machine("b", memory_gb=4), machine("c", "N2", 35), at=Level.HIGH)) == []
+    assert moves(cluster(*above, at=BalancerLevel.HIGH)) == [("b", "N1", "N2")]  # 46 %, with an average of 40 %
+    assert moves(cluster(*above[:3], machine("b", memory_gb=4), machine("c", "N2", 35), at=BalancerLevel.HIGH)) == []
 
 
 def test_busy_processors_are_relieved_like_memory():
@@ -125,18 +125,18 @@ def test_machines_on_a_preferred_owner_and_machines_that_cannot_migrate_are_the_
 
 def test_the_settings_of_a_cluster_are_read_and_real_clusters_only_get_recommendations():
     newest = ClusterInfo("self", "C", properties=PROFILES["2025"].properties)
-    assert (mode(newest), level(newest)) == (Mode.ALWAYS, Level.LOW)
+    assert (mode(newest), level(newest)) == (Mode.ALWAYS, BalancerLevel.LOW)
     real = ClusterInfo("self", "C", properties=(("stonith-enabled", "true"),))
-    assert (mode(real), level(real)) == (Mode.NEVER, Level.LOW)
+    assert (mode(real), level(real)) == (Mode.NEVER, BalancerLevel.LOW)
     damaged = ClusterInfo("self", "C", properties=(("AutoBalancerMode", "7"), ("AutoBalancerLevel", "x")))
-    assert (mode(damaged), level(damaged)) == (Mode.NEVER, Level.LOW)
+    assert (mode(damaged), level(damaged)) == (Mode.NEVER, BalancerLevel.LOW)
 
 
 @settings(max_examples=80)
 @given(
     st.lists(st.sampled_from([64, 100]), min_size=2, max_size=4),
     st.lists(st.tuples(st.integers(0, 3), st.integers(1, 40)), max_size=14),
-    st.sampled_from(Level),
+    st.sampled_from(BalancerLevel),
 )
 def test_every_move_lowers_the_fuller_of_its_two_nodes(sizes, machines, at):
     """Therefore, the balancer stops moving roles after some runs."""

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-from clusters.domain.forecast import MAX_OUTCOMES, Forecast, Outcome, RoleEffect, compare, fenced_node, is_valid
+from clusters.domain.forecast import MAX_OUTCOMES, Forecast, ForecastOutcome, RoleEffect, compare, fenced_node, is_valid
 from clusters.domain.items import ClusterInfo, Item, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Transition
@@ -25,7 +25,7 @@ def state_with(*changed: Item) -> State:
     return STAGE.with_changes((Key(item.kind, item.id), item) for item in changed)
 
 
-def only_outcome(forecast: Forecast) -> Outcome:
+def only_outcome(forecast: Forecast) -> ForecastOutcome:
     (outcome,) = forecast.outcomes
     return outcome
 

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.messages import say
 from clusters.domain.placement.recovery import (
-    Decision,
     MoveMethod,
+    RecoveryDecision,
     RecoveryStep,
     by_priority,
     drain_method,
@@ -31,7 +31,7 @@ def ago(**span: float) -> datetime:
     return NOW - timedelta(**span)
 
 
-def after_failure(resource: Resource | None = None, role: Role | None = None, nodes: int = 4) -> Decision:
+def after_failure(resource: Resource | None = None, role: Role | None = None, nodes: int = 4) -> RecoveryDecision:
     return next_step(resource or Resource("r", "r", "web"), role or Role("web", "web"), nodes, NOW)
 
 

@@ -10,7 +10,7 @@ from django.utils import timezone
 from clusters.domain import codec
 from clusters.domain.commands import FenceNode, InjectFault, PauseNode
 from clusters.domain.faults import Fault, FaultType
-from clusters.domain.forecast import Forecast, NodeMemory, Outcome, RemainingCluster, RoleEffect
+from clusters.domain.forecast import Forecast, ForecastOutcome, NodeMemory, RemainingCluster, RoleEffect
 from clusters.domain.items import Limits, Node
 from clusters.domain.limits import ANY
 from clusters.domain.messages import Message, say, to_parameter
@@ -28,8 +28,10 @@ from vms.domain.items import OfflineAction
 from vms.domain.offline import EFFECTS
 
 DRAIN = "/clusters/ams/forecast/pause-drain?kind=node&key=ams-hv01"
-MOVES = Outcome("dc-01", "DC-01", RoleEffect.MOVES, Method.LIVE, "ams-hv01", "ams-hv02", "running", 0, 2000, 4096)
-STAYS = Outcome(
+MOVES = ForecastOutcome(
+    "dc-01", "DC-01", RoleEffect.MOVES, Method.LIVE, "ams-hv01", "ams-hv02", "running", 0, 2000, 4096
+)
+STAYS = ForecastOutcome(
     "dc-02", "DC-02", RoleEffect.STAYS, Method.UNKNOWN, "ams-hv01", "ams-hv01", "running", 0, 2000, 4096,
     say("not-enough-memory-anywhere"),
 )  # fmt: skip
@@ -298,7 +300,7 @@ def test_the_break_panel_requests_the_forecast_of_a_power_failure(alice: Client)
 
 
 def test_names_in_a_forecast_are_escaped(alice: Client) -> None:
-    outcome = Outcome("x", "<b>x</b>", RoleEffect.STOPS, Method.UNKNOWN, "<i>", "", "off", 0, 0, 0)
+    outcome = ForecastOutcome("x", "<b>x</b>", RoleEffect.STOPS, Method.UNKNOWN, "<i>", "", "off", 0, 0, 0)
     shown = read(alice, Forecast((say("forecast-nodes-leave", nodes="<u>"),), (outcome,), (("stops", 1),)))
     assert not re.search(r"<b>x|<i>|<u>", shown)
 

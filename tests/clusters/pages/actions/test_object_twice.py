@@ -16,7 +16,7 @@ COMMANDS = {
 
 
 def request(cluster, *commands):
-    requests = [batches.Request(f"click-{number}", command) for number, command in enumerate(commands)]
+    requests = [batches.CommandRequest(f"click-{number}", command) for number, command in enumerate(commands)]
     refused = batches.request_each(cluster, requests, User.objects.get(username="alice"), batch="click")
     return {token: operation.message["code"] for token, operation in refused.items()}
 

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from clusters.domain import codec
 from clusters.domain.actions.changes import change
-from clusters.domain.actions.definition import Action, Answer
+from clusters.domain.actions.definition import Action, AnswerKind
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import RenameCluster, SetCluster, SetRole
 from clusters.domain.items import Role
@@ -184,7 +184,7 @@ def test_an_impossible_property_of_a_cluster_is_refused_with_the_reason(alice: C
     assert commands() == []
 
 
-ANSWERS = {Answer.NUMBER: "2", Answer.HOUR: "2", Answer.FLAG: "on"}
+ANSWERS = {AnswerKind.NUMBER: "2", AnswerKind.HOUR: "2", AnswerKind.FLAG: "on"}
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from clustermgr.maintenance.domain.validation.definition import Result
+from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clustermgr.maintenance.domain.validation.roles import enough_possible_owners
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.items import Resource, key_of
@@ -60,7 +60,7 @@ def test_the_search_names_no_possible_owners_of_a_machine():
 
 def test_validation_does_not_pass_possible_owners_that_are_not_read():
     (finding,) = enough_possible_owners(sample_windows.state(), sample_cluster.NOON)
-    assert finding.result is Result.NOT_RUN
+    assert finding.result is ValidationVerdict.NOT_RUN
     assert Key("role", IDS[READ_MACHINE]) in finding.objects
     assert Key("role", IDS["sofs-01"]) not in finding.objects
 

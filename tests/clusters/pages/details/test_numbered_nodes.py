@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from clustermgr.walls.models import Wall
 from clusters.contract.backend import Observation, Source
-from clusters.domain.actions.definition import Answer
+from clusters.domain.actions.definition import AnswerKind
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import SetResource, SetRole
 from clusters.domain.messages import say
@@ -73,7 +73,7 @@ def shown(browser, path):
 
 def test_only_answers_that_are_nodes_are_shown_as_nodes():
     named = {name for (name, _), question in QUESTIONS.items() if value_text(question, "4", NAMES) == "AMS-HV04"}
-    assert named == {name for name, answer in QUESTIONS if answer in (Answer.NODE, Answer.NODES)}
+    assert named == {name for name, answer in QUESTIONS if answer in (AnswerKind.NODE, AnswerKind.NODES)}
 
 
 def test_figures_and_names_in_a_message_are_not_taken_for_nodes():

@@ -9,7 +9,7 @@ from django.contrib.auth.models import User
 from django.test import Client
 
 from clusters.domain.commands import StartRole
-from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, Outcome
+from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, IncidentOutcome
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.keys import Key
@@ -80,7 +80,7 @@ def test_without_quorum_the_first_step_is_to_start_nodes(bob: Client, cluster: C
         rule=RuleCode.QUORUM,
         subject=Key("cluster", "self"),
         summary=say("incident-no-quorum", present=1, votes=3),
-        roles=(AffectedRole("dc-02", "DC-02", Outcome.WAITING, "", NOON),),
+        roles=(AffectedRole("dc-02", "DC-02", IncidentOutcome.WAITING, "", NOON),),
     )
     page = content(bob, f"/clusters/ams/incidents/{sample_incident.store(cluster, lost).pk}/")
     assert "This role can start when the cluster has its quorum again." in page

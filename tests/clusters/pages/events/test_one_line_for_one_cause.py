@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from django.test import Client
 
-from clusters.domain.incidents.incident import AffectedRole, Outcome
+from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
 from clusters.domain.items import Disk, Item, Node, Role
 from clusters.domain.messages import say
 from clusters.domain.states import DiskState, NodeState, RoleState
@@ -47,7 +47,7 @@ def lose_node(cluster: Cluster, state: NodeState = NodeState.DOWN, **more: objec
     (node,) = find(Node, "ams-hv05")
     failed = [replace(role, state=RoleState.FAILED, status="failed", severity=4) for role in find(Role, *MACHINES)]
     change(cluster, replace(node, state=state), *failed)
-    roles = tuple(AffectedRole(key, key.upper(), Outcome.FAILED, "ams-hv05", NOON) for key in MACHINES)
+    roles = tuple(AffectedRole(key, key.upper(), IncidentOutcome.FAILED, "ams-hv05", NOON) for key in MACHINES)
     return add(cluster, "node-down", "ams-hv05", say("incident-node-down"), roles=roles, **more)
 
 

@@ -14,7 +14,7 @@ from django.urls import reverse
 
 from clusters.access.permissions import Denied
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Answer
+from clusters.domain.actions.definition import AnswerKind
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.requests.scopes import Scope
@@ -87,8 +87,8 @@ def stored(person, cluster):
 
 
 def answer(question):
-    by_type = {Answer.NODE: "ams-hv05", Answer.NODES: "ams-hv05", Answer.FLAG: "on", Answer.HOUR: "1"}
-    by_type[Answer.NUMBER] = str(max(question.least, 1))
+    by_type = {AnswerKind.NODE: "ams-hv05", AnswerKind.NODES: "ams-hv05", AnswerKind.FLAG: "on", AnswerKind.HOUR: "1"}
+    by_type[AnswerKind.NUMBER] = str(max(question.least, 1))
     return ANSWERS.get(question.name, by_type.get(question.answer, next(iter(question.choices), "own")))
 
 

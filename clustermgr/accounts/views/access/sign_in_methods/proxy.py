@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from clustermgr.accounts.domain.proxy_sign_in import Person
+from clustermgr.accounts.domain.proxy_sign_in import ProxyPerson
 from clustermgr.accounts.services.proxy.accounts import SOURCE
 from clustermgr.accounts.services.proxy.headers import named_in_request, proxy_settings
 from clusters.models import DirectoryGroup
@@ -18,5 +18,5 @@ def context(request: UserRequest) -> dict[str, Any]:
         "proxy_addresses": ", ".join(map(str, addresses)),
         "proxy_header": proxy.name_header,
         "proxy_has_groups": bool(proxy.networks) and DirectoryGroup.objects.filter(source=SOURCE).exists(),
-        "proxy_person": named if isinstance(named, Person) else None,
+        "proxy_person": named if isinstance(named, ProxyPerson) else None,
     }

@@ -15,7 +15,7 @@ from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.offered_items import volume_of
 from clustermgr.backends.pacemaker.libvirt.offline import state_file
 from clustermgr.backends.pacemaker.libvirt.pools import Pools, read_pools
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.transport import Transport
 
@@ -74,7 +74,7 @@ class AllDefinitions:
         """Yield the connection to a node, which counts as unanswered after an error."""
         try:
             yield self._cluster.transports[node]
-        except (Refused, Unreachable, Unreadable):
+        except (Refused, Unreachable, UnreadableOutput):
             self.unanswered.add(node)
 
     async def _read_node(self, host: Transport) -> None:
@@ -126,5 +126,5 @@ class AllDefinitions:
 def _parsed(text: str) -> Element | None:
     try:
         return parse_xml(text, "domain")
-    except Unreadable:
+    except UnreadableOutput:
         return None

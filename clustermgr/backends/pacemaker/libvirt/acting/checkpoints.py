@@ -31,7 +31,7 @@ from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, Manag
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_image
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import DiskFile, Hardware, read_hardware, source_path
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import StartRole
@@ -233,7 +233,7 @@ def _description(text: str, file: str, hardware: Hardware) -> Element:
     """Return the description of a snapshot with the present places of the disks. Raises Refused."""
     try:
         top = parse_xml(text, "domainsnapshot")
-    except Unreadable as unreadable:
+    except UnreadableOutput as unreadable:
         raise Refused(say("no-domain-there", file=file, reason=unreadable)) from unreadable
     for parent in top.findall("parent"):  # libvirt does not know it
         top.remove(parent)

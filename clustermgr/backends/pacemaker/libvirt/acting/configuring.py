@@ -38,7 +38,7 @@ from clustermgr.backends.pacemaker.libvirt.xml.new_definition import adapter_ele
 from clustermgr.backends.pacemaker.libvirt.xml.pci_places import keep_ports_free, put_in_free_place
 from clustermgr.backends.pacemaker.libvirt.xml.running_devices import take_macs, take_places
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import choose_files, files_of, set_uefi
-from clustermgr.backends.pacemaker.parsing.document import Unreadable, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import SetRole
@@ -343,7 +343,7 @@ class _Change:
         text = await hosts.output_of(host, (*hosts.VIRSH_READ, "net-dumpxml", "--network", network))
         try:
             return parse_xml(text, "network").find(f".//virtualport[@type='{OPEN_VSWITCH}']") is not None
-        except Unreadable as unreadable:
+        except UnreadableOutput as unreadable:
             raise Refused(unreadable.message) from unreadable
 
     def _is_bridge(self, switch: str) -> bool:

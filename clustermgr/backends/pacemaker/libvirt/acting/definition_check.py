@@ -10,7 +10,7 @@ from collections.abc import Callable
 
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import read_definition, write_definition
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import say
@@ -24,7 +24,7 @@ async def require_accepted(text: str, host: Transport, before: str = "") -> None
     """Raise Refused with the reason if libvirt refuses the definition. Raises Unreachable."""
     try:
         read_definition(text)
-    except Unreadable as unreadable:
+    except UnreadableOutput as unreadable:
         raise Refused(say("text-with-control-characters")) from unreadable
     reasons = []
     for argv, prepare in DRIVERS:

@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, Manag
 from clustermgr.backends.pacemaker.libvirt.pools import common_pools, pools_of
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import DiskFile, Hardware, read_hardware
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
 
@@ -62,5 +62,5 @@ def parsed(text: str, source: str) -> Element:
     """Return the root of a definition. Raises Refused if it is none."""
     try:
         return definition_edits.read_definition(text)
-    except Unreadable as unreadable:
+    except UnreadableOutput as unreadable:
         raise Refused(say("no-domain-there", file=source, reason=unreadable)) from unreadable

@@ -18,7 +18,7 @@ from clustermgr.backends.pacemaker.libvirt.file_queries import examine
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.pools import pools_of
 from clustermgr.backends.pacemaker.libvirt.xml.named_files import FileFacts, NamedFile
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Refused
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.requests import harm_gate
@@ -151,7 +151,7 @@ async def _facts(paths: Collection[str], cluster: ManagedCluster) -> dict[str, F
     for host, files in groupby(paths, cluster.host):
         try:
             facts |= (await examine(host, [*files])).found
-        except Unreadable as unreadable:
+        except UnreadableOutput as unreadable:
             raise Refused(unreadable.message) from unreadable
     if lost := next((path for path in paths if path not in facts), ""):
         raise Refused(say("no-such-file", file=lost))

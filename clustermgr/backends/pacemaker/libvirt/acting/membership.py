@@ -12,7 +12,7 @@ from clustermgr.backends.pacemaker.libvirt.mounted_volumes import nodes_with_fil
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES, MIGRATING, is_unprobed
@@ -202,7 +202,7 @@ def _is_removed(role: str, view: View) -> Task:
 def _domain(text: str, source: str) -> Domain:
     try:
         domain = read_domain(text)
-    except Unreadable as unreadable:
+    except UnreadableOutput as unreadable:
         raise Refused(say("no-domain-there", file=source, reason=unreadable)) from unreadable
     if not domain.name:
         raise Refused(say("no-domain-there", file=source, reason="<name>"))

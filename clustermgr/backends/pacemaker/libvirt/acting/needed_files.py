@@ -18,7 +18,7 @@ from clustermgr.backends.pacemaker.libvirt.xml.named_files import (
     files_in_definition,
     files_in_image,
 )
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.ssh.transport import Transport
 
 
@@ -113,7 +113,7 @@ class NeededFiles:
         finished = await hosts.run(host, info_command(image.path, image.format.strip("?")))
         try:
             self._images[host.node, image.path] = files_in_image(image.path, finished.out)
-        except Unreadable:
+        except UnreadableOutput:
             self._images[host.node, image.path] = None
 
     def _doubt(self, need: Need) -> None:

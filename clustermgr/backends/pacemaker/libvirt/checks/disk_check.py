@@ -12,7 +12,7 @@ from clustermgr.backends.pacemaker.libvirt.disk_permissions import keep_owner, s
 from clustermgr.backends.pacemaker.libvirt.xml.new_definition import disk_element
 from clustermgr.backends.pacemaker.observing.queries import query_node
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
@@ -21,20 +21,20 @@ from clusters.domain.messages import NOTHING, Message, say, to_parameter
 DISK_CHECK = "check-disks"
 
 
-async def disks_are_usable(host: Transport) -> Finding:
+async def disks_are_usable(host: Transport) -> AccessFinding:
     """Test all shared volumes that are mounted on the node. A failure is a warning: it only concerns new machines."""
     try:
         folders = [folder for folder in shared_folders(await query_node(host)) if await _is_mounted(folder, host)]
         if not folders:
-            return Finding(DISK_CHECK, Verdict.SKIPPED, say("check-no-volumes"))
+            return AccessFinding(DISK_CHECK, AccessVerdict.SKIPPED, say("check-no-volumes"))
         if (await hosts.run(host, (*hosts.VIRSH, "uri"))).code != 0:
-            return Finding(DISK_CHECK, Verdict.SKIPPED, say("check-disks-read-only"))
+            return AccessFinding(DISK_CHECK, AccessVerdict.SKIPPED, say("check-disks-read-only"))
         for folder in folders:
             if reason := await _try_disk(folder, host):
-                return Finding(DISK_CHECK, Verdict.WARNING, reason)
+                return AccessFinding(DISK_CHECK, AccessVerdict.WARNING, reason)
     except (TransportError, Unreachable) as error:
-        return Finding(DISK_CHECK, Verdict.WARNING, error.message)
-    return Finding(DISK_CHECK, Verdict.WELL, say("check-disks-work", folders=", ".join(folders)))
+        return AccessFinding(DISK_CHECK, AccessVerdict.WARNING, error.message)
+    return AccessFinding(DISK_CHECK, AccessVerdict.WELL, say("check-disks-work", folders=", ".join(folders)))
 
 
 def shared_folders(view: View) -> list[str]:

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 from clustermgr.backends.pacemaker.state.failure_causes import find_cause
 from clustermgr.maintenance.domain.validation.machines import NOT_ALLOWED
-from clusters.contract.access_checks import Finding, Verdict
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import say
@@ -90,19 +90,19 @@ class MigrationChecks:
                 self.errors[node] = await errors_of(self._transports[node], nodes, transport)
 
 
-async def migrations_reach(host: Transport, nodes: Sequence[str], transport: str) -> Finding:
+async def migrations_reach(host: Transport, nodes: Sequence[str], transport: str) -> AccessFinding:
     """Test the connections for live migrations from a node. A failure is a warning, because all else works."""
     try:
         errors = await errors_of(host, nodes, transport)
     except TransportError as error:
-        return Finding(MIGRATION_CHECK, Verdict.WARNING, error.message)
+        return AccessFinding(MIGRATION_CHECK, AccessVerdict.WARNING, error.message)
     if not errors:  # there is only this node
-        return Finding(MIGRATION_CHECK, Verdict.SKIPPED)
+        return AccessFinding(MIGRATION_CHECK, AccessVerdict.SKIPPED)
     failing = {node: cause for node, cause in errors.items() if cause}
     if not failing:
-        return Finding(MIGRATION_CHECK, Verdict.WELL, say("check-migration-works", nodes=", ".join(errors)))
+        return AccessFinding(MIGRATION_CHECK, AccessVerdict.WELL, say("check-migration-works", nodes=", ".join(errors)))
     if NOT_ALLOWED in failing.values():
-        return Finding(MIGRATION_CHECK, Verdict.SKIPPED, say("check-migration-not-allowed", node=host.node))
+        return AccessFinding(MIGRATION_CHECK, AccessVerdict.SKIPPED, say("check-migration-not-allowed", node=host.node))
     cause = min(failing.values())
     names = ", ".join(node for node, reason in failing.items() if reason == cause)
-    return Finding(MIGRATION_CHECK, Verdict.WARNING, say("check-migration-fails", nodes=names, cause=cause))
+    return AccessFinding(MIGRATION_CHECK, AccessVerdict.WARNING, say("check-migration-fails", nodes=names, cause=cause))

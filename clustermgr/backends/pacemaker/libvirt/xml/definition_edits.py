@@ -23,7 +23,7 @@ DISK_LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 
 def read_definition(text: str) -> Element:
-    """Return the root of a definition, to be changed. Raises Unreadable."""
+    """Return the root of a definition, to be changed. Raises UnreadableOutput."""
     return parse_xml(text, "domain")
 
 

@@ -41,7 +41,7 @@ class Domain:
 
 
 def read_domain(text: str) -> Domain:
-    """Read a definition. Raises Unreadable if it is none."""
+    """Read a definition. Raises UnreadableOutput if it is none."""
     top = parse_xml(text, "domain")
     return Domain(
         name=_text(top, "name"),

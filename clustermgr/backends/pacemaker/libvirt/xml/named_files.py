@@ -8,7 +8,7 @@ from pathlib import PurePosixPath
 from typing import Any
 from xml.etree.ElementTree import Element
 
-from clustermgr.backends.pacemaker.parsing.document import Unreadable
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 
 PATH_IN_TEXT = re.compile(r"(?<![\w/.-])/[^,\s\"']+")
 TEXTS = ("metadata", "description", "title")
@@ -57,13 +57,13 @@ class FileFacts:
 
 
 def read_facts(text: str, real_paths: dict[str, str]) -> dict[str, FileFacts]:
-    """Read the output of `STAT`, by the name that it got. Raises Unreadable."""
+    """Read the output of `STAT`, by the name that it got. Raises UnreadableOutput."""
     words = text.split("\0")[:-1]
     try:
         pairs = zip(words[::2], words[1::2], strict=True)
         return {name: FileFacts(real_paths[name], *facts.split("\t")) for name, facts in pairs}
     except (KeyError, TypeError, ValueError) as error:
-        raise Unreadable("stat") from error
+        raise UnreadableOutput("stat") from error
 
 
 def files_in_definition(top: Element) -> set[NamedFile]:
@@ -94,7 +94,7 @@ def _chain(layer: Element) -> Iterator[NamedFile]:
 
 
 def files_in_image(path: str, text: str) -> set[NamedFile]:
-    """Return the files that a disk image needs, from the output of `qemu-img info --output=json`. Raises Unreadable."""
+    """Return the files that a disk image needs, from `qemu-img info --output=json`. Raises UnreadableOutput."""
     try:
         facts: Any = json.loads(text)
         details = facts.get("format-specific", {}).get("data", {})
@@ -102,7 +102,7 @@ def files_in_image(path: str, text: str) -> set[NamedFile]:
         kind = str(facts.get("backing-filename-format", "?"))
         contents = [details.get("data-file"), *(extent["filename"] for extent in details.get("extents", ()))]
     except (ValueError, KeyError, TypeError, AttributeError) as error:
-        raise Unreadable("qemu-img") from error
+        raise UnreadableOutput("qemu-img") from error
     bases = PATH_IN_TEXT.findall(base) if base.startswith("json:") else [base.removeprefix("file:")]
     folder = PurePosixPath(path).parent
     return {

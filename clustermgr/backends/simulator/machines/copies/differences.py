@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from clustermgr.backends.simulator.copies.differences import Difference
+from clustermgr.backends.simulator.copies.differences import CopyDifference
 from clustermgr.backends.simulator.machines.copies.from_state import unread_machines
 from clusters.domain.items import Network
 from clusters.domain.messages import say
@@ -12,21 +12,21 @@ from clusters.domain.values.traits import Trait
 from vms.domain.items import VirtualMachine
 
 
-def of_machines(state: State) -> Iterator[Difference]:
+def of_machines(state: State) -> Iterator[CopyDifference]:
     """Yield the differences from real machines; simulated ones have none."""
     machines = state.all(VirtualMachine)
     unread = unread_machines(state)
     if not (machines or unread) or Trait.SIMULATED in state.cluster.traits:
         return
-    yield Difference(say("copy-without-programs"), say("copy-misses-failed-services"))
-    yield Difference(say("copy-without-memory-changes"), say("copy-migrates-faster"))
+    yield CopyDifference(say("copy-without-programs"), say("copy-misses-failed-services"))
+    yield CopyDifference(say("copy-without-memory-changes"), say("copy-migrates-faster"))
     if unread:
-        yield Difference(say("copy-without-hardware", names=listed(unread)), say("copy-keeps-machines-running"))
+        yield CopyDifference(say("copy-without-hardware", names=listed(unread)), say("copy-keeps-machines-running"))
     if unplaced := [machine for machine in machines if not _has_volume(machine)]:
-        yield Difference(say("copy-without-volumes", names=listed(unplaced)), say("copy-keeps-machines-running"))
+        yield CopyDifference(say("copy-without-volumes", names=listed(unplaced)), say("copy-keeps-machines-running"))
     if any(machine.protected_network and not state.find(Network, machine.protected_network) for machine in machines):
-        yield Difference(say("copy-without-protected-networks"), say("copy-keeps-disconnected-machines"))
-    yield Difference(say("copy-without-contents"), matters=False)
+        yield CopyDifference(say("copy-without-protected-networks"), say("copy-keeps-disconnected-machines"))
+    yield CopyDifference(say("copy-without-contents"), matters=False)
 
 
 def _has_volume(machine: VirtualMachine) -> bool:

@@ -10,7 +10,14 @@ from clustermgr.backends.simulator.machines.machine import CONFIGURATION
 from clustermgr.backends.simulator.machines.scenario.lifecycle_verbs import OFFLINE_ACTIONS
 from clustermgr.backends.simulator.scenario.observed import role_layouts as roles
 from clustermgr.backends.simulator.scenario.observed.hardware_layouts import A_DISK, A_NODE, GB
-from clustermgr.backends.simulator.scenario.observed.layouts import Layout, Part, Scene, Shape, Values, same_as
+from clustermgr.backends.simulator.scenario.observed.layouts import (
+    LayoutPart,
+    Scene,
+    Shape,
+    Values,
+    VerbLayout,
+    same_as,
+)
 from clustermgr.backends.simulator.scenario.observed.notations import choice, reference, references
 from clustermgr.backends.simulator.storage.volumes import DISK_TYPE
 from clusters.domain.items import Disk, Item, Node, Resource, Role
@@ -140,24 +147,24 @@ def _file_path(values: Values, scene: Scene) -> str:
     return f"{disk.path if disk else ''}\\{values['name']}"
 
 
-DISK = Layout(
+DISK = VerbLayout(
     "vm-disk",
     Shape(VirtualDisk, {"volume": "csv", "size_mb": "size", "used_mb": "used"}, {"csv": A_DISK}),
     usual={"csv": lambda values, scene: values["parent"].get("disk") or values["parent"]["csv"]},
     always=["size"],
 )
 PARTS = (
-    Part("disks", DISK, _usual_disks),
-    Part(
+    LayoutPart("disks", DISK, _usual_disks),
+    LayoutPart(
         "adapters",
-        Layout("vm-adapter", Shape(NetworkAdapter), title="id"),
+        VerbLayout("vm-adapter", Shape(NetworkAdapter), title="id"),
         lambda values, scene: files.one_adapter(offers.SWITCHES[0]),
     ),
-    Part("checkpoints", Layout("vm-checkpoint", Shape(Checkpoint, {"size_mb": "size", "parent": "after"}))),
-    Part("integration_services", Layout("vm-service", Shape(IntegrationService))),
+    LayoutPart("checkpoints", VerbLayout("vm-checkpoint", Shape(Checkpoint, {"size_mb": "size", "parent": "after"}))),
+    LayoutPart("integration_services", VerbLayout("vm-service", Shape(IntegrationService))),
 )
 USUAL: Mapping[str, Any] = {"state": Power.RUNNING, "cpus": 2, "dirty": 10, "on": ..., "guest_heartbeat": _heartbeat}
-VM = Layout(
+VM = VerbLayout(
     "vm",
     roles.ROLE_SHAPE,
     MACHINE_SHAPE,
@@ -169,12 +176,12 @@ VM = Layout(
         "started_at": lambda values, scene: scene.at if values["state"] in RUNNING else None,
     },
     always=["on", "memory", "cpus", "csv"],
-    parts=[Part("resources", roles.RESOURCE, _usual_resources), roles.SHARES, *PARTS],
+    parts=[LayoutPart("resources", roles.RESOURCE, _usual_resources), roles.SHARES, *PARTS],
     select=_machines,
     build=_machine,
     kinds=["role", "vm"],
 )  # fmt: skip
-UNCLUSTERED_VM = Layout(
+UNCLUSTERED_VM = VerbLayout(
     "unclustered-vm",
     UNCLUSTERED_SHAPE,
     OUTSIDE_SHAPE,
@@ -186,7 +193,7 @@ UNCLUSTERED_VM = Layout(
     select=_unclustered_machines,
     build=_unclustered_machine,
 )  # fmt: skip
-GUEST_CLUSTER = Layout(
+GUEST_CLUSTER = VerbLayout(
     "guest-cluster",
     Shape(
         GuestService, {"guest_cluster": "cluster", "owner": "on"}, {"nodes": references("vm"), "on": reference("vm")}
@@ -197,13 +204,13 @@ GUEST_CLUSTER = Layout(
         "on": lambda values, scene: next(iter(values["nodes"]), ""),
     },
 )
-FILE = Layout(
+FILE = VerbLayout(
     "file",
     Shape(StoredFile, {"volume": "csv", "size_mb": "size"}, {"csv": A_DISK}),
     usual={"type": FileType.TEMPLATE, "size": 2 * GB, "csv": ..., "id": _file_path},
     always=["type", "csv", "size"],
 )
-OFFER = Layout(
+OFFER = VerbLayout(
     "host-offer",
     Shape(HostOffer, notations={"id": A_NODE}),
     title="id",

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.machines.files import folder, named_path, take_space
 from clustermgr.backends.simulator.scenario.forms import OBJECTS, Form, object_id
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError, size_mb
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine, size_mb
 from clustermgr.backends.simulator.scenario.vocabulary import MakeCommands, Rows
 from clusters.domain.commands import Command
 from clusters.domain.values.priorities import priority
@@ -22,14 +22,14 @@ OFFLINE_ACTIONS = {
 WITH_LATER = "with-later"
 
 
-def offline(line: Line, text: str) -> OfflineAction:
+def offline(line: ScenarioLine, text: str) -> OfflineAction:
     """Return the offline action of that name. Raises ScenarioError."""
     if text.lower() not in OFFLINE_ACTIONS:
         raise ScenarioError(line.number, f"there is no offline action {text}")
     return OFFLINE_ACTIONS[text.lower()]
 
 
-def stored_file(engine: Engine, line: Line) -> None:
+def stored_file(engine: Engine, line: ScenarioLine) -> None:
     """file debian type=template csv=vol1 size=2g: a file that new machines can use."""
     for name in line.words:
         volume = line.value("csv")
@@ -39,12 +39,12 @@ def stored_file(engine: Engine, line: Line) -> None:
         take_space(engine, volume, size)
 
 
-def _path(engine: Engine, line: Line, name: str) -> str:
+def _path(engine: Engine, line: ScenarioLine, name: str) -> str:
     """Return the path of the file that a value names, or ""."""
     return named_path(engine.facts, line.values.get(name, ""))
 
 
-def _create(engine: Engine, line: Line) -> list[Command]:
+def _create(engine: Engine, line: ScenarioLine) -> list[Command]:
     image = "template" if "template" in line.values else "file"
     source = {"template": DiskSource.TEMPLATE, "file": DiskSource.EXISTING}[image]
     least, _, most = line.values.get("dynamic", "").partition("-")
@@ -70,24 +70,24 @@ def _create(engine: Engine, line: Line) -> list[Command]:
     ]
 
 
-def _machine(engine: Engine, line: Line, name: str) -> VirtualMachine:
+def _machine(engine: Engine, line: ScenarioLine, name: str) -> VirtualMachine:
     machine = engine.facts.find(VirtualMachine, name)
     return machine or VirtualMachine(name, name, name)
 
 
-def _disk(engine: Engine, line: Line, name: str) -> str:
+def _disk(engine: Engine, line: ScenarioLine, name: str) -> str:
     """Return the id of the disk that a value names. The cluster refuses one that does not exist."""
     wanted = line.value("disk")
     return next((disk.id for disk in _machine(engine, line, name).disks if disk.name == wanted), wanted)
 
 
-def _checkpoint(engine: Engine, line: Line, name: str) -> str:
+def _checkpoint(engine: Engine, line: ScenarioLine, name: str) -> str:
     wanted = line.value("name")
     checkpoints = _machine(engine, line, name).checkpoints
     return next((checkpoint.id for checkpoint in checkpoints if checkpoint.name == wanted), wanted)
 
 
-Make = Callable[[Engine, Line, str], Command]
+Make = Callable[[Engine, ScenarioLine, str], Command]
 
 
 def _each(make: Make) -> MakeCommands:
@@ -97,41 +97,41 @@ def _each(make: Make) -> MakeCommands:
     ]
 
 
-def _add_disk(engine: Engine, line: Line, name: str) -> Command:
+def _add_disk(engine: Engine, line: ScenarioLine, name: str) -> Command:
     new = NewDisk(line.value("disk"), line.size("size", "0"), line.values.get("csv", ""), _path(engine, line, "file"))
     return commands.SetMachine(name, new_disks=(new,))
 
 
-def _grow_disk(engine: Engine, line: Line, name: str) -> Command:
+def _grow_disk(engine: Engine, line: ScenarioLine, name: str) -> Command:
     return commands.SetMachine(name, sizes_mb=((_disk(engine, line, name), str(line.size("size", "0"))),))
 
 
-def _add_adapter(engine: Engine, line: Line, name: str) -> Command:
+def _add_adapter(engine: Engine, line: ScenarioLine, name: str) -> Command:
     adapter = NetworkAdapter(line.value("adapter"), line.values.get("switch", ""), vlan=line.count("vlan", 0))
     return commands.SetMachine(name, new_adapters=(adapter,))
 
 
-def _connect_adapter(engine: Engine, line: Line, name: str) -> Command:
+def _connect_adapter(engine: Engine, line: ScenarioLine, name: str) -> Command:
     return commands.SetMachine(name, switches=((line.value("adapter"), line.values.get("switch", "")),))
 
 
-def _create_checkpoint(engine: Engine, line: Line, name: str) -> Command:
+def _create_checkpoint(engine: Engine, line: ScenarioLine, name: str) -> Command:
     return commands.CreateCheckpoint(name, line.values.get("name", ""), line.switch("memory", True))
 
 
-def _apply_checkpoint(engine: Engine, line: Line, name: str) -> Command:
+def _apply_checkpoint(engine: Engine, line: ScenarioLine, name: str) -> Command:
     return commands.ApplyCheckpoint(name, _checkpoint(engine, line, name), line.values.get("keep", ""))
 
 
-def _delete_checkpoint(engine: Engine, line: Line, name: str) -> Command:
+def _delete_checkpoint(engine: Engine, line: ScenarioLine, name: str) -> Command:
     return commands.DeleteCheckpoint(name, _checkpoint(engine, line, name), line.has(WITH_LATER))
 
 
-def _rename_checkpoint(engine: Engine, line: Line, name: str) -> Command:
+def _rename_checkpoint(engine: Engine, line: ScenarioLine, name: str) -> Command:
     return commands.RenameCheckpoint(name, _checkpoint(engine, line, name), line.value("as"))
 
 
-def _add(engine: Engine, line: Line) -> list[Command]:
+def _add(engine: Engine, line: ScenarioLine) -> list[Command]:
     """Return the commands for machines outside the cluster, which are not objects with a role."""
     configs = {machine.name.lower(): machine.config for machine in engine.facts.all(UnclusteredMachine)}
     return [commands.AddMachine(configs.get(word.lower(), word)) for word in line.words]

@@ -12,7 +12,7 @@ from clustermgr.backends.simulator.machines.scenario.layouts import LAYOUTS, SIZ
 from clustermgr.backends.simulator.machines.scenario.lifecycle_verbs import offline
 from clustermgr.backends.simulator.scenario import usage
 from clustermgr.backends.simulator.scenario.forms import ANYTHING, OWNERS, Form, object_id
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError, size_mb
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine, size_mb
 from clustermgr.backends.simulator.scenario.setup_verbs import POLICIES, on_node, policy_of, role_of
 from clustermgr.backends.simulator.scenario.vocabulary import Vocabulary
 from clusters.domain.commands import Command
@@ -30,7 +30,7 @@ SHORT = {
 }
 
 
-def vm(engine: Engine, line: Line) -> None:
+def vm(engine: Engine, line: ScenarioLine) -> None:
     """vm web01 on=N1 memory=4g dirty=20 csv=vol1|disk=d1 priority= preferred= possible= offline= state=off ..."""
     owner = on_node(engine, line)
     memory = line.size("memory", "2g")
@@ -53,7 +53,7 @@ def vm(engine: Engine, line: Line) -> None:
         files.take_space(engine, machine.disk, USED_MB)
 
 
-def guest_cluster(engine: Engine, line: Line) -> None:
+def guest_cluster(engine: Engine, line: ScenarioLine) -> None:
     """guest-cluster sql nodes=sql01,sql02 on=sql01: a service clustered inside virtual machines."""
     name = line.word(0)
     nodes = names(line.value("nodes"))
@@ -63,7 +63,7 @@ def guest_cluster(engine: Engine, line: Line) -> None:
     engine.put(GuestService(name, name, line.values.get("cluster", f"{name}-cluster"), nodes, owner))
 
 
-def _disk(engine: Engine, line: Line, vm_name: str) -> str:
+def _disk(engine: Engine, line: ScenarioLine, vm_name: str) -> str:
     if disk := line.values.get("disk", ""):
         owned = Disk(disk, disk, use=DiskUse.ROLE, role=vm_name, owner=line.values["on"], capacity_mb=102400)
         building.add_disk(engine, owned)
@@ -72,7 +72,7 @@ def _disk(engine: Engine, line: Line, vm_name: str) -> str:
     return line.values.get("csv", volumes[0] if volumes else "")
 
 
-def _values(engine: Engine, line: Line) -> tuple[tuple[str, str], ...]:
+def _values(engine: Engine, line: ScenarioLine) -> tuple[tuple[str, str], ...]:
     def value(name: str, text: str) -> str:
         if name == "dvd":
             return files.named_path(engine.facts, text)
@@ -81,11 +81,11 @@ def _values(engine: Engine, line: Line) -> tuple[tuple[str, str], ...]:
     return tuple((SHORT.get(name, name), value(name, text)) for name, text in line.pairs())
 
 
-def _change_outside(engine: Engine, line: Line) -> list[Command]:
+def _change_outside(engine: Engine, line: ScenarioLine) -> list[Command]:
     return [commands.ChangeOutside(object_id(engine, word), _values(engine, line)) for word in line.words]
 
 
-def _set_vm(engine: Engine, line: Line) -> list[Command]:
+def _set_vm(engine: Engine, line: ScenarioLine) -> list[Command]:
     made: list[Command] = []
     for name in (object_id(engine, word) for word in line.words[1:]):
         if wanted := line.values.get("offline"):

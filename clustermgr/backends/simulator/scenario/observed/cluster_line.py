@@ -8,7 +8,7 @@ from clustermgr.backends.simulator.engine.engine import Engine, Tables
 from clustermgr.backends.simulator.engine.facts import Facts
 from clustermgr.backends.simulator.quorum import votes
 from clustermgr.backends.simulator.scenario.observed.hardware_layouts import A_NODE, first_node
-from clustermgr.backends.simulator.scenario.observed.layouts import Layout, Scene, Shape, Values
+from clustermgr.backends.simulator.scenario.observed.layouts import Scene, Shape, Values, VerbLayout
 from clusters.domain.commands import SetCluster
 from clusters.domain.editing.quorum_settings import model_for
 from clusters.domain.items import ClusterInfo, Item, Node, Witness, key_of
@@ -67,7 +67,7 @@ def _usual_model(values: Values, scene: Scene) -> QuorumModel:
     return model_for(values["dynamic_quorum"], witness.type if witness else WitnessKind.NONE, False)
 
 
-CLUSTER = Layout(
+CLUSTER = VerbLayout(
     "cluster",
     Shape(
         ClusterInfo, notations={"current_host": A_NODE},
@@ -84,4 +84,4 @@ CLUSTER = Layout(
         "quorum_model": _usual_model,
     },
 )  # fmt: skip
-PROPERTY = Layout("property", Shape(Property), always=["value"])
+PROPERTY = VerbLayout("property", Shape(Property), always=["value"])

@@ -5,11 +5,11 @@ from collections.abc import Iterator
 
 from clustermgr.backends.simulator.quorum.witness import NAMES
 from clustermgr.backends.simulator.scenario.observed.layouts import (
-    Layout,
-    Part,
+    LayoutPart,
     Scene,
     Shape,
     Values,
+    VerbLayout,
     of_parent,
     same_as,
 )
@@ -77,8 +77,8 @@ def first_node(values: Values, scene: Scene) -> str:
     return min((node.id for node in scene.state.all(Node)), default="")
 
 
-NETWORK = Layout("network", Shape(Network, {"migration_rank": "migration", "speed_mbit": "speed"}), always=["use"])
-ADAPTER = Layout(
+NETWORK = VerbLayout("network", Shape(Network, {"migration_rank": "migration", "speed_mbit": "speed"}), always=["use"])
+ADAPTER = VerbLayout(
     "adapter",
     Shape(Interface, notations={"network": reference("network")}),
     title="network",
@@ -89,7 +89,7 @@ ADAPTER = Layout(
         "name": _adapter_name,
     },
 )
-NODE = Layout(
+NODE = VerbLayout(
     "node",
     NODE_SHAPE,
     usual={
@@ -97,11 +97,11 @@ NODE = Layout(
         "paused": lambda values, scene: values["state"] is NodeState.PAUSED,
     },
     always=["memory", "cpus"],
-    parts=[Part("adapters", ADAPTER, _usual_adapters)],
+    parts=[LayoutPart("adapters", ADAPTER, _usual_adapters)],
     select=_nodes,
     build=lambda values, scene: [NODE_SHAPE.make(values), *values["adapters"]],
 )  # fmt: skip
-ACCESS = Layout(
+ACCESS = VerbLayout(
     "access",
     Shape(VolumeAccess, notations={"node": A_NODE}),
     title="node",
@@ -112,7 +112,7 @@ ACCESS = Layout(
         "id": lambda values, scene: f"{values['disk']}@{values['node']}",
     },
 )
-CSV = Layout(
+CSV = VerbLayout(
     "csv",
     DISK_SHAPE,
     usual={
@@ -121,11 +121,11 @@ CSV = Layout(
     },
     always=["on", "size"],
     implied=["use"],
-    parts=[Part("access", ACCESS)],
+    parts=[LayoutPart("access", ACCESS)],
     select=_volumes,
     build=_volume,
 )  # fmt: skip
-DISK = Layout(
+DISK = VerbLayout(
     "disk",
     DISK_SHAPE,
     usual={
@@ -137,14 +137,14 @@ DISK = Layout(
         DISK_SHAPE.values(disk) for disk in scene.state.all(Disk) if disk.use is not DiskUse.SHARED_VOLUME
     ),
 )  # fmt: skip
-UNCLUSTERED_DISK = Layout(
+UNCLUSTERED_DISK = VerbLayout(
     "unclustered-disk",
     Shape(UnclusteredDisk, DISK_WORDS, {"unreachable_from": references("node")}),
     usual={"size": 100 * GB, "file_system": "NTFS"},
     always=["size"],
 )
-POOL = Layout("pool", Shape(StoragePool, {"owner": "on"}, {"on": A_NODE}))
-WITNESS = Layout(
+POOL = VerbLayout("pool", Shape(StoragePool, {"owner": "on"}, {"on": A_NODE}))
+WITNESS = VerbLayout(
     "witness",
     Shape(
         Witness, {"vote": "current_vote"},
@@ -154,7 +154,7 @@ WITNESS = Layout(
     implied=["id"],
     usual={"id": "witness", "name": lambda values, scene: NAMES.get(values["type"], "")},
 )  # fmt: skip
-FAULT = Layout(
+FAULT = VerbLayout(
     "fault",
     Shape(ActiveFault, notations={"type": choice({kind.value: kind for kind in FaultType})}),
     title="type",

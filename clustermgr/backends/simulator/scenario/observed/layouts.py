@@ -82,15 +82,15 @@ class Shape:
 
 
 @dataclass(frozen=True, slots=True)
-class Part:
+class LayoutPart:
     """Indented lines, whose objects are the value of `word`. Without such lines, the objects are `usual`."""
 
     word: str
-    layout: "Layout"
+    layout: "VerbLayout"
     usual: Usual = lambda values, scene: ()
 
 
-class Layout:
+class VerbLayout:
     """One verb. `usual` has constants, functions that may use the words before them, and `...` for required words.
 
     `title` is the word after the verb. `always` are written first, also with their usual value, and `implied` never.
@@ -107,7 +107,7 @@ class Layout:
         title: str = "name",
         always: Iterable[str] = (),
         implied: Collection[str] = (),
-        parts: Iterable[Part] = (),
+        parts: Iterable[LayoutPart] = (),
         select: Callable[[Scene], Iterable[Values]] | None = None,
         build: Callable[[Values, Scene], Iterable[Item]] | None = None,
         kinds: Iterable[str] | None = None,

@@ -9,9 +9,9 @@ from clustermgr.backends.simulator.copies.from_state import engine_from_state
 from clustermgr.backends.simulator.engine.engine import Engine, Tables
 from clustermgr.backends.simulator.quorum import votes
 from clustermgr.backends.simulator.scenario.forms import Form
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
 from clustermgr.backends.simulator.scenario.observed import cluster_line
-from clustermgr.backends.simulator.scenario.observed.layouts import Layout, Scene
+from clustermgr.backends.simulator.scenario.observed.layouts import Scene, VerbLayout
 from clustermgr.backends.simulator.scenario.observed.reading import Entry, add_objects, entries_of, values_of
 from clustermgr.backends.simulator.scenario.observed.texts import unescaped
 from clustermgr.backends.simulator.scenario.transcript import message_text
@@ -24,18 +24,20 @@ from clusters.domain.versions.properties import normalized
 OF_SIMULATION = ("profile", "at", "zone", "seed", "jitter")
 
 
-def is_observed(line: Line) -> bool:
+def is_observed(line: ScenarioLine) -> bool:
     """Return whether the line begins the description of an observed state."""
     return line.verb == "cluster" and cluster_line.OBSERVED in map(str.lower, line.words)
 
 
-def fitted(line: Line, profile: Profile) -> Line:
+def fitted(line: ScenarioLine, profile: Profile) -> ScenarioLine:
     """Return the line `cluster observed` in standard spelling. Raises ScenarioError."""
     names = (*OF_SIMULATION, *(cluster_line.CLUSTER.notations.keys() - {"id"}), *dict(profile.properties))
     return Form(names, (cluster_line.OBSERVED,), min_words=0, max_words=0).fit(line)
 
 
-def load(lines: Sequence[Line], profile: Profile, at: datetime, tables: Tables, layouts: Sequence[Layout]) -> Engine:
+def load(
+    lines: Sequence[ScenarioLine], profile: Profile, at: datetime, tables: Tables, layouts: Sequence[VerbLayout]
+) -> Engine:
     """Return the cluster that the lines describe; the first is `cluster observed`. Raises ScenarioError."""
     first = lines[0]
     scene = Scene(State(), at, profile)
@@ -57,7 +59,7 @@ def load(lines: Sequence[Line], profile: Profile, at: datetime, tables: Tables, 
     return engine
 
 
-def zone_of(line: Line) -> tzinfo:
+def zone_of(line: ScenarioLine) -> tzinfo:
     """Return the time zone of the hours that administrators set. Raises ScenarioError."""
     name = unescaped(line.values.get("zone", "UTC"))
     try:
@@ -66,7 +68,7 @@ def zone_of(line: Line) -> tzinfo:
         raise ScenarioError(line.number, f"zone={name} is not a time zone; write zone=Europe/Amsterdam") from error
 
 
-def _engine(first: Line, state: State, at: datetime, tables: Tables) -> Engine:
+def _engine(first: ScenarioLine, state: State, at: datetime, tables: Tables) -> Engine:
     zone = zone_of(first)
     try:
         return engine_from_state(state, at, tables, zone)
@@ -75,7 +77,7 @@ def _engine(first: Line, state: State, at: datetime, tables: Tables) -> Engine:
         raise ScenarioError(first.number, f"the simulator cannot continue from this state ({error!r})") from error
 
 
-def _with_cluster(line: Line, unchecked: Sequence[Entry], scene: Scene) -> State:
+def _with_cluster(line: ScenarioLine, unchecked: Sequence[Entry], scene: Scene) -> State:
     layout = cluster_line.CLUSTER
     usual = dict(scene.profile.properties)
     checked: Mapping[str, str] = {name: unescaped(text) for name, text in line.pairs() if name in usual}

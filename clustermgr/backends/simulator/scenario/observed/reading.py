@@ -5,8 +5,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from clustermgr.backends.simulator.scenario.language import Line, ScenarioError
-from clustermgr.backends.simulator.scenario.observed.layouts import Layout, Scene, Values
+from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
+from clustermgr.backends.simulator.scenario.observed.layouts import Scene, Values, VerbLayout
 from clustermgr.backends.simulator.scenario.observed.texts import NONE, unescaped
 from clusters.domain.items import Item, key_of
 from clusters.domain.keys import Key
@@ -19,12 +19,12 @@ SYNONYMS = {"preferred_owners": "preferred", "possible_owners": "possible", "ant
 class Entry:
     """One object: its line, the word after the verb, and the lines that belong to it, by verb."""
 
-    line: Line
+    line: ScenarioLine
     title: str
     below: dict[str, list["Entry"]] = field(default_factory=dict)
 
 
-def entries_of(lines: Iterable[Line], layouts: Sequence[Layout]) -> Mapping[str, list[Entry]]:
+def entries_of(lines: Iterable[ScenarioLine], layouts: Sequence[VerbLayout]) -> Mapping[str, list[Entry]]:
     """Return the objects by verb. Raises ScenarioError."""
     parts = {layout.verb: {part.layout.verb for part in layout.parts} for layout in layouts}
     entries: dict[str, list[Entry]] = defaultdict(list)
@@ -45,7 +45,7 @@ def entries_of(lines: Iterable[Line], layouts: Sequence[Layout]) -> Mapping[str,
     return entries
 
 
-def add_objects(scene: Scene, entries: Mapping[str, list[Entry]], layouts: Sequence[Layout]) -> None:
+def add_objects(scene: Scene, entries: Mapping[str, list[Entry]], layouts: Sequence[VerbLayout]) -> None:
     """Add the objects to the state of the scene. Raises ScenarioError."""
     named = {layout: list(map(_identity, entries[layout.verb])) for layout in layouts if layout.title == "name"}
     for kind in {kind for layout in layouts for kind in layout.kinds}:
@@ -64,7 +64,7 @@ def add_objects(scene: Scene, entries: Mapping[str, list[Entry]], layouts: Seque
         scene.state = scene.state.with_changes(added.items())
 
 
-def values_of(layout: Layout, entry: Entry, scene: Scene, **known: Any) -> Values:
+def values_of(layout: VerbLayout, entry: Entry, scene: Scene, **known: Any) -> Values:
     """Return the values of a line: those that it has, and the usual ones. Raises ScenarioError."""
     given = _given(layout, entry, scene)
     for word in layout.required:
@@ -84,7 +84,7 @@ def values_of(layout: Layout, entry: Entry, scene: Scene, **known: Any) -> Value
     return values
 
 
-def _part(layout: Layout, entry: Entry, parent: Values, scene: Scene) -> Any:
+def _part(layout: VerbLayout, entry: Entry, parent: Values, scene: Scene) -> Any:
     if layout.derived:
         return layout.shape.make(values_of(layout, entry, scene, parent=parent))
     key = layout.verb, entry.title, *entry.line.values.items()
@@ -93,7 +93,7 @@ def _part(layout: Layout, entry: Entry, parent: Values, scene: Scene) -> Any:
     return scene.repeated[key]
 
 
-def _given(layout: Layout, entry: Entry, scene: Scene) -> Values:
+def _given(layout: VerbLayout, entry: Entry, scene: Scene) -> Values:
     line = entry.line
     given = {}
     for name, text in ((layout.title, entry.title), *line.values.items()):
@@ -113,7 +113,7 @@ def _given(layout: Layout, entry: Entry, scene: Scene) -> Values:
     return given
 
 
-def _entries(line: Line) -> list[Entry]:
+def _entries(line: ScenarioLine) -> list[Entry]:
     line.word(0)
     return [Entry(line, word) for word in line.words]
 

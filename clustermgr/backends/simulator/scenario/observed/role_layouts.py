@@ -7,7 +7,14 @@ from operator import attrgetter, itemgetter
 from typing import Any
 
 from clustermgr.backends.simulator.scenario.observed.hardware_layouts import A_DISK, A_NODE, GB
-from clustermgr.backends.simulator.scenario.observed.layouts import Layout, Part, Scene, Shape, Values, of_parent
+from clustermgr.backends.simulator.scenario.observed.layouts import (
+    LayoutPart,
+    Scene,
+    Shape,
+    Values,
+    VerbLayout,
+    of_parent,
+)
 from clustermgr.backends.simulator.scenario.observed.notations import (
     HOUR,
     OWNERS,
@@ -135,7 +142,7 @@ def _roles(scene: Scene) -> Iterator[Values]:
     return (values | {"disk": ()} for values in role_values(scene, roles))
 
 
-RESOURCE = Layout(
+RESOURCE = VerbLayout(
     "resource",
     RESOURCE_SHAPE,
     implied=["role"],
@@ -146,23 +153,25 @@ RESOURCE = Layout(
         **{word: of_parent(word) for word in POLICY},
     },
 )
-SHARES = Part("shares", Layout("share", Shape(FileShare, notations={"disk": A_DISK}), usual={"disk": "", "path": ""}))
-ROLE = Layout(
+SHARES = LayoutPart(
+    "shares", VerbLayout("share", Shape(FileShare, notations={"disk": A_DISK}), usual={"disk": "", "path": ""})
+)
+ROLE = VerbLayout(
     "role",
     ROLE_SHAPE,
     extra={**POLICY_NOTATIONS, "disk": listed(OWN_DISK)},
     usual={"type": RoleType.GENERIC_SERVICE, "disk": (), "on": ..., **USUAL_OF_ROLES},
     always=["on", "type"],
-    parts=[Part("resources", RESOURCE, _usual_resources), SHARES],
+    parts=[LayoutPart("resources", RESOURCE, _usual_resources), SHARES],
     select=_roles,
     build=lambda values, scene: role_items(values, scene, values["disk"]),
 )
-RULE = Layout(
+RULE = VerbLayout(
     "rule",
     Shape(AffinityRule, {"rule_type": "type", "members": "roles"}, {"roles": references("role")}),
     always=["type", "strength", "roles"],
 )
-START_SET = Layout(
+START_SET = VerbLayout(
     "set-of",
     Shape(
         GroupSet,

@@ -7,7 +7,7 @@ from operator import ne
 
 from clustermgr.backends.simulator.scenario.language import RULE
 from clustermgr.backends.simulator.scenario.observed import cluster_line
-from clustermgr.backends.simulator.scenario.observed.layouts import Layout, Scene, Values
+from clustermgr.backends.simulator.scenario.observed.layouts import Scene, Values, VerbLayout
 from clustermgr.backends.simulator.scenario.observed.notations import TEXT, TITLE, time_text
 from clustermgr.backends.simulator.scenario.observed.texts import NONE, escaped, quoted
 from clusters.domain.state import State
@@ -21,7 +21,7 @@ INTRODUCTION = (
 )
 
 
-def write(state: State, at: datetime, zone: tzinfo, layouts: Sequence[Layout]) -> str:
+def write(state: State, at: datetime, zone: tzinfo, layouts: Sequence[VerbLayout]) -> str:
     """Return the set-up with its transcript. The state has the version and the witness of a simulated cluster."""
     scene = Scene(state, at, PROFILES[state.cluster.profile])
     scene.state = cluster_line.without_usual_votes(scene)
@@ -59,7 +59,7 @@ def _is_accepted(scene: Scene, name: str, text: str) -> bool:
     return normalized(name, text) == text and not cluster_line.property_refusal(scene.state, name, text)
 
 
-def _lines(layout: Layout, values: Values, scene: Scene, indent: str = "") -> list[str]:
+def _lines(layout: VerbLayout, values: Values, scene: Scene, indent: str = "") -> list[str]:
     notation = layout.notations[layout.title]
     title = (TITLE if notation is TEXT else notation).write(values[layout.title], scene.names)
     words = [indent + layout.verb, quoted(title), *_words(layout, values, scene)]
@@ -76,7 +76,7 @@ def _lines(layout: Layout, values: Values, scene: Scene, indent: str = "") -> li
     return [" ".join(words), *below]
 
 
-def _part(layout: Layout, item: object, parent: Values, scene: Scene) -> str:
+def _part(layout: VerbLayout, item: object, parent: Values, scene: Scene) -> str:
     if layout.derived:
         return _lines(layout, layout.shape.values(item) | {"parent": parent}, scene, INDENT)[0]
     if item not in scene.repeated:
@@ -84,7 +84,7 @@ def _part(layout: Layout, item: object, parent: Values, scene: Scene) -> str:
     return str(scene.repeated[item])
 
 
-def _words(layout: Layout, values: Values, scene: Scene) -> list[str]:
+def _words(layout: VerbLayout, values: Values, scene: Scene) -> list[str]:
     usual = layout.expected.copy()
     for word, find in layout.derived.items():
         usual[word] = find(values, scene)

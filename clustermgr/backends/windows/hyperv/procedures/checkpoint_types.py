@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, found, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, found, pipeline
 from clustermgr.backends.windows.acting.endings import Ended, Failed, Unknown
 from clustermgr.backends.windows.acting.run import Run
 from clusters.domain.messages import Message, say, to_parameter
@@ -20,7 +20,7 @@ async def type_of(run: Run, name: str, machine: VirtualMachine) -> str:
     """Return the type; "" before Windows Server 2016, whose checkpoints always contain the memory."""
 
     async def read() -> str:
-        objects = await run.query(Call((found(Kind.MACHINE, machine.uuid),), owner_of=machine.id))
+        objects = await run.query(Call((found(WsfcKind.MACHINE, machine.uuid),), owner_of=machine.id))
         text = str(objects[0].get("CheckpointType")) if objects else ""
         return text if text in TYPES.values() else TYPES.get(text, "")
 
@@ -72,4 +72,6 @@ async def restore_type(run: Run, name: str, machine: VirtualMachine, former: str
 
 
 def _setting(machine: VirtualMachine, kind: str) -> Call:
-    return Call(pipeline(Kind.MACHINE, machine.uuid, "Set-VM", CheckpointType=kind, Confirm=False), owner_of=machine.id)
+    return Call(
+        pipeline(WsfcKind.MACHINE, machine.uuid, "Set-VM", CheckpointType=kind, Confirm=False), owner_of=machine.id
+    )

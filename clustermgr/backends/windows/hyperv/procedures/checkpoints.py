@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import UTC, datetime
 from functools import partial
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, found, pipeline, step
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, found, pipeline, step
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -48,7 +48,7 @@ async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
         before = await read_once(run, "kept", command.role, *TABLES)
     run.report(say("applying-checkpoint", checkpoint=_name(machine, command.checkpoint)))
     is_applied = partial(_is_applied, before, command.checkpoint)
-    steps = pipeline(Kind.CHECKPOINT, command.checkpoint, "Restore-VMSnapshot", Confirm=False)
+    steps = pipeline(WsfcKind.CHECKPOINT, command.checkpoint, "Restore-VMSnapshot", Confirm=False)
     call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_SECONDS)
     # Without an answer, a machine that is being saved may never get to the checkpoint.
     is_open = await run.send("apply", call, machine_check(machine.id, partial(_applying, is_applied), *TABLES)) == OPEN
@@ -75,7 +75,7 @@ async def delete_checkpoint(run: Run, command: DeleteCheckpoint) -> None:
         return command.checkpoint not in _ids(now)
 
     later = {"IncludeAllChildSnapshots": True} if command.with_later else {}
-    steps = pipeline(Kind.CHECKPOINT, command.checkpoint, "Remove-VMSnapshot", **later, Confirm=False)
+    steps = pipeline(WsfcKind.CHECKPOINT, command.checkpoint, "Remove-VMSnapshot", **later, Confirm=False)
     call = Call(steps, owner_of=machine.id, limit_s=LONG_SECONDS, gate=merge_gate(run, machine.id))
     await run.send("delete", call, _has_begun(machine.id, is_gone, DELETING))
     await run.wait("deleted", _has_ended(machine.id, is_gone, DELETING))
@@ -86,7 +86,7 @@ async def rename_checkpoint(run: Run, command: RenameCheckpoint) -> None:
     if not command.label.strip():
         raise Failed(say("name-missing"))
     machine = (await _read(run, command.role, command.checkpoint)).machine
-    steps = pipeline(Kind.CHECKPOINT, command.checkpoint, "Rename-VMSnapshot", NewName=command.label, Confirm=False)
+    steps = pipeline(WsfcKind.CHECKPOINT, command.checkpoint, "Rename-VMSnapshot", NewName=command.label, Confirm=False)
     await run.send("rename", Call(steps, owner_of=machine.id))
     await run.wait("renamed", _has_ended(machine.id, lambda now: command.checkpoint in _ids(now, command.label)))
 
@@ -112,7 +112,7 @@ async def _create(run: Run, before: Found, label: str, *, with_memory: bool) -> 
 
     async def create() -> None:
         steps = (
-            found(Kind.MACHINE, machine.uuid),
+            found(WsfcKind.MACHINE, machine.uuid),
             step("Checkpoint-VM", SnapshotName=label, Passthru=True, Confirm=False),
         )
         call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_SECONDS)

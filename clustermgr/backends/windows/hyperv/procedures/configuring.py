@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, properties
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, properties
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -140,7 +140,7 @@ class _Change:
         role = self._machine.id
         name = self._wanted.get("name")
         if name is not None and name != run.original(Role, role).name:
-            await self._send([("role name", Call(properties(Kind.GROUP, role, Name=name)))])
+            await self._send([("role name", Call(properties(WsfcKind.GROUP, role, Name=name)))])
             await run.read(Read(Part.GROUPS, groups=(name,)))
 
     async def _add_devices(self, disks: Iterable[tuple[str, int]]) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from functools import partial
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
 from clustermgr.backends.windows.acting.endings import Declined, Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
@@ -84,7 +84,7 @@ async def _delete_checkpoints(run: Run, found: Found) -> None:
     gate = merge_gate(run, machine.id)
     identities = {row.guid("Id") for row in rows}
     for first in (row.guid("Id") for row in rows if row.guid("ParentSnapshotId") not in identities):
-        steps = pipeline(Kind.CHECKPOINT, first, "Remove-VMSnapshot", IncludeAllChildSnapshots=True, Confirm=False)
+        steps = pipeline(WsfcKind.CHECKPOINT, first, "Remove-VMSnapshot", IncludeAllChildSnapshots=True, Confirm=False)
         call = Call(steps, owner_of=machine.id, limit_s=volume_files.LONG_SECONDS, gate=gate)
         await run.send(f"checkpoint {first}", call, _check(machine, partial(_is_gone, first)))
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, TypeVar
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
 from clustermgr.backends.windows.acting.endings import Failed, Unknown, Unread
 from clustermgr.backends.windows.acting.run import Run
@@ -102,7 +102,7 @@ async def _bring_online(run: Run, role: str, resource: str) -> None:
             raise Failed(say("configuration-is-offline", resource=resource))
         return state is ResourceState.ONLINE
 
-    await run.send("configuration", Call(pipeline(Kind.RESOURCE, resource, "Start-ClusterResource", Wait=0)))
+    await run.send("configuration", Call(pipeline(WsfcKind.RESOURCE, resource, "Start-ClusterResource", Wait=0)))
     await run.wait("configuration online", Check(is_online, (role,)))
 
 

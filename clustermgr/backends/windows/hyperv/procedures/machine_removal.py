@@ -3,7 +3,7 @@
 from functools import partial
 from itertools import count
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.endings import Declined, Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import read_machines
@@ -15,7 +15,7 @@ MAX_MOVES = 3
 
 async def remove_machine(run: Run, name: str, uuid: str, node: str) -> None:
     """Delete the machine from this node, or from the one to which it has moved."""
-    steps = pipeline(Kind.MACHINE, uuid, "Remove-VM", Force=True, Confirm=False)
+    steps = pipeline(WsfcKind.MACHINE, uuid, "Remove-VM", Force=True, Confirm=False)
     for attempt in count(1):
         only = node
         try:

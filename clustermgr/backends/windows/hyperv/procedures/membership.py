@@ -2,7 +2,7 @@
 
 from contextlib import suppress
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline, step
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline, step
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
 from clustermgr.backends.windows.acting.endings import Failed, Unknown, Unread
 from clustermgr.backends.windows.acting.handlers import handles
@@ -96,7 +96,7 @@ async def refresh_configuration(run: Run, role: str, name: str = "refresh") -> N
     if not resources:
         raise Failed(say("configuration-is-missing"))
     for resource in resources:
-        steps = pipeline(Kind.RESOURCE, resource, "Update-ClusterVirtualMachineConfiguration")
+        steps = pipeline(WsfcKind.RESOURCE, resource, "Update-ClusterVirtualMachineConfiguration")
         await run.send(f"{name} {resource}", Call(steps, limit_s=LONG_SECONDS))
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Kind, found, pipeline, step
+from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, WsfcKind, found, pipeline, step
 from clustermgr.backends.windows.acting.checks import Check, View, read_on
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
@@ -49,13 +49,13 @@ async def define_machine(run: Run, command: CreateMachine, plan: Plan, disk: str
 
 async def equip(run: Run, command: CreateMachine, plan: Plan, uuid: str, disk: str, media: Sequence[str]) -> None:
     for cmdlet, values in _settings(run.state, command, plan):
-        await run.send(cmdlet, Call(pipeline(Kind.MACHINE, uuid, cmdlet, **values, Confirm=False), node=plan.node))
+        await run.send(cmdlet, Call(pipeline(WsfcKind.MACHINE, uuid, cmdlet, **values, Confirm=False), node=plan.node))
     if command.source is not DiskSource.EMPTY and command.size_mb:
         await _enlarge(run, plan.node, uuid, disk, command.size_mb)
     for medium in media:
         await _insert(run, plan.node, uuid, medium)
     if command.dvd:  # an empty disk is skipped, and an installed system does not start its setup again
-        steps = found(Kind.MACHINE, uuid), step("Set-WsfcBootOrder", Order=["Disk", "Dvd", "Network"])
+        steps = found(WsfcKind.MACHINE, uuid), step("Set-WsfcBootOrder", Order=["Disk", "Dvd", "Network"])
         await run.send("boot order", Call(steps, node=plan.node))
 
 
@@ -97,7 +97,7 @@ async def _insert(run: Run, node: str, uuid: str, medium: str) -> None:
         return any(paths.compared(exact(row, "Path")) == paths.compared(medium) for row in view.records("dvds"))
 
     drive = await run.step(f"drive for {medium}", empty_drive)
-    target = (Kind.DEVICE, drive, "Set-VMDvdDrive") if drive else (Kind.MACHINE, uuid, "Add-VMDvdDrive")
+    target = (WsfcKind.DEVICE, drive, "Set-VMDvdDrive") if drive else (WsfcKind.MACHINE, uuid, "Add-VMDvdDrive")
     call = Call(pipeline(*target, Path=medium, Confirm=False), node=node, once=not drive)
     await run.send(f"insert {medium}", call, Check(is_inserted, reads=[read_on(run.state, node, Part.MACHINE, uuid)]))
 

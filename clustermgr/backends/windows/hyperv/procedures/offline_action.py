@@ -1,6 +1,6 @@
 """Sets what the cluster does with a virtual machine when it moves the role or takes it offline (F10-F18)."""
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -28,7 +28,7 @@ async def change_offline_action(run: Run, role: str, action: OfflineAction, name
         return is_set(view)
 
     resource = run.remember(f"{name}: resource", lambda: _resource(run.state, role))
-    steps = pipeline(Kind.RESOURCE, resource, "Set-ClusterParameter", Name="OfflineAction", Value=int(action))
+    steps = pipeline(WsfcKind.RESOURCE, resource, "Set-ClusterParameter", Name="OfflineAction", Value=int(action))
     await run.send(name, Call(steps), Check(is_set, [role]))
     await run.wait(f"{name}: stored", Check(is_stored, [role]))
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import SHORT_SECONDS, Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import SHORT_SECONDS, Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
 from clustermgr.backends.windows.acting.endings import Ended, Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
@@ -89,7 +89,7 @@ async def reset(run: Run, command: commands.ResetMachine) -> None:
 def _call(
     machine: VirtualMachine, cmdlet: str, *, once: bool = False, limit_s: float = SHORT_SECONDS, **switches: bool
 ) -> Call:
-    steps = pipeline(Kind.MACHINE, machine.uuid, cmdlet, **switches, Confirm=False)
+    steps = pipeline(WsfcKind.MACHINE, machine.uuid, cmdlet, **switches, Confirm=False)
     return Call(steps, owner_of=machine.id, once=once, limit_s=limit_s)
 
 

@@ -1,6 +1,6 @@
 """Makes a virtual machine known to the Hyper-V of its owner node, which forgets it while its role is stopped."""
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
@@ -18,7 +18,9 @@ async def register(run: Run, role: str) -> None:
         return [resource.id for resource in resources if resource.state is ResourceState.OFFLINE]
 
     for resource in await run.step(f"{role}: offline configuration", offline):
-        await run.send(f"online {resource}", Call(pipeline(Kind.RESOURCE, resource, "Start-ClusterResource", Wait=0)))
+        await run.send(
+            f"online {resource}", Call(pipeline(WsfcKind.RESOURCE, resource, "Start-ClusterResource", Wait=0))
+        )
         await run.wait(f"is online {resource}", _is_online(role, resource))
 
 

@@ -1,6 +1,6 @@
 """The settings of a machine that belong to its role: priority, offline action and monitoring."""
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline, properties, step
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline, properties, step
 from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Declined
 from clustermgr.backends.windows.acting.run import Run
@@ -19,15 +19,18 @@ GUEST_SECONDS = 180.0  # the node connects to the guest
 def role_calls(state: State, machine: VirtualMachine, wanted: Wanted) -> Calls:
     """Yield the calls for the values that differ."""
     if wanted.get("priority") not in (None, existing(state, Role, machine.id).priority):
-        yield "priority", Call(properties(Kind.GROUP, machine.id, Priority=wanted["priority"]))
+        yield "priority", Call(properties(WsfcKind.GROUP, machine.id, Priority=wanted["priority"]))
     for resource in resources_of(state, machine.id, MACHINE)[:1]:
         for field, name in PARAMETERS.items():
             if wanted.get(field) not in (None, getattr(machine, field)):
                 value = int(wanted[field])
-                yield field, Call(pipeline(Kind.RESOURCE, resource.id, "Set-ClusterParameter", Name=name, Value=value))
+                yield (
+                    field,
+                    Call(pipeline(WsfcKind.RESOURCE, resource.id, "Set-ClusterParameter", Name=name, Value=value)),
+                )
         if wanted.get("monitor_applications") not in (None, machine.monitor_applications):
             action = RECOVERS_APPLICATIONS if wanted["monitor_applications"] else ONLY_LOGS
-            yield "applications", Call(properties(Kind.RESOURCE, resource.id, EmbeddedFailureAction=action))
+            yield "applications", Call(properties(WsfcKind.RESOURCE, resource.id, EmbeddedFailureAction=action))
 
 
 async def monitor(run: Run, machine: VirtualMachine, service: str, *, is_wanted: bool) -> None:

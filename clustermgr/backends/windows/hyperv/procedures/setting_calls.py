@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, found, pipeline, step
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, found, pipeline, step
 from clustermgr.backends.windows.hyperv.hardware import SHUTDOWN_SERVICE
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found
 from clustermgr.backends.windows.state.records import MB
@@ -39,11 +39,11 @@ WORDS: Mapping[str, Mapping[Any, str]] = {"start_action": START_ACTIONS, "stop_a
 
 
 def on_machine(machine: VirtualMachine, cmdlet: str, /, **parameters: Any) -> Call:
-    return Call(pipeline(Kind.MACHINE, machine.uuid, cmdlet, **parameters, Confirm=False), owner_of=machine.id)
+    return Call(pipeline(WsfcKind.MACHINE, machine.uuid, cmdlet, **parameters, Confirm=False), owner_of=machine.id)
 
 
 def on_device(machine: VirtualMachine, device: str, cmdlet: str, /, **parameters: Any) -> Call:
-    return Call(pipeline(Kind.DEVICE, device, cmdlet, **parameters, Confirm=False), owner_of=machine.id)
+    return Call(pipeline(WsfcKind.DEVICE, device, cmdlet, **parameters, Confirm=False), owner_of=machine.id)
 
 
 def to_switch(name: str) -> dict[str, str]:
@@ -79,7 +79,7 @@ def boot_calls(now: Found, wanted: Wanted) -> Calls:
     tables = {BootDevice.DISK: "drives", BootDevice.DVD: "dvds", BootDevice.NETWORK: "adapters"}
     existing = {device for device in order if machine.firmware is Firmware.BIOS or now.tables[tables[device]]}
     if [*filter(existing.__contains__, order)] != [*filter(existing.__contains__, machine.boot_order or ())]:
-        steps = found(Kind.MACHINE, machine.uuid), step("Set-WsfcBootOrder", Order=[kind.title() for kind in order])
+        steps = found(WsfcKind.MACHINE, machine.uuid), step("Set-WsfcBootOrder", Order=[kind.title() for kind in order])
         yield "boot order", Call(steps, owner_of=machine.id)
 
 

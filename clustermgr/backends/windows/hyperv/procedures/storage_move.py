@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline, step
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline, step
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
 from clustermgr.backends.windows.acting.endings import Cancelled, Failed, Unknown
 from clustermgr.backends.windows.acting.run import Run
@@ -68,7 +68,7 @@ class Move:
         """Send the call, and return why it has failed. The move may have succeeded nevertheless."""
         run = self._run
         machine = self._machine
-        steps = pipeline(Kind.MACHINE, machine.uuid, "Move-VMStorage", **self._plan.parameters, Confirm=False)
+        steps = pipeline(WsfcKind.MACHINE, machine.uuid, "Move-VMStorage", **self._plan.parameters, Confirm=False)
         # A disk to which a machine is writing cannot be a parent.
         may_be_parent = machine.power is not Power.RUNNING or len(self._plan.sources) > len(self._plan.drives)
         gate = file_gate(run, self._plan.sources, machine, parents_of_roles=may_be_parent)

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, found, step
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, found, step
 from clustermgr.backends.windows.acting.endings import Failed, Unknown
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.setting_calls import on_machine
@@ -32,7 +32,7 @@ async def _add_key(run: Run, machine: VirtualMachine) -> None:
 
 async def _has_key(run: Run, machine: VirtualMachine) -> bool:
     """Raises Failed unless Windows returns bytes: as one array, or one by one."""
-    steps = found(Kind.MACHINE, machine.uuid), step("Get-VMKeyProtector", Confirm=False)
+    steps = found(WsfcKind.MACHINE, machine.uuid), step("Get-VMKeyProtector", Confirm=False)
     values = [output.get("Value") for output in await run.query(Call(steps, owner_of=machine.id))]
     if not values or not all(isinstance(value, bytes | int) for value in values):
         raise Failed(say("tpm-key-not-read"))

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -62,7 +62,7 @@ def _refusal(command: PauseNode, state: State) -> Message:
 
 
 def _suspend(node: str, **parameters: object) -> Call:
-    return Call(pipeline(Kind.NODE, node, "Suspend-ClusterNode", **parameters, Confirm=False), other_than=node)
+    return Call(pipeline(WsfcKind.NODE, node, "Suspend-ClusterNode", **parameters, Confirm=False), other_than=node)
 
 
 async def _pause(run: Run, node: str) -> None:

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View, existing
 from clustermgr.backends.windows.acting.endings import Declined, Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -28,7 +28,7 @@ async def evict_node(run: Run, command: EvictNode) -> Message:
         run, lambda state: say("no-such-object") if _is_gone(state, meant) else eviction_refusal(state, meant.id)
     )
     node = run.remember("before", lambda: existing(run.state, Node, command.node))
-    steps = pipeline(Kind.NODE, node.id, "Remove-ClusterNode", Force=True, Wait=0, Confirm=False)
+    steps = pipeline(WsfcKind.NODE, node.id, "Remove-ClusterNode", Force=True, Wait=0, Confirm=False)
     call = Call(steps, other_than=node.id, once=True, limit_s=EVICT_SECONDS, gate=gate)
     is_cleared = node.state in IN_SERVICE
     try:

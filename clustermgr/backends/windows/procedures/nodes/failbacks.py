@@ -3,7 +3,7 @@
 import time
 from collections.abc import Sequence
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
@@ -47,7 +47,7 @@ async def resume(run: Run, node: str, failback: Failback, name: str) -> None:
             raise Failed(say("windows-call-without-effect"))
         return not found.paused and found.drain is not DrainState.DRAINING
 
-    call = Call(pipeline(Kind.NODE, node, "Resume-ClusterNode", Failback=FAILBACKS[failback]))
+    call = Call(pipeline(WsfcKind.NODE, node, "Resume-ClusterNode", Failback=FAILBACKS[failback]))
     await run.send(name, call, Check(lambda view: not view.item(Node, node).paused, reads=COMPLETE))
     await run.wait(f"{name} ended", Check(is_resumed, reads=COMPLETE))
 

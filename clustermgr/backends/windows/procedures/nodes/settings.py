@@ -1,6 +1,6 @@
 """Changes the vote and the site of a node."""
 
-from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Kind, pipeline, properties, step
+from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, WsfcKind, pipeline, properties, step
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
@@ -26,7 +26,7 @@ async def set_node(run: Run, command: SetNode) -> None:
 
 
 async def set_vote(run: Run, node: str, vote: int) -> None:
-    await run.send(f"vote {node}", Call(properties(Kind.NODE, node, NodeWeight=vote)))
+    await run.send(f"vote {node}", Call(properties(WsfcKind.NODE, node, NodeWeight=vote)))
 
 
 def _refusal(state: State, command: SetNode) -> Message:
@@ -54,7 +54,7 @@ async def set_site(run: Run, command: SetSite) -> None:
         return view.item(Node, command.node).site.casefold() == wanted.casefold()
 
     await run.send(
-        "assign", Call(pipeline(Kind.NODE, command.node, "Set-ClusterFaultDomain", FaultDomain=site or wanted))
+        "assign", Call(pipeline(WsfcKind.NODE, command.node, "Set-ClusterFaultDomain", FaultDomain=site or wanted))
     )
     await confirm(run, is_there)
 

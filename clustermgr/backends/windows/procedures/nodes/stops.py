@@ -5,7 +5,7 @@ These calls are never sent twice: a service that runs after a lost answer may ha
 
 from collections.abc import Collection
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import View
 from clustermgr.backends.windows.acting.endings import Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
@@ -60,7 +60,7 @@ async def stop_cluster(run: Run, command: StopCluster) -> None:
         return is_stopped(view)
 
     run.report(say("windows-cluster-stopping"))
-    steps = pipeline(Kind.CLUSTER, cluster, "Stop-Cluster", Force=True, Wait=0, Confirm=False)
+    steps = pipeline(WsfcKind.CLUSTER, cluster, "Stop-Cluster", Force=True, Wait=0, Confirm=False)
     answer = await run.send("stop", Call(steps, once=True, limit_s=STOP_SECONDS), NOTE_UNANSWERED)
     await run.wait("end", searching(has_ended))
 

@@ -10,7 +10,7 @@ from clustermgr.backends.windows.acting.endings import Declined, Failed, Unknown
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.state.records import NO_RECORD, Record, records_of
 from clustermgr.backends.windows.tables import Malformed, parse_tables
-from clustermgr.maintenance.domain.patching.updates import Outcome, Step, Update
+from clustermgr.maintenance.domain.patching.updates import UpdateOutcome, UpdateStep, WindowsUpdate
 from clusters.domain.messages import say
 from clusters.domain.text.original_texts import original_texts, with_original
 
@@ -28,8 +28,8 @@ START_IGNORED = frozenset({0x800710E0, 0x8004131F})
 """If somebody starts the task while it is running, one of these replaces RUNNING."""
 MISSING = re.compile("0x8007000[23]|CmdletizationQuery_NotFound", re.IGNORECASE)
 DISABLED = re.compile("0x80041326", re.IGNORECASE)
-STEPS = {"downloading": Step.DOWNLOADING, "installing": Step.INSTALLING, "ended": Step.INSTALLING}
-OUTCOMES = {2: Outcome.INSTALLED, 3: Outcome.WITH_ERRORS, 4: Outcome.FAILED, 5: Outcome.ABORTED}
+STEPS = {"downloading": UpdateStep.DOWNLOADING, "installing": UpdateStep.INSTALLING, "ended": UpdateStep.INSTALLING}
+OUTCOMES = {2: UpdateOutcome.INSTALLED, 3: UpdateOutcome.WITH_ERRORS, 4: UpdateOutcome.FAILED, 5: UpdateOutcome.ABORTED}
 MAX_UPDATES = 300
 MAX_MESSAGE = 500
 
@@ -39,10 +39,10 @@ class Report:
     """What the script wrote in its latest run. `started` is "" if it never ran."""
 
     started: str = ""
-    step: Step = Step.SEARCHING
+    step: UpdateStep = UpdateStep.SEARCHING
     result: int | None = None  # when it has ended
     message: str = ""
-    updates: tuple[Update, ...] = ()
+    updates: tuple[WindowsUpdate, ...] = ()
 
     @property
     def is_unfinished(self) -> bool:
@@ -83,8 +83,8 @@ async def read_report(run: Run, node: str) -> Report:
     result = task.number("result") if task.text("state") == "ended" else None
     rows = records_of(tables["updates"])[:MAX_UPDATES]
     # Until Windows has installed all updates, the script lists each as not downloaded.
-    updates = (Update(row.text("title")) if result in (None, ERROR) else _update(row) for row in rows)
-    present = STEPS.get(task.text("state"), Step.SEARCHING)
+    updates = (WindowsUpdate(row.text("title")) if result in (None, ERROR) else _update(row) for row in rows)
+    present = STEPS.get(task.text("state"), UpdateStep.SEARCHING)
     return Report(task.text("started"), present, result, task.text("message", MAX_MESSAGE), tuple(updates))
 
 
@@ -95,10 +95,10 @@ async def start_task(run: Run, name: str, node: str, gate: Gate) -> None:
         await run.send(name, Call(steps, node=node, once=True, gate=gate))
 
 
-def _update(row: Record) -> Update:
+def _update(row: Record) -> WindowsUpdate:
     if row.text("error") == "not downloaded":
-        return Update(row.text("title"), Outcome.NOT_DOWNLOADED)
-    return Update(row.text("title"), OUTCOMES.get(row.code("code"), Outcome.OPEN), row.text("error", 20))
+        return WindowsUpdate(row.text("title"), UpdateOutcome.NOT_DOWNLOADED)
+    return WindowsUpdate(row.text("title"), OUTCOMES.get(row.code("code"), UpdateOutcome.OPEN), row.text("error", 20))
 
 
 @contextmanager

@@ -20,9 +20,9 @@ from clustermgr.maintenance.domain.patching import updates
 from clustermgr.maintenance.domain.patching.updates import (
     MAX_ROUNDS,
     Installation,
-    Outcome,
-    Step,
-    Update,
+    UpdateOutcome,
+    UpdateStep,
+    WindowsUpdate,
     merged,
     with_installation,
 )
@@ -59,7 +59,7 @@ class _Rounds:
         self._minutes = return_minutes
         self._gate = gate
         self._limit_s = run.timing.restart_s * return_minutes / RESTART_MINUTES
-        self._earlier: tuple[Update, ...] = ()  # of the rounds that have ended
+        self._earlier: tuple[WindowsUpdate, ...] = ()  # of the rounds that have ended
         self._was_down = False  # since the cause of the next restart
 
     async def install(self) -> Message:
@@ -75,7 +75,7 @@ class _Rounds:
         run = self._run
         node = self._node
         await self._require("may start")
-        self._show(Step.SEARCHING)
+        self._show(UpdateStep.SEARCHING)
         position = await run.step(self._name("log"), partial(read_joins, run, node, 0))
         before = await run.step(self._name("before"), self._before)
         if before[2]:
@@ -84,7 +84,7 @@ class _Rounds:
             await task.start_task(run, self._name("start"), node.id, self._gate)
         self._was_down = False
         result, text, rows = await run.step(self._name("result"), partial(self._follow, before))
-        self._add(tuple(Update(title, Outcome(outcome), error) for title, outcome, error in rows))
+        self._add(tuple(WindowsUpdate(title, UpdateOutcome(outcome), error) for title, outcome, error in rows))
         is_accepted = True
         if result == task.NEEDS_RESTART:
             await self._require("may restart")
@@ -158,7 +158,7 @@ class _Rounds:
                     raise self._not_returned() from error
                 if is_late:
                     raise Unknown(say("windows-result-unread", why=to_parameter([error.message]))) from error
-                self.installation = replace(self.installation, step=Step.UNKNOWN)
+                self.installation = replace(self.installation, step=UpdateStep.UNKNOWN)
                 why = to_parameter([say("windows-updates-node-left") if is_down else error.message])
                 self._report(say("windows-updates-unread", round=self.installation.round, why=why))
             await self._pause()
@@ -177,7 +177,7 @@ class _Rounds:
         began = time.monotonic()
         was_gone = self._was_down
         while True:
-            self._show(Step.RESTARTING)
+            self._show(UpdateStep.RESTARTING)
             read_at = time.monotonic()
             view = await run.search()
             was_gone |= has_left(view, node)
@@ -209,16 +209,16 @@ class _Rounds:
     def _not_returned(self) -> Failed:
         return Failed(say("windows-updates-node-not-returned", node=self._node.id, most=self._minutes))
 
-    def _add(self, of_round: tuple[Update, ...]) -> None:
+    def _add(self, of_round: tuple[WindowsUpdate, ...]) -> None:
         self.installation = replace(self.installation, updates=merged(self._earlier, of_round))
 
-    def _show(self, step: Step) -> None:
+    def _show(self, step: UpdateStep) -> None:
         self.installation, number = replace(self.installation, step=step), self.installation.round
         self._report({
-            Step.SEARCHING: say("windows-updates-searching", round=number),
-            Step.DOWNLOADING: say("windows-updates-downloading", round=number),
-            Step.INSTALLING: say("windows-updates-installing", round=number),
-            Step.RESTARTING: say("windows-updates-restarting", round=number),
+            UpdateStep.SEARCHING: say("windows-updates-searching", round=number),
+            UpdateStep.DOWNLOADING: say("windows-updates-downloading", round=number),
+            UpdateStep.INSTALLING: say("windows-updates-installing", round=number),
+            UpdateStep.RESTARTING: say("windows-updates-restarting", round=number),
         }[step])  # fmt: skip
 
     def _report(self, message: Message) -> None:

@@ -3,11 +3,11 @@
 from dataclasses import replace
 from typing import Any
 
-from clustermgr.backends.windows.acting.calls import Call, Kind, pipeline
+from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check
 from clustermgr.backends.windows.acting.endings import Declined
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.procedures.role_moves import Plan, has_left
+from clustermgr.backends.windows.procedures.role_moves import MovePlan, has_left
 from clusters.domain.items import Node, Role
 
 CMDLET = "Move-ClusterVirtualMachineRole"
@@ -19,18 +19,18 @@ GONE = frozenset({"WsfcObjectNotFound", "ClusterObjectNotFound"})
 UNDER_WAY = frozenset({"live-migrating", "queued"})
 
 
-async def send_migration(run: Run, plan: Plan, kind: str) -> None:
+async def send_migration(run: Run, plan: MovePlan, kind: str) -> None:
     """`kind`: "Live" or "Quick". Raises Declined."""
     role = plan.before.id
     node = run.original(Node, plan.target).name
-    steps = pipeline(Kind.GROUP, role, CMDLET, Node=node, MigrationType=kind, Wait=0)
+    steps = pipeline(WsfcKind.GROUP, role, CMDLET, Node=node, MigrationType=kind, Wait=0)
     await _send(run, "migrate", Call(steps, once=True), role, has_left(plan.before))
 
 
 async def send_cancellation(run: Run, role: str) -> None:
     """Raises Declined, with WRONG_STATE if no migration can be cancelled."""
     has_ended = Check(lambda view: view.item(Role, role).status not in UNDER_WAY, [role])
-    await _send(run, "cancel", Call(pipeline(Kind.GROUP, role, CMDLET, Cancel=True, Wait=0)), role, has_ended)
+    await _send(run, "cancel", Call(pipeline(WsfcKind.GROUP, role, CMDLET, Cancel=True, Wait=0)), role, has_ended)
 
 
 def is_about_the_session(refusal: Declined) -> bool:

@@ -12,7 +12,7 @@ from datetime import timedelta
 from clustermgr.backends.windows.acting.refusals import cause_in
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.history.records import HIGH_AVAILABILITY, MACHINE_MANAGEMENT, Record
-from clustermgr.backends.windows.procedures.role_moves import Plan
+from clustermgr.backends.windows.procedures.role_moves import MovePlan
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.records import GUID
 from clusters.domain.items import Node
@@ -51,7 +51,7 @@ class Event:
 class MigrationLogs:
     """The logs of the source and the target, from the moment at which the migration was planned."""
 
-    def __init__(self, run: Run, plan: Plan, machine: VirtualMachine, positions: Sequence[tuple[str, str, int]]):
+    def __init__(self, run: Run, plan: MovePlan, machine: VirtualMachine, positions: Sequence[tuple[str, str, int]]):
         self._run = run
         self._reads = [Read(Part.LOG, node, log=log, after=after) for node, log, after in positions]
         self._since = plan.read_at - CLOCKS_DIFFER
@@ -60,7 +60,7 @@ class MigrationLogs:
         self._names = {name.casefold() for name in names}
 
     @classmethod
-    async def opened(cls, run: Run, plan: Plan, machine: VirtualMachine) -> "MigrationLogs":
+    async def opened(cls, run: Run, plan: MovePlan, machine: VirtualMachine) -> "MigrationLogs":
         async def positions() -> list[tuple[str, str, int]]:
             nodes = [run.original(Node, node).name for node in (plan.before.owner, plan.target)]
             reads = [read for node in nodes for read in await run.log_reads(node)]

@@ -15,7 +15,7 @@ from clustermgr.backends.windows.hyperv.procedures.migrating.results import conf
 from clustermgr.backends.windows.procedures.goals import refuse
 from clustermgr.backends.windows.procedures.role_moves import (
     ARRIVED,
-    Plan,
+    MovePlan,
     choose_target,
     move_group,
     moving,
@@ -60,7 +60,7 @@ async def live_migrate(run: Run, command: LiveMigrate) -> Message:
 class Migration:
     """Follows a live migration that the cluster has accepted. `not_cancelled` says why it went on after a request."""
 
-    def __init__(self, run: Run, plan: Plan, group_name: str) -> None:
+    def __init__(self, run: Run, plan: MovePlan, group_name: str) -> None:
         self.not_cancelled = say("hyperv-cancelled-too-late")
         self._run = run
         self._before = plan.before

@@ -9,7 +9,7 @@ from clustermgr.backends.windows.hyperv.procedures.migrating.results import has_
 from clustermgr.backends.windows.hyperv.procedures.offline_action import change_offline_action
 from clustermgr.backends.windows.procedures.goals import refuse
 from clustermgr.backends.windows.procedures.role_moves import (
-    Plan,
+    MovePlan,
     choose_target,
     moving,
     plan_move,
@@ -48,7 +48,7 @@ async def quick_migrate(run: Run, command: QuickMigrate) -> None:
             await _wait(run, plan, logs)
 
 
-async def _move_saved(run: Run, plan: Plan, logs: MigrationLogs, former: OfflineAction) -> None:
+async def _move_saved(run: Run, plan: MovePlan, logs: MigrationLogs, former: OfflineAction) -> None:
     """Do the same with a move, during which the offline action is Save. The former one returns in any case."""
     role = plan.before.id
 
@@ -84,7 +84,7 @@ async def _restore(run: Run, role: str, former: OfflineAction, result: Message) 
         ) from None
 
 
-async def _wait(run: Run, plan: Plan, logs: MigrationLogs) -> None:
+async def _wait(run: Run, plan: MovePlan, logs: MigrationLogs) -> None:
     try:
         await wait_for_arrival(run, plan.before, plan.target)
     except Failed as failure:

@@ -12,7 +12,7 @@ from clustermgr.backends.windows.hyperv.procedures.migrating.events import (
     is_completed,
     with_events,
 )
-from clustermgr.backends.windows.procedures.role_moves import Plan
+from clustermgr.backends.windows.procedures.role_moves import MovePlan
 from clustermgr.backends.windows.procedures.role_progress import lost_node
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.items import Node, Role
@@ -22,7 +22,7 @@ from clusters.domain.states import RoleState
 from vms.domain.items import MigrationState, Power, VirtualMachine
 
 
-async def confirm_no_restart(run: Run, plan: Plan, logs: MigrationLogs) -> None:
+async def confirm_no_restart(run: Run, plan: MovePlan, logs: MigrationLogs) -> None:
     """Raise Failed if the machine has restarted: after a failure of its source, the cluster may start it on the same
     target. Where the uptime does not rule that out, the event of a completed migration does."""
     restarted = await has_restarted(run, plan)
@@ -34,11 +34,11 @@ async def confirm_no_restart(run: Run, plan: Plan, logs: MigrationLogs) -> None:
     raise Failed(with_events(restart_message(plan, why), events))
 
 
-def restart_message(plan: Plan, why: Message) -> Message:
+def restart_message(plan: MovePlan, why: Message) -> Message:
     return say("hyperv-migration-restarted", node=plan.target, why=to_parameter([why]))
 
 
-async def has_restarted(run: Run, plan: Plan) -> bool | None:
+async def has_restarted(run: Run, plan: MovePlan) -> bool | None:
     """Return whether the uptime on the target shows a new start; None if it is unknown."""
     before = run.original(VirtualMachine, plan.before.id)
     try:
@@ -52,7 +52,7 @@ async def has_restarted(run: Run, plan: Plan) -> bool | None:
 
 
 async def why_it_stayed(
-    run: Run, plan: Plan, logs: MigrationLogs, *, is_cancelled: bool, was_only_queued: bool
+    run: Run, plan: MovePlan, logs: MigrationLogs, *, is_cancelled: bool, was_only_queued: bool
 ) -> Ended:
     """Return the end of a migration after which the machine does not run on its target."""
     with suppress(Unread):
@@ -86,7 +86,7 @@ def _was_cancelled(run: Run, machine: VirtualMachine, *, is_silently_over: bool)
     return is_silently_over and not (machine.migration is MigrationState.FAILED and is_news)
 
 
-def _obstacle(run: Run, plan: Plan) -> Message:
+def _obstacle(run: Run, plan: MovePlan) -> Message:
     """Return what has happened to one of the nodes, or NOTHING."""
     if lost := lost_node(run.state, plan.before.owner, plan.target):
         return lost
