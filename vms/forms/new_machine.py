@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+import bcrypt
 from django import forms
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
@@ -26,7 +27,6 @@ from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import FileType, HostOffer, OfflineAction, StoredFile
 from vms.forms.fields import GB, GigabytesField
-from vms.forms.guest_passwords import HASH, MAX_BYTES, hashed
 from vms.words.actions import OFFLINE_ACTIONS
 from vms.words.hardware import FIRMWARE, SYSTEMS
 
@@ -43,6 +43,11 @@ CLASSES = {"name": "input wide", "ssh_key": "input mono", "dynamic": "", "start"
 GENERATIONS = {Firmware.UEFI: lazy("Generation 2 (UEFI)"), Firmware.BIOS: lazy("Generation 1 (BIOS)")}
 FIELDS_OF_REFUSALS = {"generation-2-needs-vhdx": "firmware", "memory-must-be-even": "memory"}
 PASSWORD = forms.PasswordInput({"autocomplete": "new-password"})
+
+PASSWORD_HASH = re.compile(r"\$(2[aby]|5|6|7|y)\$[./A-Za-z0-9$=,]{20,200}")
+"""A password that is hashed already, as in /etc/shadow."""
+MAX_PASSWORD_BYTES = 72  # bcrypt ignores or refuses the rest
+BCRYPT_ROUNDS = 10
 
 
 class TemplateSelect(forms.Select):
@@ -122,8 +127,8 @@ class NewMachineForm(forms.Form):
 
     def clean_password(self) -> str:
         password = str(self.cleaned_data["password"])
-        if len(password.encode()) > MAX_BYTES and not HASH.fullmatch(password):
-            raise ValidationError(_("Enter at most %(count)s characters.") % {"count": MAX_BYTES})
+        if len(password.encode()) > MAX_PASSWORD_BYTES and not PASSWORD_HASH.fullmatch(password):
+            raise ValidationError(_("Enter at most %(count)s characters.") % {"count": MAX_PASSWORD_BYTES})
         return password
 
     def clean(self) -> dict[str, Any]:
@@ -174,7 +179,7 @@ class NewMachineForm(forms.Form):
             dvd=entered["medium"] if source is DiskSource.EMPTY else "",
             user=entered["user"] if has_user else "",
             ssh_key=entered["ssh_key"] if has_user else "",
-            password_hash=hashed(entered["password"]) if has_user else "",
+            password_hash=_hashed(entered["password"]) if has_user else "",
             system=GuestSystem(entered["system"]),
         )
 
@@ -300,3 +305,10 @@ def _switches(state: State) -> Choices:
         (name, name if count == len(offers) else some % {"name": name, "count": count, "all": len(offers)})
         for name, count in sorted(counts.items(), key=lambda count: (-count[1], count[0]))
     ]
+
+
+def _hashed(password: str) -> str:
+    """Return the hash of a password, or "" if there is none. A hash stays as it is."""
+    if not password or PASSWORD_HASH.fullmatch(password):
+        return password
+    return bcrypt.hashpw(password.encode(), bcrypt.gensalt(BCRYPT_ROUNDS)).decode()

@@ -9,7 +9,9 @@ from django.utils.translation import gettext as _
 from clusters.domain.commands import CLUSTER
 from clusters.domain.editing.cluster_changes import core_state
 from clusters.domain.items import ClusterInfo, Network, Witness
+from clusters.domain.state import State
 from clusters.domain.states import QuorumModel, WitnessKind
+from clusters.domain.storage_pools import StoragePool
 from clusters.domain.values.tables import Rows
 from clusters.domain.versions.properties import has_effect
 from clusters.models import Cluster
@@ -22,7 +24,6 @@ from clusters.presenters.lists.facts import Fact, Facts, FactTable, Note, TableR
 from clusters.presenters.lists.issues import MAX_ISSUES
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.rows import href
-from clusters.presenters.pages.pools import pool_table
 from clusters.presenters.pages.start import ClusterLine, present_line
 from clusters.presenters.protections import ProtectionLine, protected_objects_text, protection_line
 from clusters.presenters.words import states, values
@@ -69,7 +70,7 @@ def present_overview(cluster: Cluster) -> Overview:
     line = present_line(cluster, max_issues=MAX_ISSUES)
     facts = Facts(()) if info is None else Facts((_quorum(subject, info), _host_and_networks(subject, line)))
     properties = _properties(info, subject.names)
-    pools = pool_table(state, subject.names)
+    pools = _pool_table(state, subject.names)
     core_roles = sorted(role_counts(cluster).core)
     core = _core_resources(subject, core_roles)
     protection = protection_line(cluster, state, CLUSTER)
@@ -209,4 +210,22 @@ def _witness_row(subject: TabSubject, witness: Witness) -> TableRow:
             Cell(_("vote %(vote)s") % {"vote": witness.vote}, "info"),
         ),
         selected("storage", subject.cluster.slug, witness.disk) if witness.disk else "",
+    )
+
+
+def _pool_table(state: State, names: Names) -> FactTable:
+    pools = sorted(state.all(StoragePool), key=lambda pool: (pool.name.casefold(), pool.id))
+    heads = (_("Name"), _("Status"), _("Type"), _("Owner Node"), _("Information"))
+    return FactTable(_("Storage Pools"), heads, tuple(_pool_row(pool, names) for pool in pools))
+
+
+def _pool_row(pool: StoragePool, names: Names) -> TableRow:
+    return TableRow(
+        (
+            Cell(pool.name, "name"),
+            Cell(mark=states.mark(states.RESOURCE, pool.state)),
+            Cell(_("Storage Pool")),
+            Cell(names.get(pool.owner, "–")),
+            Cell(sentence(pool.information, names), "info"),
+        )
     )

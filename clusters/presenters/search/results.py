@@ -8,8 +8,13 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import partial
 
+from django.conf import settings
+from django.utils.translation import get_language
+from django.utils.translation import gettext as _
+
 from clusters.domain.items import key_of
-from clusters.domain.text.search_text import Match, normalize, object_name
+from clusters.domain.text.search_text import Match, match, normalize, object_name
+from clusters.presenters.documents.terms import all_terms
 from clusters.presenters.pages.search_results import Hit, SearchCandidate, best_matches, candidate_hit, event_hits
 from clusters.presenters.search.name_results import offered
 from clusters.presenters.search.offers import KINDS
@@ -25,11 +30,13 @@ from clusters.presenters.search.ranking import (
 )
 from clusters.presenters.search.request_results import nodes_to_select, objects_to_select, requested
 from clusters.presenters.search.suggestions import frequent_actions
-from clusters.presenters.search.terms import explained
 
 MAX_EVENTS = 3
 NAMED_AFTER_USE = ("disk", "network")
 """Their names are often those of actions: who enters "live migration" does not mean the network for it."""
+
+BELOW_ACTIONS = 5
+"""Ranks between a term and an action with the same name: Enter opens the first result, and a term only explains."""
 
 
 def search(searcher: Searcher, text: str, masked: Iterable[Hit] = ()) -> tuple[ResultGroup, ...]:
@@ -44,7 +51,7 @@ def search(searcher: Searcher, text: str, masked: Iterable[Hit] = ()) -> tuple[R
         return best_groups(objects, wanted)
     found = [Ranked.of(rank_of(Match.EXACT), "masked", hit) for hit in masked]
     found += [*_objects(searcher, wanted), *requested(searcher, wanted), *offered(searcher, wanted)]
-    found += explained(wanted)
+    found += _explained(wanted)
     # Last, because only the database can search them.
     if wanted.isdecimal() or len(found) < MAX_HITS:
         found += _events(searcher, wanted)
@@ -83,3 +90,14 @@ def _events(searcher: Searcher, wanted: str) -> Iterator[Ranked]:
     rank = rank_of(Match.EXACT if wanted.isdecimal() else Match.PARTS)
     for hit in event_hits(searcher.clusters, wanted, MAX_EVENTS):
         yield Ranked.of(rank, "events", hit)
+
+
+def _explained(text: str) -> Iterator[Ranked]:
+    """Yield the terms that begin with the normalized text, in any language."""
+    in_each_language = zip(*(all_terms(language) for language, _name in settings.LANGUAGES), strict=True)
+    for shown, translations in zip(all_terms(get_language() or "en"), in_each_language, strict=True):
+        found = max(match(normalize(name), text) for term in translations for name in term.names)
+        if found >= Match.BEGINNING:
+            name, note = ", ".join(shown.names), f"{shown.meaning[:1].upper()}{shown.meaning[1:]}."
+            hit = Hit(name, "info-circle", None, _("Term"), "", note=note, completes=shown.names[0])
+            yield Ranked.of(rank_of(found) - BELOW_ACTIONS, "terms", hit)

@@ -14,7 +14,7 @@ from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Monitor, Repo
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, waits_for_all
 from clustermgr.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
 from clustermgr.backends.pacemaker.parsing.votes import Votes
-from clustermgr.backends.pacemaker.state import fencing, quorum_options
+from clustermgr.backends.pacemaker.state import fencing
 from clustermgr.backends.pacemaker.state.affinity_rules import SITE
 from clustermgr.backends.pacemaker.state.remarks import of_cluster, of_node
 from clustermgr.backends.pacemaker.state.staying_roles import held_roles, really_on, roles_on, staying_roles
@@ -44,6 +44,17 @@ STATES: tuple[tuple[Test, NodeState, str], ...] = (
     (lambda node: None in (node.pending, node.standby, node.maintenance), NodeState.UNKNOWN, "node-facts-missing"),
     (lambda node: True, NodeState.UP, ""),
 )
+
+QUORUM_PREFIX = "quorum."
+"""Distinguishes the options of corosync from the properties of Pacemaker."""
+QUORUM_FLAGS = {
+    "2Node": "two_node",
+    "WaitForAll": "wait_for_all",
+    "LastManStanding": "last_man_standing",
+    "AutoTieBreaker": "auto_tie_breaker",
+    "AllowDownscale": "allow_downscale",
+}
+"""Flags in the output of `corosync-quorumtool`, with the options in corosync.conf that set them."""
 
 
 def node_state(node: ReportedNode, view: View) -> tuple[NodeState, Message]:
@@ -217,7 +228,7 @@ def cluster_item(chosen: ChosenView, fallback_name: str) -> ClusterInfo:
         votes_present=votes.present,
         survives=votes.tolerated_failures() if chosen.trusted else 0,
         current_host=view.monitor.dc,
-        properties=tuple(sorted({**options, **view.cib.options, **quorum_options.properties(view)}.items())),
+        properties=tuple(sorted({**options, **view.cib.options, **_quorum_properties(view)}.items())),
         hint=_hint(view),
         remarks=of_cluster(chosen),
         traits=TRAITS,
@@ -259,3 +270,12 @@ def _hint(view: View) -> Message:
 def cluster_time(monitor: Monitor, otherwise: datetime) -> datetime:
     """Return the cluster's time."""
     return monitor.at or otherwise
+
+
+def _quorum_properties(view: View) -> dict[str, str]:
+    """Return all known options of votequorum. Without permission for both sources there are none.
+
+    The running program is queried first, because some options switch on others.
+    """
+    active = {option: str(int(flag in view.votes.flags)) for flag, option in QUORUM_FLAGS.items()} if view.votes else {}
+    return {f"{QUORUM_PREFIX}{name}": value for name, value in {**view.quorum_options, **active}.items()}

@@ -13,7 +13,6 @@ from datetime import UTC, datetime, timedelta, tzinfo
 from random import Random
 from typing import Any, Protocol, TypeVar
 
-from clustermgr.backends.simulator.engine.command_objects import unknown_object
 from clustermgr.backends.simulator.engine.event_levels import level_of
 from clustermgr.backends.simulator.engine.facts import Facts
 from clustermgr.backends.simulator.engine.journal import Journal
@@ -29,9 +28,9 @@ from clustermgr.backends.simulator.engine.records import (
 )
 from clustermgr.backends.simulator.engine.timeline import Scalar, Timeline
 from clustermgr.backends.simulator.engine.world import World
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, fields_in, target_in
 from clusters.domain.faults import Fault, FaultType
-from clusters.domain.items import Item, Resource, Role, key_of
+from clusters.domain.items import Disk, Item, Node, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
@@ -48,6 +47,8 @@ T = TypeVar("T", bound=Item)
 UNKNOWN_REASON = ChangeReason()
 MAX_TASKS = 2_000
 GENERIC_TYPE = "generic-service"
+
+CHECKED_OBJECTS: dict[str, type[Node] | type[Role] | type[Disk]] = {"node": Node, "role": Role, "disk": Disk}
 
 
 @dataclass
@@ -214,7 +215,7 @@ class Engine:
         handler = self.tables.commands.get(type(command))
         if handler is None:
             self.finish(key, say("not-supported", command=command.name))
-        elif refused := unknown_object(self.facts, command) or not_in_version(self.facts, command):
+        elif refused := _unknown_object(self.facts, command) or not_in_version(self.facts, command):
             self.finish(key, refused)
         else:
             handler(self, key, command)
@@ -312,3 +313,16 @@ class Tables:
 
 def _merged(table: Any, other: Any) -> Any:
     return (*table, *other) if isinstance(table, tuple) else {**table, **other}
+
+
+def _unknown_object(facts: Facts, command: Command) -> Message:
+    """Return why a command is refused whose object or target node does not exist, or NOTHING."""
+    subject = command.subject
+    kind = CHECKED_OBJECTS.get(subject.kind)
+    # A command that creates its object does not name it as one.
+    if kind is not None and subject.kind in fields_in(command) and facts.find(kind, subject.id) is None:
+        return say("no-such-object", key=subject)
+    target = target_in(command)
+    if target and not any(facts.find(kind, target) for kind in (Node, Disk)):
+        return say("no-such-object", key=f"node/{target}")
+    return NOTHING

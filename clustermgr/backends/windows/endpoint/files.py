@@ -1,9 +1,9 @@
 """Writes the folder that an administrator copies to each node."""
 
+import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from clustermgr.backends.windows.endpoint.accounts import parse_group, parse_service_account
 from clustermgr.backends.windows.endpoint.roles import SCRIPTS, exported_functions, operator_role, quote, reader_role
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
@@ -30,6 +30,9 @@ SESSION = """@{
 %s    }
 }
 """
+
+NAME_PART = r'[^"/\\\[\]:;|=,+*?<>]{1,256}'  # Windows allows none of these characters in names
+ACCOUNT_NAME = re.compile(rf"({NAME_PART})[\\/]+({NAME_PART})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,15 +69,29 @@ def _texts(endpoint: Endpoint) -> dict[str, str]:
 def _identity(account: str | None) -> str:
     if account is None:
         return "RunAsVirtualAccount = $true"
-    return f"GroupManagedServiceAccount = {quote(parse_service_account(account))}"
+    return f"GroupManagedServiceAccount = {quote(_parse_service_account(account))}"
 
 
 def _role_definitions(endpoint: Endpoint) -> str:
-    groups = {"WsfcReader": parse_group(endpoint.readers)}
+    groups = {"WsfcReader": _parse_group(endpoint.readers)}
     if endpoint.operators is not None:
-        groups["WsfcOperator"] = parse_group(endpoint.operators)
+        groups["WsfcOperator"] = _parse_group(endpoint.operators)
     elif endpoint.with_programs:
         raise Refused(say("endpoint-programs-need-operators"))
     if len({group.casefold() for group in groups.values()}) < len(groups):
         raise Refused(say("endpoint-same-group"))
     return "".join(f"        {quote(group)} = @{{ RoleCapabilities = '{role}' }}\n" for role, group in groups.items())
+
+
+def _parse_group(text: str) -> str:
+    r"""Return the name in the form DOMAIN\name. Raises Refused."""
+    found = ACCOUNT_NAME.fullmatch(text.strip())
+    parts = [part.strip() for part in found.groups()] if found else [""]
+    if not all(part and part.isprintable() for part in parts):
+        raise Refused(say("endpoint-name-invalid", name=text))
+    return "\\".join(parts)
+
+
+def _parse_service_account(text: str) -> str:
+    """Return the name of a group managed service account without its "$", which PowerShell appends. Raises Refused."""
+    return _parse_group(text.strip().removesuffix("$"))

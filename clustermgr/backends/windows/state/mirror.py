@@ -8,12 +8,11 @@ from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.cluster import core_group, update_cluster
 from clustermgr.backends.windows.state.disks import Disks, witness_resource
 from clustermgr.backends.windows.state.facts import TABLES, Facts
-from clustermgr.backends.windows.state.groups import CORE, POOL, UPDATING, Differences, Group
+from clustermgr.backends.windows.state.groups import CORE, POOL, UPDATING, Differences, Group, Member
 from clustermgr.backends.windows.state.networks import update_networks
 from clustermgr.backends.windows.state.nodes import Usage, node_of, with_usage
 from clustermgr.backends.windows.state.plans import SOON_SECONDS
-from clustermgr.backends.windows.state.pools import update_pools
-from clustermgr.backends.windows.state.resources import has_other_intervals, resources_of
+from clustermgr.backends.windows.state.resources import error_of, has_other_intervals, resources_of, state_of
 from clustermgr.backends.windows.state.roles import NO_GUEST, Guest, role_of
 from clustermgr.backends.windows.state.rules import remove_deleted_members, update_rules
 from clustermgr.backends.windows.state.shares import NAMES, Folders
@@ -21,10 +20,13 @@ from clustermgr.backends.windows.state.stopped import stopped
 from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
+from clusters.domain.storage_pools import StoragePool
 
 SETTLE_SECONDS = 5.0
 """Reads that take long wait for further changes."""
 RETRY_SECONDS = 60.0
+
+POOL_TYPE = "storage pool"
 
 
 class ClusterMirror:
@@ -140,7 +142,7 @@ class ClusterMirror:
         if part in (Part.CLUSTER, Part.HOST) or any(noted) or types & {CORE, UPDATING}:
             update_cluster(facts, core_group(facts), answer.began)
         if part is Part.CLUSTER or POOL in types:
-            update_pools(facts)
+            _update_pools(facts)
         if part is Part.HOST:
             return set(self._with_names)
         return self._roles_on(changed) if changed or part is Part.CLUSTER else set()
@@ -244,3 +246,15 @@ class ClusterMirror:
         if is_different and role.type is RoleType.FILE_SERVER and role.state in (RoleState.ONLINE, RoleState.PARTIAL):
             facts.plan_on(role.owner, Part.HOST)  # only the owner lists the shares
         return [resource.id for resource in resources]
+
+
+def _update_pools(facts: Facts) -> None:
+    groups = (group for group in facts.groups.by_id.values() if group.type == POOL)
+    pools = [_pool(facts, group, member) for group in groups for member in group.of_type(POOL_TYPE)]
+    facts.draft.replace_all(StoragePool, pools)
+
+
+def _pool(facts: Facts, group: Group, member: Member) -> StoragePool:
+    state = state_of(member)
+    owner = facts.node_id(group.row.text("OwnerNode"))
+    return StoragePool(member.id, member.row.text("Name") or member.id, state, owner, error_of(member.row, state))
