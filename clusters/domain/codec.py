@@ -108,7 +108,7 @@ def _encode_fields(value: object, body: dict[str, Json]) -> Json:
 def decode(data: Json) -> Any:
     """Return the value of a dictionary with a tag. Raises Unreadable."""
     tag = data.get("$") if isinstance(data, dict) else None
-    if tag not in _CLASSES:
+    if tag is None or tag not in _CLASSES:
         raise Unreadable(f"unknown: {tag}")
     try:
         return decode_as(_CLASSES[tag], UPCASTS.get(tag, dict)(data))
