@@ -28,7 +28,8 @@ class Console:
     def __init__(self, port: int = 0, folder: Path | None = None, stock: bool = False, root: Path = ROOT) -> None:
         """Start the console of the checkout `root`."""
         self.folder = folder or Path(tempfile.mkdtemp(prefix="console-"))
-        environment = {**os.environ, "CLUSTERMGR_VAR_DIR": str(self.folder), "PYTHONPATH": str(root)}
+        folders = filter(None, (str(root), os.environ.get("PYTHONPATH")))  # it may name other versions of libraries
+        environment = {**os.environ, "CLUSTERMGR_VAR_DIR": str(self.folder), "PYTHONPATH": os.pathsep.join(folders)}
         environment |= {"DJANGO_SETTINGS_MODULE": "clustermgr.settings", "DATABASE_URL": "", "REDIS_URL": ""}
         environment["CLUSTERMGR_SOCKETS_PER_PERSON"] = "5000"  # all clients use the same account
         self._process = subprocess.Popen(
@@ -95,7 +96,7 @@ def main(port: int, lean: bool) -> None:
     from clustermgr.server.garbage_collection import keep_collections_short
     from clustermgr.server.management.commands.serve import SWITCH_SECONDS
     from clustermgr.server.memory_arenas import share_memory_arenas
-    from clustermgr.server.web_server.websockets import LeanServer
+    from clustermgr.server.web_server.choice import choose
 
     keep_collections_short()
     share_memory_arenas()
@@ -127,14 +128,16 @@ def main(port: int, lean: bool) -> None:
     kept: list[asyncio.Task[None]] = []  # without a reference, the garbage collector may delete the task
 
     def ready() -> None:
-        if lean:
-            server.use_lean_sockets()
         kept.append(asyncio.get_event_loop().create_task(listen()))
 
-    server = (LeanServer if lean else Server)(
-        application=application, endpoints=[f"tcp:port={port}:interface=127.0.0.1"], ready_callable=ready,
-        websocket_timeout=-1, websocket_handshake_timeout=60, verbosity=0,
-    )  # fmt: skip
+    options: dict[str, Any] = {
+        "application": application,
+        "endpoints": [f"tcp:port={port}:interface=127.0.0.1"],
+        "websocket_timeout": -1,
+        "websocket_handshake_timeout": 60,
+        "verbosity": 0,
+    }
+    server = choose().create_server(ready, **options) if lean else Server(ready_callable=ready, **options)
     server.run()
 
 

@@ -43,6 +43,10 @@ BEHIND_HTTPS = is_on("CLUSTERMGR_HTTPS")
 PROXIES = number("CLUSTERMGR_PROXIES", int(BEHIND_HTTPS), least=0)  # how many add an address to X-Forwarded-For
 SIGN_IN_PROXY = read_proxy_settings()
 PEER_ADDRESS_IS_REAL = False  # `serve` sets it, because its server never takes the address from a header
+PLAIN_WEB_SERVER = is_on("CLUSTERMGR_PLAIN_WEB_SERVER")
+# `serve` sets these if Daphne, Twisted or autobahn are not as expected.
+WEB_SERVER_DIFFERENCE = ""
+REQUEST_LIMIT_DIFFERENCE = ""
 
 # The address of the console in alerts
 _ORIGINS = [*origins("CLUSTERMGR_URL"), *CSRF_TRUSTED_ORIGINS]

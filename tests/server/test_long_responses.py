@@ -10,7 +10,7 @@ from twisted.internet.testing import StringTransport
 from twisted.python.failure import Failure
 
 from clustermgr.maintenance.services.logs.sending import Interrupted
-from clustermgr.server.web_server.websockets import LeanServer
+from clustermgr.server.web_server.daphne_internals import LeanServer
 from clusters.domain.messages import say
 
 LAST_CHUNK = b"0\r\n\r\n"

@@ -16,8 +16,7 @@ from twisted.internet.testing import StringTransport
 from twisted.python.failure import Failure
 
 from clustermgr.rehearsals.services.upload_tickets import COOKIE
-from clustermgr.server.web_server.request_size import limit_requests
-from clustermgr.server.web_server.websockets import LeanServer
+from clustermgr.server.web_server.daphne_internals import LeanServer, limit_requests
 
 MAX_BYTES = settings.DATA_UPLOAD_MAX_MEMORY_SIZE or 0
 FILE_PAGE = "/clusters/add/file/"

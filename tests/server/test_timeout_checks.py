@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 from twisted.internet.task import Clock
 
-from clustermgr.server.web_server.websockets import CHECKED_TOGETHER, TIMEOUT_CHECK_SECONDS, LeanServer
+from clustermgr.server.web_server.daphne_internals import CHECKED_TOGETHER, TIMEOUT_CHECK_SECONDS, LeanServer
 
 
 class Connection:
@@ -21,7 +21,7 @@ class Connection:
 @pytest.fixture
 def clock(monkeypatch):
     clock = Clock()
-    monkeypatch.setattr("clustermgr.server.web_server.websockets.reactor", clock)
+    monkeypatch.setattr("clustermgr.server.web_server.daphne_internals.reactor", clock)
     return clock
 
 

@@ -10,9 +10,8 @@ from collections.abc import AsyncIterator, Awaitable
 from contextlib import asynccontextmanager
 from typing import Any
 
-from twisted.internet.tcp import Connection
-
 from clustermgr.maintenance.services.logs.sending import Interrupted
+from clustermgr.server.web_server.twisted_internals import break_connection, has_response_begun, is_open
 
 log = logging.getLogger(__name__)
 
@@ -34,33 +33,6 @@ class _Valve:
         self.is_open.set()
 
 
-class BodyWriter:
-    """Writes to the socket of one response while nothing waits to be sent before."""
-
-    __slots__ = ("_request",)
-
-    def __init__(self, request: Any) -> None:
-        self._request = request
-
-    def write(self, part: bytes) -> bool:
-        """Send a part of the body if that is possible without waiting. Return whether it was sent."""
-        request = self._request
-        if not _is_open(request) or not request.startedWriting:
-            return False
-        transport = request.channel.transport
-        # Only plain TCP, because this would bypass encryption. The buffers are internal to Twisted.
-        if not isinstance(transport, Connection) or transport.TLS or transport._tempDataBuffer or transport.dataBuffer:
-            return False
-        wire = b"%x\r\n%b\r\n" % (len(part), part) if request.chunked else part  # nginx may speak HTTP/1.0
-        try:
-            sent = transport.socket.send(wire)
-        except OSError:
-            sent = 0  # Twisted gets the same error below, and handles it
-        if sent < len(wire):
-            transport.write(wire[sent:])
-        return True
-
-
 @asynccontextmanager
 async def paced(request: Any) -> AsyncIterator[None]:
     """Wait at the end until the connection has room again after what the block has written.
@@ -68,7 +40,7 @@ async def paced(request: Any) -> AsyncIterator[None]:
     Only a response that forbids buffering waits. Others keep their database connection until they are sent, so a few
     browsers that do not read would use up the pool.
     """
-    if not _is_open(request) or request.responseHeaders.getRawHeaders("X-Accel-Buffering") != ["no"]:
+    if not is_open(request) or request.responseHeaders.getRawHeaders("X-Accel-Buffering") != ["no"]:
         yield
         return
     valve = _Valve()
@@ -77,7 +49,7 @@ async def paced(request: Any) -> AsyncIterator[None]:
         yield
         await valve.is_open.wait()
     finally:
-        if _is_open(request):
+        if is_open(request):
             request.unregisterProducer()
 
 
@@ -86,13 +58,8 @@ async def break_after_error(responding: Awaitable[None], request: Any) -> None:
     try:
         await responding
     except Exception as error:
-        if not request.startedWriting:
+        if not has_response_begun(request):
             raise
         if not isinstance(error, Interrupted):
             log.exception("a response failed after its beginning")
-        if _is_open(request):
-            request.channel.transport.abortConnection()
-
-
-def _is_open(request: Any) -> bool:
-    return not request.finished and request.channel is not None  # a finished request has no such attribute
+        break_connection(request)

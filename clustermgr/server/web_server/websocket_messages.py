@@ -5,14 +5,11 @@ itself (RFC 7692), so that the same bytes fit every connection.
 """
 
 import zlib
-from collections.abc import Iterable
 from functools import lru_cache
-
-from autobahn.websocket.compress import PerMessageDeflateOffer, PerMessageDeflateOfferAccept
-from autobahn.websocket.protocol import PreparedMessage
 
 MAX_ENCODED = 64  # messages that are being sent now: one in each language, and heartbeats
 MIN_COMPRESSED_CHARACTERS = 4096  # shorter messages are sent as fast without it
+WHOLE_TEXT = 0x81
 COMPRESSED_BIT = 0x40
 END_OF_FLUSH = b"\0\0\xff\xff"  # browsers add it themselves
 
@@ -34,14 +31,11 @@ def encode_compressed(text: str) -> bytes:
     return bytes((wire[0] | COMPRESSED_BIT,)) + wire[1:]
 
 
-def accept_compression(offers: Iterable[object]) -> PerMessageDeflateOfferAccept | None:
-    """Accept the first offer of a browser that `encode_compressed` fits, if there is one."""
-    for offer in offers:
-        if isinstance(offer, PerMessageDeflateOffer) and not offer.request_max_window_bits:
-            return PerMessageDeflateOfferAccept(offer, no_context_takeover=True)  # type: ignore[no-untyped-call]
-    return None
-
-
 def _frame(payload: bytes) -> bytes:
-    wire: bytes = PreparedMessage(payload, isBinary=False, applyMask=False, doNotCompress=True).payloadHybi
-    return wire
+    """Put the kind and the length before a text (RFC 6455, 5.2)."""
+    size = len(payload)
+    if size < 126:
+        return bytes((WHOLE_TEXT, size)) + payload
+    if size < 1 << 16:
+        return bytes((WHOLE_TEXT, 126)) + size.to_bytes(2) + payload
+    return bytes((WHOLE_TEXT, 127)) + size.to_bytes(8) + payload

@@ -23,8 +23,7 @@ from clustermgr.server.garbage_collection import keep_collections_short
 from clustermgr.server.memory_arenas import share_memory_arenas
 from clustermgr.server.upgrades.refusals import require_own_format
 from clustermgr.server.upgrades.watch import Watch
-from clustermgr.server.web_server.request_size import limit_requests
-from clustermgr.server.web_server.stopping import StoppingServer
+from clustermgr.server.web_server.choice import choose
 from clustermgr.server.workers import run_workers
 
 MAX_PORT = 65535
@@ -68,10 +67,13 @@ class Command(BaseCommand):
         keep_collections_short()
         share_memory_arenas()
         sys.setswitchinterval(SWITCH_SECONDS)
-        server: StoppingServer = StoppingServer(
+        choice = choose()
+        settings.WEB_SERVER_DIFFERENCE = choice.server_difference
+        settings.REQUEST_LIMIT_DIFFERENCE = choice.limit_difference
+        server: Server = choice.create_server(
             application=import_string(settings.ASGI_APPLICATION),
             endpoints=[_endpoint(host, port)],
-            ready_callable=lambda: self._ready(server, controls=not options["no_controllers"]),
+            ready=lambda: self._ready(server, controls=not options["no_controllers"]),
             websocket_timeout=-1,  # a page may stay open for weeks
             websocket_handshake_timeout=HANDSHAKE_SECONDS,
             websocket_connect_timeout=HANDSHAKE_SECONDS,
@@ -87,10 +89,8 @@ class Command(BaseCommand):
         if self._control is not None and not self._control.cancelled():
             self._control.result()  # raises what stopped the controllers
 
-    def _ready(self, server: StoppingServer, *, controls: bool) -> None:
+    def _ready(self, server: Server, *, controls: bool) -> None:
         """Start the controllers when the loop starts, and stop them before it ends."""
-        server.use_lean_sockets()
-        limit_requests(server)
         reactor.callWhenRunning(self._announce, server)
         watch = Watch(run_workers if controls else None, server.end_open_pages)
         watch.prepare_pages()
