@@ -221,12 +221,9 @@ LOGIN_URL = "login"
 CSRF_FAILURE_VIEW = "clusters.views.login_required.csrf_failure"
 LOGIN_REDIRECT_URL = "/"
 LOGOUT_REDIRECT_URL = "login"
-# The OAuth client of allauth needs no app or table.
-SOCIALACCOUNT_ADAPTER = "clustermgr.accounts.services.openid.adapter.ProviderAdapter"
 ACCOUNT_ADAPTER = "clustermgr.accounts.services.account_adapter.AccountAdapter"
 ACCOUNT_EMAIL_VERIFICATION = "none"
 ACCOUNT_LOGIN_TIMEOUT = 600  # seconds between the password and the second factor
-MFA_WEBAUTHN_USER_VERIFICATION = "required"  # a passkey alone can confirm an action
 # No rules for letters and digits: a long password that is not common is hard to guess.
 PASSWORD_LENGTH = 12  # of new passwords; shorter ones that exist still work
 AUTH_PASSWORD_VALIDATORS = [

@@ -1,5 +1,7 @@
 """Checks that the inner parts of a library are as the console expects. Only one file for each library uses them."""
 
+from collections.abc import Callable
+
 MAX_DIFFERENCE_LENGTH = 200
 
 
@@ -19,7 +21,12 @@ def require_names(owner: type, *names: str) -> None:
         require(hasattr(owner, name), f"{owner.__name__} has no {name}")
 
 
-def describe_difference(error: Exception) -> str:
-    """Return why a check has failed, for administrators. Never ""."""
-    text = str(error) if isinstance(error, NotAsExpected) else f"{type(error).__name__}: {error}".rstrip(": ")
-    return text[:MAX_DIFFERENCE_LENGTH] or type(error).__name__
+def difference_of(check: Callable[[], None]) -> str:
+    """Run a check. Return why it has failed, for administrators, or "" if the library is as expected."""
+    try:
+        check()
+    except NotAsExpected as error:
+        return str(error)
+    except Exception as error:  # a changed library can raise anything, also while it is imported
+        return f"{type(error).__name__}: {error}".removesuffix(": ")[:MAX_DIFFERENCE_LENGTH]
+    return ""

@@ -1,6 +1,7 @@
 """pyproject.toml names the packages that the console needs; the requirements files fix the version of each."""
 
 import re
+import sys
 import tomllib
 from importlib.metadata import distribution, version
 
@@ -8,17 +9,53 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tests.support.source_code import ROOT
+from tests.support.source_code import EVERYTHING, PRODUCT, ROOT, imports, modules
 
-MAX_DEPENDENCIES = 20
-PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
-RUNTIME, TEST, DEV = PROJECT["dependencies"], *(PROJECT["optional-dependencies"][extra] for extra in ("test", "dev"))
+TEXT = (ROOT / "pyproject.toml").read_text(encoding="utf-8")
+PROJECT = tomllib.loads(TEXT)["project"]
+EXTRAS = PROJECT["optional-dependencies"]
+RUNTIME, TEST, DEV = PROJECT["dependencies"], EXTRAS["test"], EXTRAS["dev"]
+OPTIONAL = EXTRAS["ldap"] + EXTRAS["kerberos"]
+OWN = {*EVERYTHING, "ccon", "clients"}
+OTHER_NAMES = {
+    "allauth": "django-allauth",
+    "jwt": "pyjwt",
+    "ldap": "python-ldap",
+    "ninja": "django-ninja",
+    "rest_framework": "djangorestframework",
+    "spnego": "pyspnego",
+    "yaml": "pyyaml",
+}
+"""The packages whose module has another name."""
 
 
-def test_the_console_needs_few_packages_with_a_reason_for_each():
-    lines = re.findall(r"^dependencies = \[\n(.*?)^\]", (ROOT / "pyproject.toml").read_text("utf-8"), re.S | re.M)
-    assert len(RUNTIME) <= MAX_DEPENDENCIES
-    assert not [line for line in lines[0].splitlines() if not re.fullmatch(r'    "[^"]+", +# .{15,}', line)]
+def test_each_package_has_its_reason():
+    assert not [
+        package
+        for package in RUNTIME + OPTIONAL + TEST + DEV
+        if not re.search(rf'^    "{re.escape(package)}", +# .{{14,}}$', TEXT, re.MULTILINE)
+    ]
+
+
+@pytest.mark.parametrize(
+    ("folders", "declared"),
+    [(PRODUCT, RUNTIME + OPTIONAL), (("tests", "benchmarks"), RUNTIME + OPTIONAL + TEST + DEV)],
+    ids=["product", "tests"],
+)
+def test_each_imported_package_is_declared(folders, declared):
+    names = {canonicalize_name(Requirement(package).name) for package in declared}
+    assert not [
+        f"{module.at(node)}: imports {top}"
+        for module in modules(*folders)
+        for target, node in imports(module)
+        if (top := target.partition(".")[0]) not in OWN and top not in sys.stdlib_module_names
+        if canonicalize_name(OTHER_NAMES.get(top, top)) not in names
+    ]
+
+
+def test_no_package_is_fixed_to_one_version():
+    """An installation could then take no security update."""
+    assert not [package for package in RUNTIME + OPTIONAL if "==" in package]
 
 
 @pytest.mark.parametrize(

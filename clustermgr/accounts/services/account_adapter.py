@@ -13,18 +13,23 @@ from clustermgr.accounts.services import emergency
 from clustermgr.accounts.services.factors import requirement
 
 
+def welcome(request: HttpRequest, user: User, next_url: str) -> str:
+    """Report an emergency sign-in. Return the first page: for people who need a second factor, the page for it."""
+    request.session.clear_expired()
+    emergency.report_if_emergency(request, user)
+    if requirement.deadline(user, request.session, timezone.now()):
+        return f"{reverse('factors')}?{urlencode({'next': next_url})}"
+    return next_url
+
+
 class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth has no types
     """The value of ACCOUNT_ADAPTER."""
 
     def get_login_stages(self) -> list[str]:
-        return ["clustermgr.accounts.services.factors.stage.FactorStage"]
+        return ["clustermgr.accounts.services.factors.allauth_internals.FactorStage"]
 
     def post_login(self, request: HttpRequest, user: User, **options: Any) -> HttpResponse:
-        """Report an emergency sign-in, and lead people who need a second factor to the page for it."""
-        request.session.clear_expired()
-        emergency.report_if_emergency(request, user)
-        if requirement.deadline(user, request.session, timezone.now()):
-            options["redirect_url"] = f"{reverse('factors')}?{urlencode({'next': options['redirect_url'] or '/'})}"
+        options["redirect_url"] = welcome(request, user, options["redirect_url"] or "/")
         response: HttpResponse = super().post_login(request, user, **options)
         return response
 

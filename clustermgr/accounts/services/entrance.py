@@ -1,8 +1,7 @@
 """Finishes every sign-in, in whichever way the person was identified. allauth then asks for the second factor."""
 
-from allauth.account.utils import perform_login
 from django.conf import settings
-from django.contrib.auth import SESSION_KEY, logout
+from django.contrib.auth import SESSION_KEY, login, logout
 from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
@@ -10,6 +9,8 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.http import url_has_allowed_host_and_scheme
 
+from clustermgr.accounts.services.account_adapter import welcome
+from clustermgr.accounts.services.factors import stage, stored
 from clusters.access import signin
 from clusters.access.passwords import SESSION_BACKEND
 from clusters.access.signin import SignInWay
@@ -30,12 +31,26 @@ def sign_in(
     if not signin.may_sign_in(user, way):
         record_refused_sign_in(user.username, f"the account is closed to the way {way}")
         return redirect(f"{reverse('login')}?closed=1")
+    needs_factor = stored.must_be_asked(user, has_second_factor)
+    if needs_factor and stage.allauth_difference():
+        return _refuse_without_factor(user)
     request.session.cycle_key()
     request.session[signin.WAY] = way.value
     request.session[signin.FACTOR] = way.value if has_second_factor else ""
     vars(user)["backend"] = SESSION_BACKEND
-    response: HttpResponse = perform_login(request, user, redirect_url=own_path(next_url))
+    if stage.allauth_difference():
+        login(request, user)
+        return redirect(welcome(request, user, own_path(next_url)))
+    response = stage.begin(request, user, own_path(next_url))
+    if needs_factor and SESSION_KEY in request.session:  # no check at the start can foresee every change of allauth
+        logout(request)
+        return _refuse_without_factor(user)
     return response
+
+
+def _refuse_without_factor(user: User) -> HttpResponse:
+    record_refused_sign_in(user.username, "the installed django-allauth cannot ask for the second factor")
+    return redirect(f"{reverse('login')}?no_factor=1")
 
 
 def remember_earlier_proof(request: HttpRequest, at: int | None) -> None:

@@ -1,11 +1,12 @@
 """Makes the API from the routes of all apps."""
 
 import inspect
-from typing import cast
+from typing import NoReturn, cast
 
-from django.http import HttpRequest
+from django.http import Http404, HttpRequest
 from django.urls import path
 from ninja import NinjaAPI
+from ninja.errors import HttpError, ValidationError
 from ninja.security import HttpBearer
 
 from clusters.api.acting.actions import action_routes
@@ -67,6 +68,11 @@ def _add(route: Route) -> None:
     )(route.view)
 
 
+def _pass_on(request: HttpRequest, error: Exception | type[Exception]) -> NoReturn:
+    """Let the error reach `clustermgr.server.api.errors`."""
+    raise error
+
+
 api = NinjaAPI(
     title="Cluster Console API",
     version="1",
@@ -75,7 +81,8 @@ api = NinjaAPI(
     docs_url=None,
     urls_namespace="api",
 )
-api._exception_handlers.clear()  # all errors reach `clustermgr.server.api.errors`
+for _error in (Exception, Http404, HttpError, ValidationError):  # those that ninja would answer itself
+    api.add_exception_handler(_error, _pass_on)
 # An id can contain "/", so addresses that end with one come last.
 for _route in sorted(ROUTES, key=lambda route: (route.path.rpartition("/")[2].startswith("{"), route.path)):
     _add(_route)

@@ -1,4 +1,4 @@
-"""Checks the parts of the console: database, channel layer, control of the clusters, alerts, and the audit log."""
+"""Checks the parts of the console: database, channel layer, libraries, control of the clusters, alerts, audit log."""
 
 import asyncio
 import logging
@@ -21,6 +21,7 @@ from clustermgr.alerts.models import AlertAddress
 from clustermgr.alerts.services import outbox
 from clustermgr.auditlog.presenters.states import receiver_states, seal_state
 from clustermgr.server.error_pages import database_fault
+from clustermgr.server.health.libraries import limitations
 from clusters.ledger import lease
 from clusters.ledger.sources import MAIN, has_current_data
 from clusters.models import Cluster, Source
@@ -54,7 +55,7 @@ class Part:
 def check_parts() -> list[Part]:
     """Return all parts, in a fixed order."""
     clusters = load_states_once(Cluster.objects.filter(enabled=True).order_by("name", "pk"))
-    return [_database(), _channel_layer(), *_clusters(clusters), *_alerts(), *_audit_log()]
+    return [_database(), _channel_layer(), *_libraries(clusters), *_clusters(clusters), *_alerts(), *_audit_log()]
 
 
 def _works() -> StateMark:
@@ -111,6 +112,15 @@ async def _reaches_channel_layer() -> bool:
         log.warning("The health page cannot reach the channel layer (Redis): %r", error)
         return False
     return True
+
+
+def _libraries(clusters: Sequence[Cluster]) -> Iterator[Part]:
+    """Return what works in the plain way or not at all."""
+    if settings.PLAIN_WEB_SERVER:
+        text = _("The web server uses the plain way, because CLUSTERMGR_PLAIN_WEB_SERVER is set.")
+        yield Part("box", _("Web server"), StateMark("off", "calm", _("Plain way")), text)
+    for limitation in limitations(any(cluster.backend == "windows" for cluster in clusters)):
+        yield Part("box", limitation.name, _fault() if limitation.is_fault else _warning(), limitation.text)
 
 
 def _clusters(clusters: Sequence[Cluster]) -> Iterator[Part]:

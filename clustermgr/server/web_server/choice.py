@@ -11,7 +11,7 @@ from daphne.server import Server
 from django.conf import settings
 
 from clustermgr.server.web_server.plain_server import PlainServer
-from clusters.domain.libraries import describe_difference
+from clusters.domain.libraries import difference_of
 
 log = logging.getLogger(__name__)
 
@@ -43,8 +43,8 @@ def choose() -> Choice:
     The limit on the size of requests is a protection, so the setting for the plain way does not turn it off.
     """
     choice = Choice(
-        server_difference="" if settings.PLAIN_WEB_SERVER else _difference(lambda module: module.check_lean_server()),
-        limit_difference=_difference(lambda module: module.check_request_limit()),
+        server_difference="" if settings.PLAIN_WEB_SERVER else difference_of(lambda: _internals().check_lean_server()),
+        limit_difference=difference_of(lambda: _internals().check_request_limit()),
     )
     if choice.server_difference:
         log.warning("The web server uses the plain way, because a library has changed: %s", choice.server_difference)
@@ -53,13 +53,6 @@ def choose() -> Choice:
     return choice
 
 
-def _difference(check: Callable[[ModuleType], None]) -> str:
-    try:
-        check(_internals())
-    except Exception as error:  # a changed library can raise anything, also while it is imported
-        return describe_difference(error)
-    return ""
-
-
 def _internals() -> ModuleType:
+    """Import the file late, because another version of a library may lack what it imports."""
     return import_module("clustermgr.server.web_server.daphne_internals")

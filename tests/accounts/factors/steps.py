@@ -24,7 +24,7 @@ from clusters.operations import services
 PASSWORD = "a password of hers"
 SECRET = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP"
 HOST = "testserver"
-# The warning is about pages in frames, which the console forbids. allauth has no setting for it.
+# The warning is about pages in frames, which the console forbids.
 WITH_PASSKEYS = pytest.mark.filterwarnings("ignore:The default verify_top_origin:DeprecationWarning")
 
 

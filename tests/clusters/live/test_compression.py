@@ -1,6 +1,7 @@
 """Long updates are compressed for browsers that offer it. The library `websockets` reads them as a browser would."""
 
 import pytest
+from django.conf import settings
 from websockets.extensions.permessage_deflate import ClientPerMessageDeflateFactory
 from websockets.frames import Frame, Opcode
 from websockets.sync.client import connect
@@ -43,12 +44,18 @@ def test_browsers_with_and_without_compression_receive_the_same_updates(console,
             pass
         return text.count('role="row"')
 
+    compresses = not settings.PLAIN_WEB_SERVER
     small_window = [ClientPerMessageDeflateFactory(server_max_window_bits=10)]
     with opened() as usual, opened(compression=None) as plain, opened(extensions=small_window) as limited:
         browsers = usual, plain, limited
-        assert [bool(browser.protocol.extensions) for browser in browsers] == [True, False, False]
+        assert [bool(browser.protocol.extensions) for browser in browsers] == [compresses, False, False]
         for browser in browsers:
             rows_at(browser, 1)
         for changes in (100, 30, 40):
             seq = console.ask("commit", cluster=loaded["cluster"], changes=changes)["seq"]
             assert min(rows_at(browser, seq) for browser in browsers) >= changes
+
+
+@pytest.mark.parametrize("size", [0, 125, 126, 65535, 65536])
+def test_a_message_has_the_frame_that_another_library_writes(size):
+    assert encode("x" * size) == Frame(Opcode.TEXT, b"x" * size).serialize(mask=False)

@@ -4,6 +4,7 @@ import re
 import socket
 
 import pytest
+from django.conf import settings
 
 from benchmarks.console import Console
 from benchmarks.support.sockets import Client, live_address
@@ -46,4 +47,5 @@ def test_a_slow_browser_delays_no_other_and_gets_no_outdated_updates(console: Co
     slow.follow(seq)
     quick.socket.close()
     slow.socket.close()
-    assert slow.frames < quick.frames
+    if not settings.PLAIN_WEB_SERVER:  # plain Daphne does not tell the application that a browser is slow
+        assert slow.frames < quick.frames

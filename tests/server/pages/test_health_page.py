@@ -153,3 +153,18 @@ def test_only_superusers_see_the_page(alice: Client, root: Client) -> None:
     assert Client().get("/health/details/")["Location"] == "/accounts/login/?next=/health/details/"
     assert b"/health/details/" in root.get("/").content
     assert b"/health/details/" not in alice.get("/").content
+
+
+def test_a_changed_library_of_the_web_server_is_named(root: Client, settings: Settings) -> None:
+    settings.WEB_SERVER_DIFFERENCE = settings.REQUEST_LIMIT_DIFFERENCE = "Request has no gotLength"
+    shown = parts(root)
+    assert re.fullmatch(r".* uses the plain way.* Twisted [\d.]+, .*no gotLength.* Warning", shown["Web server"])
+    assert re.fullmatch(r".* requests of any size .* Fault", shown["Size of requests"])
+
+
+@pytest.mark.parametrize(("difference", "state"), [("COPY_DIFFERENCE", "Warning"), ("GUARD_DIFFERENCE", "Fault")])
+def test_a_changed_pypsrp_is_named_if_a_cluster_needs_it(root, controlled, monkeypatch, difference, state) -> None:
+    monkeypatch.setattr(f"clustermgr.backends.windows.remoting.transport.{difference}", "a part is missing")
+    assert "Connections to Windows" not in parts(root)
+    Cluster.objects.update(backend="windows")
+    assert re.fullmatch(rf".*pypsrp .*a part is missing.* {state}", parts(root)["Connections to Windows"])

@@ -1,14 +1,17 @@
 """Codes of an authenticator app (RFC 6238). Each works once, in all processes together.
 
-allauth remembers used codes and wrong attempts in the cache of one process, so only its calculation is used here.
+allauth's own check is not used, because it remembers used codes and wrong attempts in the cache of one process.
 """
 
 import re
+from base64 import b32decode, b32encode
 from datetime import datetime
+from secrets import token_bytes
 from urllib.parse import quote, urlencode
 
 from allauth.mfa.adapter import get_adapter
-from allauth.mfa.totp.internal import auth as totp
+from cryptography.hazmat.primitives.hashes import SHA1
+from cryptography.hazmat.primitives.twofactor.hotp import HOTP
 from django.contrib.auth.models import User
 from django.db import transaction
 from django.utils.crypto import constant_time_compare
@@ -17,13 +20,15 @@ from django.views.decorators.debug import sensitive_variables
 from clustermgr.accounts.services.factors import stored
 from clusters.credentials import stored_secrets
 
+SECRET_BYTES = 20
+DIGITS = 6
 PERIOD_SECONDS = 30
 TOLERATED_PERIODS = 2  # the clock of a phone may differ by 60 seconds
 
 
 def new_secret() -> str:
     """Return a random secret, in Base32."""
-    return str(totp.generate_totp_secret())
+    return b32encode(token_bytes(SECRET_BYTES)).decode()
 
 
 def qr_code(secret: str, name: str, host: str) -> dict[str, str]:
@@ -37,7 +42,8 @@ def qr_code(secret: str, name: str, host: str) -> dict[str, str]:
 
 def code_at(secret: str, period: int) -> str:
     """Return the code of this period since 1970."""
-    return str(totp.format_hotp_value(totp.hotp_value(secret, period)))
+    codes = HOTP(b32decode(secret, casefold=True), DIGITS, SHA1())  # noqa: S303 (all apps know only this one)
+    return codes.generate(period).decode()
 
 
 @sensitive_variables()

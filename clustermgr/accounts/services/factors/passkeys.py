@@ -1,19 +1,16 @@
-"""Passkeys (WebAuthn), checked by allauth. The device must always verify the person, by PIN, fingerprint or face.
+"""Passkeys (WebAuthn). The device must always verify the person, by PIN, fingerprint or face.
 
-allauth's module is imported when it is needed, because its cryptography would slow down every start.
+`webauthn` is imported when it is needed, because its cryptography would slow down every start.
 """
 
 import json
 import struct
 from datetime import datetime, timedelta
-from importlib import import_module
 from ipaddress import ip_address
-from types import ModuleType
 from typing import Any
 
 from allauth.mfa.models import Authenticator
 from django.contrib.auth.models import User
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest
 from django.http.request import split_domain_port
 
@@ -23,7 +20,7 @@ from clusters.domain.times import pauses
 ASKED_AT = "passkey_asked_at"  # in the session
 ANSWER_TIME = timedelta(minutes=5)
 MAX_NAME_LENGTH = 60
-_MALFORMED = (ValidationError, ValueError, TypeError, LookupError, AttributeError, RecursionError, struct.error)
+_MALFORMED = (ValueError, TypeError, LookupError, AttributeError, RecursionError, struct.error)
 
 
 class NotAccepted(Exception):
@@ -46,16 +43,20 @@ def any_for_sign_in() -> bool:
 
 def begin_adding(request: HttpRequest, user: User, now: datetime) -> dict[str, Any]:
     """Return the options for `navigator.credentials.create`."""
+    from clustermgr.accounts.services.factors import webauthn
+
     request.session[ASKED_AT] = now.isoformat()
-    return dict(_allauth().begin_registration(user, passwordless=True))
+    return webauthn.ask_to_create(request, user)
 
 
 def add(request: HttpRequest, user: User, name: str, answer: str, now: datetime) -> None:
     """Store the passkey that the device has created. Raises NotAccepted."""
+    from clustermgr.accounts.services.factors import webauthn
+
     _use_challenge(request, now)
     try:
         credential = json.loads(answer)
-        _allauth().complete_registration(credential)
+        webauthn.check_created(request, credential)
     except _MALFORMED as error:
         raise NotAccepted from error
     stored.add(user, stored.PASSKEY, {"name": name[:MAX_NAME_LENGTH], "credential": credential})
@@ -63,19 +64,25 @@ def add(request: HttpRequest, user: User, name: str, answer: str, now: datetime)
 
 def begin_check(request: HttpRequest, user: User | None, now: datetime) -> dict[str, Any]:
     """Return the options for `navigator.credentials.get`. Without a user, the device offers all its passkeys."""
+    from clustermgr.accounts.services.factors import webauthn
+
     request.session[ASKED_AT] = now.isoformat()
-    return dict(_allauth().begin_authentication(user))
+    return webauthn.ask_to_sign(request, user)
 
 
 def check(request: HttpRequest, user: User | None, answer: str, now: datetime) -> User:
     """Return the owner of the passkey, who must be `user` if there is one. Raises NotAccepted."""
+    from clustermgr.accounts.services.factors import webauthn
+
     _use_challenge(request, now)
     try:
         credential = json.loads(answer)
-        owner: User = user or _allauth().extract_user_from_response(credential)
-        _allauth().complete_authentication(owner, credential).record_usage()
+        owner = user or webauthn.claimed_owner(credential)
+        factor = webauthn.check_signed(request, owner, credential)
     except _MALFORMED as error:
         raise NotAccepted from error
+    factor.last_used_at = now
+    factor.save(update_fields=["last_used_at"])
     return owner
 
 
@@ -83,7 +90,3 @@ def _use_challenge(request: HttpRequest, now: datetime) -> None:
     asked = request.session.pop(ASKED_AT, None)
     if asked is None or pauses.is_over(ANSWER_TIME, datetime.fromisoformat(asked), now):
         raise NotAccepted
-
-
-def _allauth() -> ModuleType:
-    return import_module("allauth.mfa.webauthn.internal.auth")

@@ -1,32 +1,51 @@
-"""The step of a sign-in between the password and the session. Meanwhile the browser is not signed in."""
+"""The step of a sign-in between the password and the session. Meanwhile the browser is not signed in.
 
-from allauth.account.stages import LoginStage, LoginStageController
+`allauth_internals` is imported late, because another version of allauth may lack what it imports.
+"""
+
+import logging
+from functools import cache
+from typing import TYPE_CHECKING
+
+from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
 
-from clustermgr.accounts.services.factors import stored
 from clusters.access import signin
+from clusters.domain.libraries import difference_of
+
+if TYPE_CHECKING:
+    from clustermgr.accounts.services.factors.allauth_internals import FactorStage
+
+log = logging.getLogger(__name__)
 
 
-class FactorStage(LoginStage):  # type: ignore[misc]  # allauth has no types
-    """Asks everybody who has a second factor for it, unless the first step included one."""
-
-    key = "second_factor"
-    urlname = "factor"
-
-    def handle(self) -> tuple[HttpResponse | None, bool]:
-        is_needed = not self.request.session[signin.FACTOR] and stored.factors_of(self.login.user).exists()
-        return redirect(self.urlname) if is_needed else None, True
-
-    def finish(self, factor: str) -> HttpResponse:
-        """Sign in, with a new session key, after the factor was checked."""
-        self.request.session[signin.FACTOR] = factor
-        response: HttpResponse = self.exit()
-        return response
+@cache
+def allauth_difference() -> str:
+    """Return why this step does not work with the installed allauth, or ""."""
+    difference = difference_of(_check)
+    if difference:
+        log.error("Sign-ins that need a second factor are refused, because django-allauth has changed: %s", difference)
+    return difference
 
 
-def pending(request: HttpRequest) -> FactorStage | None:
+def _check() -> None:
+    from clustermgr.accounts.services.factors import allauth_internals
+
+    allauth_internals.check()
+
+
+def begin(request: HttpRequest, user: User, next_url: str) -> HttpResponse:
+    """Sign in, or return the redirect to the second factor. Call this only without `allauth_difference`."""
+    from clustermgr.accounts.services.factors import allauth_internals
+
+    return allauth_internals.begin(request, user, next_url)
+
+
+def pending(request: HttpRequest) -> "FactorStage | None":
     """Return the sign-in that waits for its factor. None if it is too old, or the account was closed meanwhile."""
-    stage: FactorStage | None = LoginStageController.enter(request, FactorStage.key)
-    user = stage.login.user if stage else None
-    return stage if user and signin.may_sign_in(user, signin.way_of(request)) else None
+    if allauth_difference():
+        return None
+    from clustermgr.accounts.services.factors import allauth_internals
+
+    stage = allauth_internals.waiting(request)
+    return stage if stage and stage.user and signin.may_sign_in(stage.user, signin.way_of(request)) else None

@@ -24,6 +24,11 @@ def factors_of(user: User) -> "QuerySet[Authenticator]":
     return factors.order_by("created_at", "pk")
 
 
+def must_be_asked(user: User, has_second_factor: bool) -> bool:
+    """Return whether a sign-in needs a further step. `has_second_factor`: its first step has included a factor."""
+    return not has_second_factor and factors_of(user).exists()
+
+
 def kinds_of(user: User) -> frozenset[str]:
     """Return which of APP, PASSKEY and RECOVERY the user has."""
     return frozenset(Authenticator.objects.filter(user_id=user.pk).values_list("type", flat=True))

@@ -1,5 +1,5 @@
 """Sign-in at OpenID providers.
 
-allauth's OAuth client builds the requests. Its views are not used: they send no nonce, skip the signature of ID tokens,
-allow no difference of clocks and never renew. Its libraries are imported at the first use, because that is slow.
+allauth is not used for it: its views send no nonce, skip the signature of ID tokens, allow no difference of clocks and
+never renew. The libraries are imported at the first use, because that is slow.
 """

@@ -2,15 +2,19 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from hashlib import sha256
+from secrets import token_urlsafe
 from typing import Any
-from urllib.parse import quote
+from urllib.parse import quote, urlencode
 
+from django.utils.http import urlsafe_base64_encode
 from django.views.decorators.debug import sensitive_variables
 
 from clustermgr.accounts.domain.openid_claims import NotConfirmed, Problem, lacks_groups, text_of
 from clustermgr.accounts.models import OpenIdProvider
 from clustermgr.accounts.services.openid import discovery, provider_secrets, sign_in_time, signatures
 
+VERIFIER_BYTES = 96  # 128 characters, the most that PKCE allows
 NOTHING_TO_REVOKE = ("invalid_token:", "invalid_grant:", "unsupported_token_type:")  # errors of a revocation
 
 
@@ -27,39 +31,43 @@ def authorization_url(
     provider: OpenIdProvider, redirect_url: str, scopes: Sequence[str], state: str, parameters: Mapping[str, str]
 ) -> tuple[str, str]:
     """Return the address to which the browser goes, and the verifier for its code. Raises NotConfirmed."""
-    from allauth.socialaccount.providers.oauth2.client import OAuth2Client
-    from allauth.socialaccount.providers.oauth2.utils import generate_code_challenge
-
     # Read again, so that people see a message instead of the browser's error page when the provider is down.
     about = discovery.metadata(provider.issuer, again=True)
-    challenge = generate_code_challenge()
-    verifier = challenge.pop("code_verifier")
+    verifier = token_urlsafe(VERIFIER_BYTES)
+    fields = {
+        "client_id": provider.client_id,
+        "redirect_uri": redirect_url,
+        "scope": " ".join(dict.fromkeys(scopes)),
+        "response_type": "code",
+        **parameters,
+        "code_challenge_method": "S256",
+        "code_challenge": urlsafe_base64_encode(sha256(verifier.encode()).digest()),
+        "state": state,
+    }
     address, _mark, query = about.authorization_url.partition("?")
-    client = OAuth2Client(None, provider.client_id, "", "POST", about.token_url, redirect_url)
-    url = client.get_redirect_url(address, scopes, {**parameters, **challenge, "state": state})
+    url = f"{address}?{urlencode(fields)}"
     return f"{url}&{query}" if query else url, verifier
 
 
 def redeem(provider: OpenIdProvider, redirect_url: str, code: str, verifier: str) -> Tokens:
     """Raises NotConfirmed."""
-    return _request_tokens(provider, redirect_url, code, {"code_verifier": verifier})
+    fields = {"grant_type": "authorization_code", "redirect_uri": redirect_url, "code": code, "code_verifier": verifier}
+    return _request_tokens(provider, fields)
 
 
 @sensitive_variables()
 def refresh(provider: OpenIdProvider, token: str) -> Tokens:
     """Raises NotConfirmed."""
-    return _request_tokens(provider, "", "", {"grant_type": "refresh_token", "refresh_token": token})
+    return _request_tokens(provider, {"grant_type": "refresh_token", "refresh_token": token})
 
 
 @sensitive_variables()
 def revoke(about: discovery.Metadata, client_id: str, secret: str, token: str) -> None:
     """Revoke a refresh token. One that is no longer valid counts as revoked. Raises NotConfirmed."""
-    from clustermgr.accounts.services.openid.adapter import ProviderSession
+    from clustermgr.accounts.services.openid.provider_session import ProviderSession
 
-    fields = {"token": token, "token_type_hint": "refresh_token"}
-    basic = (quote(client_id, safe=""), quote(secret, safe="")) if about.needs_basic_auth else None
-    if basic is None:
-        fields |= {"client_id": client_id, "client_secret": secret}
+    basic, client = _credentials(about, client_id, secret)
+    fields = {"token": token, "token_type_hint": "refresh_token", **client}
     with ProviderSession() as session:
         session.expects_json = False
         try:
@@ -94,16 +102,25 @@ def completed(provider: OpenIdProvider, tokens: Tokens, claims: Mapping[str, Any
 
 
 @sensitive_variables()
-def _request_tokens(provider: OpenIdProvider, redirect_url: str, code: str, fields: dict[str, str]) -> Tokens:
-    from allauth.socialaccount.providers.oauth2.client import OAuth2Client, OAuth2Error
+def _request_tokens(provider: OpenIdProvider, fields: dict[str, str]) -> Tokens:
+    from clustermgr.accounts.services.openid.provider_session import ProviderSession
 
     about = discovery.metadata(provider.issuer)
-    credentials = [provider.client_id, provider_secrets.read(provider_secrets.client_name(provider))]
-    if about.needs_basic_auth:
-        credentials = [quote(part, safe="") for part in credentials]  # RFC 6749, 2.3.1
-    client = OAuth2Client(None, *credentials, "POST", about.token_url, redirect_url, basic_auth=about.needs_basic_auth)
-    try:
-        answer = client.get_access_token(code, extra_data=fields)
-    except OAuth2Error:
-        raise NotConfirmed(Problem.BAD_RESPONSE, "access_token") from None  # its text may contain other tokens
+    secret = provider_secrets.read(provider_secrets.client_name(provider))
+    basic, client = _credentials(about, provider.client_id, secret)
+    filled = {name: value for name, value in (fields | client).items() if value}
+    with ProviderSession() as session:
+        answer = session.post(about.token_url, data=filled, auth=basic).json()
+    if "access_token" not in answer:
+        raise NotConfirmed(Problem.BAD_RESPONSE, "access_token")
     return Tokens(*(text_of(answer, name) for name in ("access_token", "id_token", "refresh_token")))
+
+
+@sensitive_variables()
+def _credentials(
+    about: discovery.Metadata, client_id: str, secret: str
+) -> tuple[tuple[str, str] | None, dict[str, str]]:
+    """Return the name and password for the header, or else the fields for the form."""
+    if about.needs_basic_auth:
+        return (quote(client_id, safe=""), quote(secret, safe="")), {}  # RFC 6749, 2.3.1
+    return None, {"client_id": client_id, "client_secret": secret}

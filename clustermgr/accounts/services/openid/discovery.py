@@ -68,7 +68,7 @@ def keys(about: Metadata, again: bool = False) -> list[dict[str, Any]]:
 
 def fetch(url: str, access_token: str = "") -> dict[str, Any]:
     """Return the JSON object at this address. Raises NotConfirmed."""
-    from clustermgr.accounts.services.openid.adapter import ProviderSession
+    from clustermgr.accounts.services.openid.provider_session import ProviderSession
 
     with ProviderSession() as session:
         headers = {"Authorization": f"Bearer {access_token}"} if access_token else {}

@@ -28,7 +28,7 @@ def page(request: HttpRequest) -> HttpResponse:
     waiting = stage.pending(request)
     if waiting is None:
         return redirect("start" if request.user.is_authenticated else f"{reverse('login')}?expired=1")
-    user = waiting.login.user
+    user = waiting.user
     error = ""
     if request.method == "POST":
         factor, error = check_code(request, user, request.POST.get("code", ""))
@@ -40,7 +40,7 @@ def page(request: HttpRequest) -> HttpResponse:
     wanted = request.GET.get("with", "")
     shown = wanted if wanted in offered else next(iter(usable or offered), "code")
     context = {"name": user.username, "shown": shown, "offered": offered, "error": error}
-    return render(request, "accounts/signin/factor.html", {**context, "next": waiting.login.redirect_url})
+    return render(request, "accounts/signin/factor.html", {**context, "next": waiting.next_url})
 
 
 @require_POST
@@ -49,7 +49,7 @@ def factor_by_passkey(request: HttpRequest) -> HttpResponse:
     waiting = stage.pending(request)
     if waiting is None:
         return JsonResponse({"location": f"{reverse('login')}?expired=1"})
-    checked = _check_passkey(request, waiting.login.user)
+    checked = _check_passkey(request, waiting.user)
     return _follow(waiting.finish(checks.PASSKEY)) if isinstance(checked, User) else checked
 
 

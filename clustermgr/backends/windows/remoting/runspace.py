@@ -45,6 +45,7 @@ class Runspace:
         self._pool = RunspacePool(self.transport, configuration_name=endpoint, idle_timeout=ABANDONED_SECONDS)
 
     def open(self) -> None:
+        self.transport.require_guards()
         self._pool.open()
         self.transport.is_open = True
         self.powershell = _powershell_version(self._pool)
@@ -86,7 +87,7 @@ class Runspace:
 
     def close(self) -> None:
         with suppress(Exception):
-            self.transport.transport.encryption = None  # a new TCP connection needs a new security context
+            self.transport.forget_encryption()
             if self.transport.is_open:
                 self._pool.close()
         self.transport.close()

@@ -1,4 +1,7 @@
-"""WS-Management with one node: pypsrp's, with our own checks of certificates, our own logons, and short waits."""
+"""WS-Management with one node: pypsrp's, with our own checks of certificates, our own logons, and short waits.
+
+This is all that the console uses of the inner parts of pypsrp. They are checked when the file is imported.
+"""
 
 import math
 import time
@@ -7,7 +10,7 @@ from uuid import uuid4
 
 import requests
 from pypsrp.negotiate import HTTPNegotiateAuth
-from pypsrp.wsman import WSMan, WSManAction, _TransportHTTP
+from pypsrp.wsman import WSMan, WSManAction
 from requests.adapters import HTTPAdapter
 from urllib3 import HTTPSConnectionPool
 
@@ -17,6 +20,7 @@ from clustermgr.backends.windows.remoting.causes import is_kerberos_refusal
 from clustermgr.backends.windows.remoting.certificates import CONNECT_SECONDS, unverified_context, verifying_context
 from clustermgr.backends.windows.remoting.errors import Lost
 from clustermgr.backends.windows.remoting.logons import Logons
+from clusters.domain.libraries import difference_of, require
 from clusters.domain.messages import say
 
 RESPONSE_SECONDS = 20  # for one request; a command that cannot be interrupted has this time to stop
@@ -26,20 +30,71 @@ DEFAULTS = WSMan("localhost")
 another thread writes at that moment is invalid. It therefore runs only once, and each transport is a copy."""
 
 
+def _fill_as_copy(copy: WSMan, host: str, **options: Any) -> None:
+    """Do what the constructor does, without the namespaces."""
+    vars(copy).update(vars(DEFAULTS), session_id=str(uuid4()))
+    copy.transport = type(DEFAULTS.transport)(host, **options)
+    copy.max_payload_size = copy._calc_envelope_size(copy.max_envelope_size)
+
+
+def check_copy() -> None:
+    """Raise an exception if a copy differs from what the constructor makes."""
+    options: dict[str, Any] = {"port": 1, "ssl": False, "auth": "ntlm", "connection_timeout": 2, "read_timeout": 3}
+    constructed = WSMan("node", **options)
+    copy = WSMan.__new__(WSMan)
+    _fill_as_copy(copy, "node", **options)
+    own = {"session_id": None, "transport": None}
+    require(vars(copy) | own == vars(constructed) | own, "a copy of WSMan differs")
+    require(vars(copy.transport) == vars(constructed.transport), "a copy of the transport differs")
+
+
+def check_guards() -> None:
+    """Raise an exception if pypsrp could pass by our checks of certificates and logons, or repeat a request."""
+    uses = (
+        (type(DEFAULTS.transport).send, "session"),
+        (type(DEFAULTS.transport).send, "encryption"),
+        (HTTPNegotiateAuth.response_hook, "handle_401"),
+        (WSMan.receive, "invoke"),
+    )
+    for method, name in uses:
+        require(name in method.__code__.co_names, f"{method.__qualname__} does not use {name}")
+
+
+COPY_DIFFERENCE = difference_of(check_copy)
+"""If this is not "", transports are made in the plain way, by the constructor."""
+GUARD_DIFFERENCE = difference_of(check_guards)
+"""If this is not "", no session may be opened."""
+
+
 class Transport(WSMan):
     """Knows since when the node owes a response, and how long the last one took."""
 
     def __init__(self, address: Address, settings: Settings, logons: Logons) -> None:
-        vars(self).update(vars(DEFAULTS), session_id=str(uuid4()))
-        self.transport = _TransportHTTP(
-            address.host, port=address.port, ssl=settings.is_https, auth=settings.authentication.value,
-            connection_timeout=CONNECT_SECONDS, read_timeout=RESPONSE_SECONDS + 2,
-        )  # fmt: skip
-        self.max_payload_size = self._calc_envelope_size(self.max_envelope_size)
+        options: dict[str, Any] = {
+            "port": address.port,
+            "ssl": settings.is_https,
+            "auth": settings.authentication.value,
+            "connection_timeout": CONNECT_SECONDS,
+            "read_timeout": RESPONSE_SECONDS + 2,
+        }
+        if COPY_DIFFERENCE:
+            super().__init__(address.host, **options)
+        else:
+            _fill_as_copy(self, address.host, **options)
         self.is_open = False
         self.owed_since = math.inf
         self.took_s = 0.0
-        self.transport.session = _http_session(address, settings, logons)
+        if not GUARD_DIFFERENCE:
+            self.transport.session = _http_session(address, settings, logons)
+
+    def require_guards(self) -> None:
+        """Raise Lost if the installed pypsrp must not be used. Call this before the first request."""
+        if GUARD_DIFFERENCE:
+            raise Lost(say("windows-pypsrp-changed", reason=GUARD_DIFFERENCE))
+
+    def forget_encryption(self) -> None:
+        """Make the next request agree on new keys, as a new TCP connection must."""
+        self.transport.encryption = None
 
     def invoke(self, action: str, *arguments: Any, retries_on_read_timeout: int = 0, **options: Any) -> Any:
         """Send a request once. pypsrp would repeat those for output: five minutes for a node without power."""

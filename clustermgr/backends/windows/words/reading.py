@@ -88,6 +88,10 @@ ACCOUNT = {
 }
 
 POWERSHELL = {
+    "windows-pypsrp-changed": lazy(
+        "The console does not connect, because it cannot check certificates and logons with the installed version of "
+        "pypsrp (%(reason)s). Install an earlier version of pypsrp, or upgrade the console."
+    ),
     "windows-powershell-old": lazy(
         "%(node)s has Windows PowerShell %(version)s, and the console needs 5.1. Install Windows Management Framework "
         "5.1 (KB3191564) on the node."

@@ -16,6 +16,7 @@ from django.utils.module_loading import import_string
 from twisted.internet import defer
 from twisted.internet import reactor as twisted_reactor
 
+from clustermgr.accounts.services.factors.stage import allauth_difference
 from clustermgr.server.backups.occupancy import mark_in_use
 from clustermgr.server.configuration.environment import number, origins, text
 from clustermgr.server.configuration.web_address import browser_names, console_url, web_address
@@ -67,6 +68,7 @@ class Command(BaseCommand):
         keep_collections_short()
         share_memory_arenas()
         sys.setswitchinterval(SWITCH_SECONDS)
+        allauth_difference()  # logs it now, because it may keep administrators from signing in
         choice = choose()
         settings.WEB_SERVER_DIFFERENCE = choice.server_difference
         settings.REQUEST_LIMIT_DIFFERENCE = choice.limit_difference

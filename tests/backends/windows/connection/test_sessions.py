@@ -9,11 +9,13 @@ import pytest
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.remoting import errors
+from clustermgr.backends.windows.remoting import transport as wsman
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.parameters import sendable
 from clustermgr.backends.windows.remoting.pool import MAX_IDLE, SessionPool
 from clustermgr.backends.windows.remoting.session import SIGN_OF_LIFE, short_session
 from clusters.contract.backend import Refused
+from clusters.domain.libraries import difference_of
 from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.connecting import StoredPassword, until
 from tests.backends.windows.lab.plain_client import PASSWORD, USER
@@ -80,6 +82,27 @@ async def test_a_new_session_leaves_the_xml_namespaces_of_other_threads_alone(se
     monkeypatch.setattr("xml.etree.ElementTree.register_namespace", lambda *namespace: registered.append(namespace))
     assert "end" in await read(options(server))
     assert not registered
+
+
+def test_the_installed_pypsrp_is_as_expected():
+    assert (wsman.COPY_DIFFERENCE, wsman.GUARD_DIFFERENCE) == ("", "")
+
+
+@TRANSPORTS
+async def test_a_pypsrp_that_cannot_be_copied_is_used_in_the_plain_way(server, monkeypatch, transport):
+    monkeypatch.delattr(wsman.DEFAULTS, "locale")
+    monkeypatch.setattr(wsman, "COPY_DIFFERENCE", difference_of(wsman.check_copy))
+    assert wsman.COPY_DIFFERENCE
+    assert "end" in await read(options(server, transport=transport))
+
+
+async def test_a_pypsrp_that_would_pass_by_the_guard_of_logons_is_not_used(server, monkeypatch):
+    monkeypatch.setattr(wsman.HTTPNegotiateAuth, "response_hook", lambda self, response: response)
+    monkeypatch.setattr(wsman, "GUARD_DIFFERENCE", difference_of(wsman.check_guards))
+    with pytest.raises(errors.Lost) as caught:
+        await read(options(server))
+    assert "pypsrp" in sentence(caught.value.message)
+    assert server.opened_connections == 0
 
 
 async def test_a_proxy_of_the_environment_is_not_used(server, servers, monkeypatch):

@@ -1,11 +1,10 @@
-"""The HTTP requests to providers, also those of allauth's client: short, verified, and with a reason if they fail."""
+"""The HTTP requests to providers: short, verified, and with a reason if they fail."""
 
 import os
 import ssl
 from typing import Any
 
 import requests
-from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
 
 from clustermgr.accounts.domain.openid_claims import NotConfirmed, Problem
 
@@ -35,15 +34,7 @@ class ProviderSession(requests.Session):
             raise NotConfirmed(Problem.UNREACHABLE, f"{url!s}: {type(error).__name__}") from error
         if self.expects_json or response.status_code not in (200, 204):
             _check(response)
-        response.headers["content-type"] = "application/json"  # allauth decides by this header
         return response
-
-
-class ProviderAdapter(DefaultSocialAccountAdapter):  # type: ignore[misc]  # allauth has no types
-    """The value of SOCIALACCOUNT_ADAPTER."""
-
-    def get_requests_session(self) -> requests.Session:
-        return ProviderSession()
 
 
 def _check(response: requests.Response) -> None:
