@@ -11,10 +11,10 @@ NOVNC := static/novnc/LICENSE.txt
 export HOST PORT
 unexport PYTHONDONTWRITEBYTECODE  # each of the many programs would compile all modules again
 
-.PHONY: help run install test check bench full lab winlab
+.PHONY: help run install test check bench full libraries lab winlab
 
 help: ## list what can be made
-	@awk -F ':.*## ' '/^[a-z]+:.*## / { printf "  make %-8s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: .venv/.runtime $(NOVNC) ## install what is missing, then start the console with its demo on HOST:PORT (127.0.0.1:8000)
 	@exec $(BIN)/python manage.py run
@@ -56,6 +56,9 @@ full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, rea
 	$(BIN)/pytest -q -s -rs -m processes tests/processes
 	$(BIN)/pytest -q -rs -m container tests/container
 	$(BIN)/pytest -q -s -m soak
+
+libraries: .venv/.development $(NOVNC) ## test live pages with the newest Daphne and Twisted, the releases before, and on the plain way
+	$(BIN)/python .ci/libraries
 
 lab: ## start the real three-node cluster of tests/lab, as root; VERB=status or VERB=stop (docs/lab.md)
 	@tests/lab/lab $(VERB)

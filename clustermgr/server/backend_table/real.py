@@ -31,6 +31,7 @@ from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
 from clustermgr.backends.windows.hyperv.screens.opening import HyperVScreens
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.remoting.account import Account, SharedLogons
+from clustermgr.backends.windows.remoting.transport import COPY_DIFFERENCE, GUARD_DIFFERENCE
 from clustermgr.backends.windows.selftest.run import run_self_test
 from clusters.contract.access_checks import AccessFinding, ConnectionTests, HostKey, Options, Secrets
 from clusters.contract.backend import Backend
@@ -115,3 +116,8 @@ LOG_SOURCES: dict[str, Callable[[Cluster], LogSource]] = {
     "windows": lambda cluster: WindowsLogs(_windows_account(cluster, credentials.secrets_of(cluster))),
 }
 """By backend. For other clusters, the stored events are the logs."""
+
+
+def pypsrp_differences() -> tuple[str, str]:
+    """Return why no Windows cluster can be reached, and why sessions are opened in the plain way. Each may be ""."""
+    return GUARD_DIFFERENCE, COPY_DIFFERENCE

@@ -37,15 +37,16 @@ def limitations(has_windows_clusters: bool) -> Iterator[Limitation]:
 
 
 def _of_windows() -> Iterator[Limitation]:
-    from clustermgr.backends.windows.remoting import transport  # late, because pypsrp is slow to import
+    from clustermgr.server.backend_table.real import pypsrp_differences  # late, because real backends load slowly
 
+    guard_difference, copy_difference = pypsrp_differences()
     name = _("Connections to Windows")
-    if difference := transport.GUARD_DIFFERENCE:
+    if guard_difference:
         text = _("The console does not connect to Windows clusters.")
-        yield Limitation(name, _with_cause(text, difference, "pypsrp"), is_fault=True)
-    elif difference := transport.COPY_DIFFERENCE:
+        yield Limitation(name, _with_cause(text, guard_difference, "pypsrp"), is_fault=True)
+    elif copy_difference:
         text = _("The console opens sessions in the plain way. A request at the same moment can fail.")
-        yield Limitation(name, _with_cause(text, difference, "pypsrp"), is_fault=False)
+        yield Limitation(name, _with_cause(text, copy_difference, "pypsrp"), is_fault=False)
 
 
 def _with_cause(text: str, difference: str, *packages: str) -> str:

@@ -92,7 +92,7 @@ class DirectSocket(WebSocketServerProtocol):
         """Release everything that waits, because the connection has ended."""
         self._can_send.set()
 
-    def connectionLost(self, reason: Any) -> None:
+    def connectionLost(self, reason: Any = None) -> None:
         """Release everything that waits, also if the browser has ended the connection."""
         self.direct.send = None
         self._can_send.set()

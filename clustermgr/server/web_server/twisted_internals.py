@@ -83,7 +83,7 @@ class LimitedRequest(Request):
 
     def gotLength(self, length: int | None) -> None:
         """Check the length in the header."""
-        super().gotLength(length)
+        super().gotLength(length)  # type: ignore[no-untyped-call]
         # Only the channel knows the address before the request is complete.
         self._max_bytes = request_size.max_bytes(self.channel._path, self.getCookie)
         self._allow(length or 0)
@@ -91,11 +91,11 @@ class LimitedRequest(Request):
     def handleContentChunk(self, data: bytes) -> None:
         """Check the length of the data so far."""
         if self._allow(self.content.tell() + len(data)):
-            super().handleContentChunk(data)
+            super().handleContentChunk(data)  # type: ignore[no-untyped-call]
 
     def process(self) -> Any:
         """Handle the complete request."""
-        return None if self._refused else super().process()
+        return None if self._refused else super().process()  # type: ignore[no-untyped-call]
 
     def _allow(self, size: int) -> bool:
         if size > self._max_bytes and not self._refused:

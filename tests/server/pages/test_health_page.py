@@ -164,7 +164,7 @@ def test_a_changed_library_of_the_web_server_is_named(root: Client, settings: Se
 
 @pytest.mark.parametrize(("difference", "state"), [("COPY_DIFFERENCE", "Warning"), ("GUARD_DIFFERENCE", "Fault")])
 def test_a_changed_pypsrp_is_named_if_a_cluster_needs_it(root, controlled, monkeypatch, difference, state) -> None:
-    monkeypatch.setattr(f"clustermgr.backends.windows.remoting.transport.{difference}", "a part is missing")
+    monkeypatch.setattr(f"clustermgr.server.backend_table.real.{difference}", "a part is missing")
     assert "Connections to Windows" not in parts(root)
     Cluster.objects.update(backend="windows")
     assert re.fullmatch(rf".*pypsrp .*a part is missing.* {state}", parts(root)["Connections to Windows"])
