@@ -75,7 +75,6 @@ IMPURE_MODULES = frozenset(
     "asyncio io logging multiprocessing os pathlib random secrets shutil socket subprocess tempfile threading time "
     "uuid".split()
 )
-CLUSTER_BACKENDS = tuple(sorted(file.parent.name for file in (ROOT / "clusters/contract").glob("*/backend.py")))
 IMPURE_CALLS = frozenset({"open", "print", "input", "datetime.now", "datetime.utcnow", "datetime.today", "date.today"})
 
 

@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 import requests
-from clustermgr.accounts.views.openid.urls import urlpatterns
 from django.contrib.auth import SESSION_KEY
 from django.contrib.auth.models import User
 from django.test import Client
@@ -13,6 +12,7 @@ from django.utils import timezone
 
 from clustermgr.accounts.models import OpenIdLinkRequest, OpenIdProvider
 from clustermgr.accounts.services.openid import provider_secrets
+from clustermgr.accounts.urls import urlpatterns
 from clusters.access.signin import PROVED_AT
 from clusters.models import AuditEntry, CompanyAccount, DirectoryGroup, Secret
 from tests.accounts.openid.signer import CLIENT_ID, ISSUER, SECRET
@@ -37,8 +37,9 @@ def tones(response):
 
 def test_only_superusers_open_the_settings(signer):
     anna = signer.signed_in()
-    pages = [pattern for pattern in urlpatterns if str(pattern.pattern).startswith("access/")]
-    assert {pattern.name for pattern in urlpatterns if pattern not in pages} == {
+    own = [pattern for pattern in urlpatterns if "/openid/" in str(pattern.pattern)]
+    pages = [pattern for pattern in own if str(pattern.pattern).startswith("access/")]
+    assert {pattern.name for pattern in own if pattern not in pages} == {
         f"openid-{name}" for name in ("confirm", "sign-in", "callback", "sign-out")
     }
     for pattern in pages:

@@ -51,7 +51,7 @@ def copy(cluster, root):  # noqa: F811
 
 
 def named_clusters(html):
-    return set(re.findall(r"/clusters/([\w-]+)/", html)) - {"add"}
+    return set(re.findall(r"(?<!/static)/clusters/([\w-]+)/", html)) - {"add"}
 
 
 def search(browser, text, page):
