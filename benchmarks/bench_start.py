@@ -27,7 +27,7 @@ from benchmarks.support.report import ROOT, add_json, show
 from benchmarks.support.server import REQUEST_SECONDS, START_SECONDS, STOP_SECONDS, processor_seconds
 
 POLL_SECONDS = 0.01
-TARGETS = {"sign-in page, s": 3, "then the start page, s": 3}
+TARGETS = {"sign-in page, s": 4, "then the start page, s": 4}
 MAKE_RUN = ("make", "--silent", "--old-file=.venv/.runtime", "--old-file=static/novnc/LICENSE.txt", "run")
 
 

@@ -3,7 +3,6 @@
 import os
 import sys
 
-from clustermgr.server.compiled_dataclasses import keep_compiled_dataclasses
 from clustermgr.server.garbage_collection import collect_seldom
 
 OWN_SETTINGS = "clustermgr.settings"  # other settings may keep the data elsewhere
@@ -18,7 +17,6 @@ CHANGING = frozenset(
 def main() -> None:
     """Run the command that the arguments name."""
     collect_seldom()
-    keep_compiled_dataclasses()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
     settings_module = os.environ.setdefault("DJANGO_SETTINGS_MODULE", OWN_SETTINGS)
     from clustermgr.server.configuration.environment import SettingError

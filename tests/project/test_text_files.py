@@ -21,7 +21,7 @@ PASS_ON = {
 NOT_SAVED_BY_PEOPLE = frozenset(
     """
     clients.ccon.ccon.completion clients.ccon.ccon.schema
-    clustermgr.server.api.dispatch clustermgr.server.backups.postgresql clustermgr.server.compiled_dataclasses
+    clustermgr.server.api.dispatch clustermgr.server.backups.postgresql
     clustermgr.server.novnc
     clustermgr.server.start.notes clustermgr.server.start.static_files clustermgr.server.upgrades.shared_files
     clustermgr.server.upgrades.version
