@@ -1,46 +1,21 @@
-"""Keeps Python's garbage collections short, because the whole process waits for them.
+"""Keeps Python's full garbage collections rare, because the whole process waits for them.
 
-A full collection examines all objects of the process. With 100 clusters, that takes half a second. Therefore, if very
-many objects survive one, they are frozen: examined again only once an hour. Free memory is then returned to the system,
-too. A few survivors are not frozen, because they are mostly requests in progress: Django leaves each request with its
-response and its database connection in reference cycles, which only a collection can free.
+Django leaves each request with its response in reference cycles, which only a collection can free. With Python's usual
+threshold, a request lives through so many small collections that it counts as old. Old garbage needs a full collection,
+which examines all objects: with 100 clusters, that takes half a second. With a higher threshold, a small one frees it.
+
+Only the code is frozen, once. A frozen object is never examined again, so that its cycles would stay in memory.
 """
 
 import gc
-from collections.abc import Callable, Mapping
-from time import monotonic
+from collections.abc import Mapping
 
 from clustermgr.server.memory_arenas import return_free_memory
 
-EXAMINE_ALL_SECONDS = 3600
-MAX_SURVIVORS = 50_000  # so many objects are examined in about 15 milliseconds
+# New objects between two collections. About every 120th collection may be a full one.
+LOADING_THRESHOLD = 500_000  # loading the console creates fewer
+WORKING_THRESHOLD = 10_000  # more than a page needs
 FULL = 2  # the generation of a full collection
-USUAL_THRESHOLD = gc.get_threshold()[0]
-LOADING_THRESHOLD = 500_000  # new objects between two collections; loading the console creates fewer
-
-
-class ShortCollections:
-    """A callback for `gc.callbacks`."""
-
-    def __init__(self, clock: Callable[[], float] = monotonic) -> None:
-        self._clock = clock
-        self._all_examined_at = clock()
-        self._examines_all = False
-
-    def __call__(self, phase: str, info: Mapping[str, int]) -> None:
-        """Leave the survivors of a full collection out of the next ones if they are many, except once an hour."""
-        if info["generation"] != FULL:
-            return
-        if phase == "stop":
-            if len(gc.get_objects(FULL)) > MAX_SURVIVORS:
-                gc.freeze()
-            if self._examines_all:
-                self._examines_all = False
-                return_free_memory()
-        elif self._clock() - self._all_examined_at >= EXAMINE_ALL_SECONDS:
-            self._all_examined_at = self._clock()
-            self._examines_all = True
-            gc.unfreeze()
 
 
 def collect_seldom() -> None:
@@ -52,7 +27,12 @@ def collect_seldom() -> None:
 
 
 def keep_collections_short() -> None:
-    """Keep the collections of this process short until it ends."""
-    gc.freeze()  # the code that was loaded
-    gc.set_threshold(USUAL_THRESHOLD)
-    gc.callbacks.append(ShortCollections())
+    """Leave the loaded code out of all later collections. Call it once, before the process begins its work."""
+    gc.freeze()
+    gc.set_threshold(WORKING_THRESHOLD)
+    gc.callbacks.append(_after_collection)
+
+
+def _after_collection(phase: str, info: Mapping[str, int]) -> None:
+    if phase == "stop" and info["generation"] == FULL:
+        return_free_memory()
