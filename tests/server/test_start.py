@@ -9,12 +9,11 @@ import pytest
 from django.contrib.auth.models import Permission, User
 from django.contrib.staticfiles.storage import staticfiles_storage
 from django.core.management import call_command
-from django.db import connection, migrations
-from django.db.migrations.loader import MigrationLoader
+from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
 from clustermgr.server.management.commands.firststart import write_password
-from clustermgr.server.start import database, new_database, static_files
+from clustermgr.server.start import database, static_files
 from clustermgr.server.upgrades import stored_format
 from tests.support.source_code import ROOT
 
@@ -77,33 +76,6 @@ def test_a_database_of_a_newer_version_is_left_to_migrate_which_refuses_it(migra
 def test_a_migration_that_was_interrupted_before_its_last_step_is_completed(migrates):
     Permission.objects.filter(codename="view_cluster").delete()
     assert migrates()
-
-
-def test_no_migration_has_to_run_in_an_empty_database(settings):
-    """If a new one only changes stored rows, add it to NEEDLESS_WHEN_EMPTY. Otherwise each first start is slow."""
-    settings.MIGRATION_MODULES = {}
-    found = MigrationLoader(None).disk_migrations.values()
-    assert {str(migration) for migration in found} > new_database.NEEDLESS_WHEN_EMPTY
-    assert not [migration for migration in found if new_database.has_to_run(migration)]
-
-
-@pytest.mark.parametrize(
-    "operation",
-    [
-        migrations.RunPython(migrations.RunPython.noop),
-        migrations.RunSQL("SELECT 1"),
-        migrations.SeparateDatabaseAndState(database_operations=[migrations.DeleteModel("role")]),
-    ],
-)
-def test_an_unknown_migration_with_own_code_has_to_run(operation):
-    migration = migrations.Migration("9999_later", "clusters")
-    migration.operations = [operation]
-    assert new_database.has_to_run(migration)
-
-
-def test_a_database_with_tables_is_never_created_again(db, settings):
-    settings.MIGRATION_MODULES = {}
-    assert not new_database.create_if_empty()
 
 
 @pytest.fixture

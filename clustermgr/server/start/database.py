@@ -5,13 +5,12 @@ from django.contrib.auth import get_permission_codename
 from django.contrib.auth.models import Permission
 from django.core.management import call_command
 
-from clustermgr.server.start.new_database import create_if_empty
 from clustermgr.server.upgrades.stored_format import difference
 
 
 def migrate_if_needed() -> None:
     """Migrate, unless nothing would change. Raises CommandError."""
-    if create_if_empty() or difference() or not _has_all_permissions():
+    if difference() or not _has_all_permissions():
         call_command("migrate", verbosity=0)
 
 

@@ -5,10 +5,7 @@ from typing import Any
 from django.core.management.base import CommandParser
 from django.core.management.commands import migrate
 
-from clustermgr.server.start.new_database import create_if_empty
 from clustermgr.server.upgrades.refusals import require_safe_migration
-
-LIMITING_OPTIONS = ("app_label", "fake", "plan", "check_unapplied", "prune", "run_syncdb")
 
 
 class Command(migrate.Command):
@@ -26,7 +23,4 @@ class Command(migrate.Command):
         """Migrate, unless that would harm running processes. Raises CommandError."""
         if not any(options[name] for name in ("while_running", "plan", "check_unapplied", "prune")):
             require_safe_migration(has_target=bool(options["migration_name"]))
-        is_plain = not any(options[name] for name in LIMITING_OPTIONS)
-        if is_plain and create_if_empty() and options["verbosity"]:
-            self.stdout.write("The database was empty. All tables were created.")
         super().handle(*args, **options)
