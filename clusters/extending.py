@@ -21,7 +21,7 @@ class Extension:
     rules: tuple[Addition, ...] = ()  # what the core asks before it decides
     texts: tuple[Addition, ...] = ()
     pages: tuple[Addition, ...] = ()  # tabs, panels, links, and the regions of live pages
-    signals: tuple[Addition, ...] = ()  # made by `on`
+    signals: tuple[Addition, ...] = ()  # made by `on`, and other functions that are told of something
     # These are dotted names, because most commands do not need them, and they are slow to load.
     api: tuple[str, ...] = ()  # modules or packages with addresses of the API
     api_kinds: tuple[str, ...] = ()  # tables of `StoredKind`: rows whose changes programs can follow

@@ -1,7 +1,7 @@
 """What a version of Windows Server cannot do.
 
 The console asks here before it accepts a command, and the simulated cluster before it carries one out. Menus, dialogs,
-forms, imported files, plans and scenarios therefore get the same answer. `vms` registers the rules of its commands.
+forms, imported files, plans and scenarios therefore get the same answer. `vms` adds the rules of its commands.
 """
 
 from collections.abc import Callable, Mapping
