@@ -179,7 +179,7 @@ def test_the_values_of_the_domain_are_frozen_and_slotted() -> None:
         f"{module.at(node)}: {node.name}"
         for module in _modules_of(DOMAINS)
         for node in ast.walk(module.tree)
-        if isinstance(node, ast.ClassDef) and any(_is_mutable_dataclass(decorator) for decorator in node.decorator_list)
+        if isinstance(node, ast.ClassDef) and any(_is_mutable_dataclass(one, node) for one in node.decorator_list)
     ]
 
 
@@ -277,7 +277,7 @@ def _backend(name: str) -> str:
     return next((backend for backend in BACKENDS if within(name, f"clustermgr.backends.{backend}")), "")
 
 
-def _is_mutable_dataclass(decorator: ast.expr) -> bool:
+def _is_mutable_dataclass(decorator: ast.expr, cls: ast.ClassDef) -> bool:
     if ast.unparse(decorator) == "dataclass":
         return True
     if not isinstance(decorator, ast.Call) or ast.unparse(decorator.func) != "dataclass":
@@ -285,4 +285,6 @@ def _is_mutable_dataclass(decorator: ast.expr) -> bool:
     given = {
         keyword.arg for keyword in decorator.keywords if isinstance(keyword.value, ast.Constant) and keyword.value.value
     }
+    if "__slots__ = ()" in map(ast.unparse, cls.body):
+        given.add("slots")
     return not {"frozen", "slots"} <= given

@@ -14,7 +14,7 @@ IDENTITY_CHECKS: Rows[Callable[[HttpRequest], str]] = Rows()
 def password_error(request: HttpRequest) -> str:
     """Check the password, the code or the other confirmation of the request, and return what is wrong, or "".
 
-    While there is no check, nobody can confirm.
+    Without any check, every confirmation is refused.
     """
     if not IDENTITY_CHECKS:
         return _("Confirm that it is you first.")

@@ -1,6 +1,7 @@
 """Approval, dialogs and checks follow the risk that a command has by its content and the state of the machine."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -59,7 +60,8 @@ def test_the_hardware_of_a_running_machine_needs_approval(script, cluster, body,
     assert (Approval.objects.count(), Operation.objects.count()) == ((1, 0) if answer == 409 else (0, 1))
 
 
-def test_a_protected_machine_is_not_rolled_back_without_approval(script, cluster, only_destroying):
+def test_a_protected_machine_is_not_rolled_back_without_approval(script, cluster, only_destroying, monkeypatch):
+    monkeypatch.setattr("clusters.operations.inquiries.ANSWER_TIMEOUT", timedelta(0))  # no controller makes a forecast
     protecting.switch_on(cluster, Key("role", "dc-02"), script.user)
     check = script.post(f"{ACTIONS}/apply-checkpoint", APPLY, check="yes").json()
     assert (check["risk"], check["needs_approval"], check["confirm"]) == ("destroys", True, None)

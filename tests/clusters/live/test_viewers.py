@@ -114,10 +114,11 @@ async def test_pages_that_connected_at_different_moments_share_their_frames(
 
 @pytest.mark.parametrize("hangs", [False, True])
 async def test_pages_learn_that_the_console_waits_for_its_database(view, page, settings, monkeypatch, hangs):
-    hub, is_back = local_hub(), asyncio.Event()
+    hub, is_asked, is_back = local_hub(), asyncio.Event(), asyncio.Event()
     read, settings.HEARTBEAT_SECONDS = hub._read_heads, 0.01
 
     async def read_when_back(clusters):
+        is_asked.set()
         if not hangs and not is_back.is_set():
             raise ConnectionError("no database")
         await is_back.wait()
@@ -126,6 +127,7 @@ async def test_pages_learn_that_the_console_waits_for_its_database(view, page, s
     monkeypatch.setattr("clusters.live.hub.LATE_SECONDS", 0.01 if hangs else PATIENCE_SECONDS)
     async with join_viewers(view) as group:
         monkeypatch.setattr(hub, "_read_heads", read_when_back)
+        await wait_for(is_asked)  # a heartbeat that began earlier has ended
         reader, earlier_version = Reader(page), Reader(page)
         earlier_version.knows_waiting = False
         for one in (reader, earlier_version):

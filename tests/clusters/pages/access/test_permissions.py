@@ -8,17 +8,15 @@ import pytest
 from django.apps import apps
 from django.contrib.auth.models import User
 from django.test import Client
-from django.urls import reverse
+from django.urls import get_resolver, reverse
 
 from clusters.domain.commands import StopRole
 from clusters.domain.values.traits import Trait
 from clusters.models import AuditEntry, Cluster, Grant, Operation
 from clusters.operations import services
 from clusters.presenters.current_state import state_of
-from clusters.urls import urlpatterns
 from tests.support import sample_cluster
 from tests.support.menus import whole_menu
-from vms.urls import urlpatterns as machine_patterns
 
 USER_ADDRESSES = {"start": (), "find": (), "incidents": (), "sessions": (), "sessions-end": (), "columns": ("role",)}
 USER_ADDRESSES |= {"query-save": (), "query-delete": (1,), "handover": (), "document": ("terms",), "terms": ("en",)}
@@ -135,15 +133,21 @@ def other(cluster: Cluster) -> Cluster:
 
 
 WALL_ADDRESSES = {"wall", "screen"}
-"""See `test_wall.py` and `test_pairing.py`."""
+"""See `tests/walls`."""
+SIGN_IN_ADDRESSES = {"login", "logout", "password_change", "password_change_done", "proxy-sign-in", "proxy-signed-out"}
+SIGN_IN_ADDRESSES |= {"factor", "factor-passkey", "login-passkey", "confirm-passkey"}
+SIGN_IN_ADDRESSES |= {f"factors{end}" for end in ("", "-app", "-passkey", "-recovery", "-remove")}
+SIGN_IN_ADDRESSES |= {
+    f"openid-{end}" for end in "confirm sign-in callback sign-out add provider test delete link".split()
+}
+"""See `tests/accounts`."""
+SERVER_ADDRESSES = {"health", "set_language"}
+"""See `tests/server`."""
 
 
 def test_the_table_contains_every_address() -> None:
-    patterns = (
-        inner for outer in (*urlpatterns, *machine_patterns) for inner in getattr(outer, "url_patterns", [outer])
-    )
-    assert {pattern.name for pattern in patterns} == {
-        *USER_ADDRESSES, *CLUSTER_ADDRESSES, *SUPERUSER_ADDRESSES, *WALL_ADDRESSES
+    assert {name for name in get_resolver().reverse_dict if isinstance(name, str)} == {
+        *USER_ADDRESSES, *CLUSTER_ADDRESSES, *SUPERUSER_ADDRESSES, *WALL_ADDRESSES, *SIGN_IN_ADDRESSES, *SERVER_ADDRESSES
     }  # fmt: skip
 
 
