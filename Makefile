@@ -21,10 +21,10 @@ run: .venv/.runtime $(NOVNC) ## install what is missing, then start the console 
 
 install: .venv/.development $(NOVNC) ## make .venv with everything that running, testing and checking need
 
-test: .venv/.development $(NOVNC) ## fast tests: no browser, no server, no root; PART=walls runs one folder of tests/
+test: .venv/.development $(NOVNC) ## quick tests: no browser, no server, no root; PART=walls runs one folder of tests/, also its slow ones
 	@find "tests/$(PART)" -name 'test_*.py' 2>/dev/null | grep -q . || \
 		{ echo "There is no part '$(PART)'. Choose one of these, or a folder in one: $(PARTS)" >&2; exit 2; }
-	$(BIN)/pytest -q -n auto --dist worksteal tests/$(PART)
+	$(BIN)/pytest -q -n auto --dist worksteal $(if $(PART),tests/$(PART),--pace quick)
 
 check: .venv/.development ## lint, format, types, layers, style, documents, PowerShell syntax, migrations
 	$(BIN)/ruff check .
@@ -40,6 +40,7 @@ bench: .venv/.development ## measure: every benchmark prints its figures as JSON
 	@for bench in benchmarks/bench_*.py; do $(BIN)/python $$bench --json || exit 1; done
 
 full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, real servers, PowerShell, the lab (root)
+	$(BIN)/pytest -q -n auto --dist worksteal --pace slow
 	$(BIN)/pytest -q -n auto -m "simulation or storm"
 	$(BIN)/pytest -q -m "thorough and not (simulation or storm)" tests/backends/pacemaker
 	KILLS=50 $(BIN)/pytest -q -m kill

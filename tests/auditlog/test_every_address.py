@@ -80,6 +80,7 @@ def send(person, method, path, values):
     return browser.post(path, values)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("story", STORIES)
 def test_each_act_and_its_refusal_have_an_entry(people, story):
     for act in STORIES[story]:
@@ -142,6 +143,7 @@ def test_every_address_that_accepts_changes_is_listed_and_records_wrong_input(ro
     assert [name for name in IN_OWN_TESTS if not (Path(__file__).parents[1] / name).exists()] == []
 
 
+@pytest.mark.slow
 def test_every_changing_address_of_the_api_records_refusals(people):
     for route in (route for route in CHANGING_ROUTES if route.scope is not Scope.READ):
         path = "/api/v1/" + re.sub(r"\{.*?\}", "1", route.path.replace("{cluster}", "ams"))

@@ -29,6 +29,7 @@ async def test_an_unreachable_source_has_the_time_of_its_last_response(cluster: 
         assert (source.seen_at == ages[source.name]) is (source.name in interrupted), source.name
 
 
+@pytest.mark.slow_variants
 @for_every_failure
 async def test_an_unreachable_cluster_is_reported_in_time_with_a_reason(
     cluster: ClusterUnderTest, failure: str
@@ -40,6 +41,7 @@ async def test_an_unreachable_cluster_is_reported_in_time_with_a_reason(
     assert has_text(caught.value.message)
 
 
+@pytest.mark.slow_variants
 @for_every_failure
 async def test_observations_continue_when_the_cluster_responds_again(cluster: ClusterUnderTest, failure: str) -> None:
     before = await cluster.look()
@@ -50,6 +52,7 @@ async def test_observations_continue_when_the_cluster_responds_again(cluster: Cl
     assert keys(await cluster.recover(before.cursor)) == keys(before)
 
 
+@pytest.mark.slow_variants
 @for_every_failure
 async def test_an_unreachable_cluster_raises_only_backend_errors(
     cluster: ClusterUnderTest, failure: str, monkeypatch: pytest.MonkeyPatch

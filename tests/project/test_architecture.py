@@ -7,6 +7,8 @@ import sys
 from collections import defaultdict
 from collections.abc import Collection, Iterator
 
+import pytest
+
 from tests.support.source_code import (
     EVERYTHING,
     PRODUCT,
@@ -19,6 +21,8 @@ from tests.support.source_code import (
     templates,
     within,
 )
+
+pytestmark = pytest.mark.slow
 
 # Each feature may import the core, `vms`, and the features that are named beside it.
 FEATURES = {

@@ -2,7 +2,11 @@
 
 import re
 
+import pytest
+
 from tests.support.source_code import EVERYTHING, ROOT, static_files
+
+pytestmark = pytest.mark.slow
 
 ID = re.compile(r"(?<![#\w])[FPDQRCL]\d\d(?!\w)")
 ROW = re.compile(r"^\| ([A-Z]\d\d) \|(.*)$", flags=re.MULTILINE)

@@ -4,7 +4,11 @@ import ast
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.support.source_code import PRODUCT, ROOT, calls, modules
+
+pytestmark = pytest.mark.slow
 
 DOCUMENTS = (ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").rglob("*.md")))
 READS_ENVIRONMENT = frozenset(

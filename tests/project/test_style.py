@@ -5,6 +5,8 @@ import re
 from html.parser import HTMLParser
 from pathlib import Path
 
+import pytest
+
 from tests.support.source_code import (
     EVERYTHING,
     PRODUCT,
@@ -16,6 +18,8 @@ from tests.support.source_code import (
     static_files,
     templates,
 )
+
+pytestmark = pytest.mark.slow
 
 MAX_FILE_LINES = 400
 MAX_FUNCTION_LINES = 60

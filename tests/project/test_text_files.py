@@ -9,6 +9,8 @@ from clusters.domain.text.text_files import DamagedText, NotText, text_of
 from tests.support.saved_forms import SAVED
 from tests.support.source_code import PRODUCT, calls, imports, modules, within
 
+pytestmark = pytest.mark.slow
+
 READERS = ("clusters.domain.text.text_files", "ccon.text_files")
 PASS_ON = {
     "clustermgr.connections.forms.windows": "clustermgr.connections.services.windows.authorities",

@@ -9,6 +9,8 @@ import pytest
 from tests.project.translatable_texts import sentences
 from tests.support.source_code import ROOT
 
+pytestmark = pytest.mark.slow
+
 CATALOGUES = sorted((ROOT / "locale").glob("*/LC_MESSAGES/*.po"))
 PLACEHOLDER = re.compile(r"%\([a-z_]+\)[sd]|%[sd]|\{[a-z_]*\}")
 ENTRY = re.compile(

@@ -12,6 +12,8 @@ from clusters.presenters.words.sentences import CATALOGUE, sentence
 from tests.project.translatable_texts import sentences
 from tests.support.source_code import EVERYTHING, PRODUCT, ROOT, modules, static_files
 
+pytestmark = pytest.mark.slow
+
 FORBIDDEN = {
     "anew": r"\banew\b",
     "by now": r"\bby now\b",

@@ -23,6 +23,7 @@ def console(tmp_path_factory):
         yield console
 
 
+@pytest.mark.slow
 def test_a_released_database_keeps_all_its_data(console, tmp_path):
     before = rows_of(console.folder)
     assert {table for table, rows in before.items() if not rows} == UNUSED

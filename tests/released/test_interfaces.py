@@ -44,6 +44,7 @@ def check(part, now):
     assert [(commit, lost) for commit, then in lists.items() for lost in losses(part, unpacked(then), offered)] == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("part", offered_by_console.LISTS)
 def test_the_console_offers_what_it_offered(part):
     check(part, offered_by_console.LISTS[part]())

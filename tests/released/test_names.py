@@ -64,6 +64,7 @@ def scenario_words():
     yield from (f"expect {form}" for form in expecting.FORMS)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("kind", "now"),
     {

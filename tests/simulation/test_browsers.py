@@ -115,6 +115,7 @@ def test_every_browser_ends_with_the_content_of_a_new_page(
     assert not run_seed(seed, administrator, monkeypatch)
 
 
+@pytest.mark.slow
 def test_a_browser_that_ignores_updates_is_detected(administrator: User, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Browser, "apply", lambda browser, html: None)
     assert run_seed(0, administrator, monkeypatch)

@@ -42,6 +42,7 @@ def test_two_nodes_fail_at_the_same_time(row: Row) -> None:
     assert share([has_quorum_after(row, [pair]) for pair in combinations(names(row), 2)]) == row.two_at_once
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("row", SURVIVAL, ids=str)
 def test_two_nodes_fail_one_after_another(row: Row) -> None:
     assert share([has_quorum_after(row, [[a], [b]]) for a, b in permutations(names(row), 2)]) == row.two_in_turn

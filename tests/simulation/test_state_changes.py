@@ -14,6 +14,7 @@ from tests.support.source_code import ROOT
 SCENARIOS = sorted((ROOT / "tests" / "scenarios").glob("*.txt"))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
 def test_every_state_change_is_in_the_tables(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     illegal: list[str] = []

@@ -49,6 +49,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         metafunc.parametrize("quick_seeds", found, ids=[f"from-{seeds[0]}" for seeds in found])
 
 
+@pytest.mark.slow_variants
 def test_no_rule_is_broken(quick_seeds: range) -> None:
     assert not breaches(quick_seeds)
 
@@ -70,6 +71,7 @@ def test_no_rule_is_broken_in_three_thousand_runs(seeds: range) -> None:
     assert not breaches(seeds)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("seed", REPLAYED)
 def test_restarts_of_the_simulator_do_not_change_the_result(seed: int) -> None:
     scenario, chance = create_scenario(seed), Random(seed)

@@ -86,6 +86,7 @@ def test_the_identity_is_provider_and_sub(signer):
     assert signer.signed_in().session[SESSION_KEY] != first
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("claims", "problem"),
     [

@@ -70,6 +70,7 @@ def test_the_filter_by_cluster_leaves_out_people_without_access(root, alice, cha
     assert "charlie" not in page
 
 
+@pytest.mark.slow
 def test_a_thousand_people_need_no_more_queries_than_one(root, alice):
     def queries():
         with CaptureQueriesContext(connection) as captured:

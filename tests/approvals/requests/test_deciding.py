@@ -45,6 +45,7 @@ def test_the_approval_starts_the_operation_in_the_name_of_the_requester(alice, o
     assert recorded() == [("approval-requested", "alice"), ("approval-given", "olga")]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("decision", ["approve", "reject", "withdraw", "emergency"])
 def test_only_the_right_people_decide(alice, bob, charlie, olga, root, cluster, decision):
     approval = turn_off(alice)

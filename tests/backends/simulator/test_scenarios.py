@@ -16,6 +16,7 @@ RANGES = {"F": 24, "P": 25, "D": 15, "Q": 15, "R": 7, "C": 16, "L": 6}
 REQUIRED = [f"{letter}{number:02}" for letter, last in RANGES.items() for number in range(1, last + 1)]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", FILES, ids=lambda path: path.stem)
 def test_a_scenario_gives_the_written_output(path: Path) -> None:
     text = path.read_text(encoding="utf-8")

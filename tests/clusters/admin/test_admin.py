@@ -44,6 +44,7 @@ def details(client: Client, row: Model) -> str:
     return str(client.get(reverse(view, args=[row.pk])).content.decode())
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("model", MODELS)
 def test_no_column_and_no_filter_shows_a_raw_value(root: Client, model: type[Model]) -> None:
     assert not RAW.findall(table(root, model))

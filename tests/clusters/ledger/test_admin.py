@@ -70,6 +70,7 @@ def hidden(page: str) -> dict[str, str]:
     return dict(re.findall(r'<input type="hidden" name="([\w-]+)" value="([^"]*)"', page))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "model", [*apps.get_app_config("clusters").get_models(), *apps.get_app_config("vms").get_models()]
 )

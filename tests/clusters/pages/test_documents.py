@@ -16,6 +16,7 @@ def test_every_document_is_a_page() -> None:
     assert sorted(NAMES) == sorted(path.stem for path in folder().glob("*.md"))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", NAMES)
 def test_a_document_is_shown_with_its_links(alice: Client, name: str) -> None:
     page = alice.get(f"/help/{name}/")

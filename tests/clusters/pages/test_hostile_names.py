@@ -76,6 +76,7 @@ def test_search_texts_are_escaped(alice: Client, hostile_cluster: Cluster, path:
     assert dangerous_markup(alice.get(path).content.decode()) == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind", OBJECTS)
 def test_names_are_escaped_in_every_dialog(alice: Client, hostile_cluster: Cluster, kind: str) -> None:
     for name in sorted(name for name, action in ACTIONS.items() if kind in action.kinds):
@@ -106,6 +107,7 @@ def root(hostile_cluster: Cluster) -> Client:
     return client
 
 
+@pytest.mark.slow
 def test_names_are_escaped_in_the_administration(root: Client) -> None:
     for model in MODELS:
         path = f"admin:{model._meta.app_label}_{model._meta.model_name}"

@@ -63,12 +63,14 @@ class Tags(HTMLParser):
             self.bad.append(self.get_starttag_text() or tag)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", PAGES)
 def test_operators_and_readers_see_every_page(alice: Client, bob: Client, page: str) -> None:
     assert alice.get(page).status_code == 200
     assert bob.get(page).status_code == 200
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", PAGES)
 def test_a_user_without_access_sees_no_page(charlie: Client, page: str) -> None:
     answer = charlie.get(page)
@@ -81,6 +83,7 @@ def test_a_page_asks_users_to_sign_in(cluster: Cluster, page: str) -> None:
     assert Client().get(page).headers["Location"].startswith("/accounts/login/")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", ["/", "/find/?q=script", *PAGES])
 def test_names_contain_no_markup(alice: Client, cluster: Cluster, page: str) -> None:
     sample_cluster.store(cluster, HOSTILE)
@@ -89,6 +92,7 @@ def test_names_contain_no_markup(alice: Client, cluster: Cluster, page: str) -> 
     assert tags.bad == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("language", ["en", "nl"])
 @pytest.mark.parametrize("page", ["/", "/find/?q=sql", *PAGES])
 def test_no_text_has_an_empty_placeholder(alice: Client, page: str, language: str) -> None:

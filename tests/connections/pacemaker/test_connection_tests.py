@@ -74,6 +74,7 @@ def test_a_refused_key_fails_the_sign_in_test(node: Node) -> None:
     assert set(list(verdicts(findings).values())[3:]) == {AccessVerdict.SKIPPED}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("line", "answer", "check", "code"),
     [
@@ -172,6 +173,7 @@ def test_nodes_behind_an_unconfirmed_jump_host_are_not_connected(node: Node, tmp
         assert (jump_host.logins, jump_host.forwarded) == (0, [])
 
 
+@pytest.mark.slow
 def test_a_node_whose_programs_hang_does_not_delay_the_other_results(
     node: Node, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

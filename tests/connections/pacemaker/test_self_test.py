@@ -171,6 +171,7 @@ def test_other_clusters_have_no_self_test(root):
         call_command("selftest", "hv")
 
 
+@pytest.mark.slow
 def test_command_prints_the_results_and_writes_the_recording(lab, tmp_path):
     output = StringIO()
     call_command("selftest", " hyper-v CLUSTER", "--listen", "0", "--output", str(tmp_path), stdout=output)

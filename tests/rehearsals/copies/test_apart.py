@@ -82,6 +82,7 @@ def test_no_address_of_a_copy_offers_anything_on_another_cluster(copy, browser, 
     assert pages > 30
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("text", ["", "shut down dc-02", "dc-0", "drain", "ams", "quorum"])
 def test_the_search_finds_either_the_copy_or_the_real_clusters(copy, browser, text):
     assert named_clusters(search(browser, text, "/clusters/trial/roles/")) == {"trial"}

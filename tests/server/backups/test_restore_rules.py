@@ -129,6 +129,7 @@ def test_what_was_called_off_after_the_backup_stays_so(controlled, tmp_path):
         assert not Silence.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("is_lost", "options", "working"),
     [(False, (), ["kept"]), (True, (), ["deleted", "ended", "kept"]), (True, ("--end-access",), [])],

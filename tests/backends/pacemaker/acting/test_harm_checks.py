@@ -177,11 +177,13 @@ HARMLESS = {
 }  # fmt: skip
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("text", "command", "reason"), HARMFUL.values(), ids=HARMFUL)
 async def test_a_command_that_would_stop_a_machine_is_refused(tmp_path, text, command, reason):
     assert await refused(await observed(text, tmp_path), command) == reason
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("text", "command"), HARMLESS.values(), ids=HARMLESS)
 async def test_a_command_without_such_an_effect_is_sent(tmp_path, text, command):
     cluster = await observed(text, tmp_path)

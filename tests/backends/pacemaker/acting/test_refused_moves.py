@@ -99,6 +99,7 @@ def reason_codes(message: Message) -> set[str]:
     return {reason.code for reason in from_parameter(dict(message.params)["why"])}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("reason", NO_POSSIBLE_NODE)
 @pytest.mark.parametrize(("target", "code"), [("", "no-better-node"), ("2", "would-not-be-placed-there")])
 async def test_a_move_to_a_node_that_pacemaker_excludes_is_refused(

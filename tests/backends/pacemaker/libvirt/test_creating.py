@@ -104,6 +104,7 @@ async def test_a_repeated_command_changes_nothing_more(simulation: LibvirtSimula
     assert len(simulation.commands) == 1
 
 
+@pytest.mark.slow
 async def test_a_failed_copy_is_explained_and_can_be_tried_again(simulation: LibvirtSimulation, template: str) -> None:
     broken = simulation.touch(f"{template}.broken")
     command = CreateMachine("web", source=DiskSource.TEMPLATE, image=template, volume="two")

@@ -116,6 +116,7 @@ def check_result(command, before, after):
     assert new == wanted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", [0, *(pytest.param(seed, marks=(pytest.mark.thorough, pytest.mark.simulation)) for seed in range(1, 20))]
 )

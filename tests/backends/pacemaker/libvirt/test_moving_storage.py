@@ -59,6 +59,7 @@ async def test_a_move_continues_after_the_console_was_killed_before_it_deleted_t
     assert simulation.files() == ["one/web/data.qcow2", "one/web/web.xml", "two/web/web.qcow2"]
 
 
+@pytest.mark.slow
 async def test_checkpoints_move_with_the_disks_only_while_the_machine_is_off(simulation: LibvirtSimulation) -> None:
     await simulation.do(CreateCheckpoint("web", "first"))
     simulation.update("web", power=Power.RUNNING, owner="2")
@@ -104,6 +105,7 @@ async def test_a_volume_is_evacuated_machine_by_machine(simulation: LibvirtSimul
     assert (disks(simulation), disks(simulation, "db")) == (["two/web", "two/data"], ["two/db"])
 
 
+@pytest.mark.slow
 async def test_a_machine_that_cannot_leave_a_volume_does_not_stop_the_others(simulation: LibvirtSimulation) -> None:
     simulation.add_machine("db")
     await simulation.do(CreateCheckpoint("db", "first"))

@@ -112,6 +112,7 @@ def plan_after_removal(cib: str, folder: Path, at: datetime) -> str:
     return run_program(file.read_text(), folder, "crm_simulate", "--run", f"--xml-file={file}")
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize("cib", [*map(cib_with_option, ("", "false", "No", "true", "perhaps")), RULED])
 async def test_removing_a_machine_does_not_stop_it_with_any_cluster_option(cib: str, tmp_path: Path) -> None:

@@ -194,6 +194,7 @@ def test_a_machine_whose_monitor_fails_is_not_saved(folder: Path) -> None:
     assert is_saved(folder)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("saving", ["false", "tail -f /dev/null"])
 def test_a_save_that_fails_or_takes_too_long_is_followed_by_a_shutdown(folder: Path, saving: str) -> None:
     inner_call = run(folder, "stop", {"CRM_meta_timeout": "4000"}, saving=saving)

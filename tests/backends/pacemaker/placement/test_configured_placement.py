@@ -85,6 +85,7 @@ def rule(kind: str, members: str = "a,b", strength: str = "preferred") -> AddAff
     return AddAffinityRule("Web, 1", (("rule_type", kind), ("members", members), ("strength", strength)))
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(
     ("command", "lost", "is_expected"),

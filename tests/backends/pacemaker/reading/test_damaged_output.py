@@ -41,6 +41,7 @@ def _replacement(changed: str, _recording: str) -> str:
     return changed
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_a_missing_attribute_of_crm_mon_never_improves_a_state(name: str) -> None:
     before = healthy_items(state(name))
@@ -52,6 +53,7 @@ def test_a_missing_attribute_of_crm_mon_never_improves_a_state(name: str) -> Non
         assert after <= before, attribute
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_a_missing_attribute_of_the_cib_never_improves_a_state(name: str) -> None:
     before = healthy_items(state(name))
@@ -77,6 +79,7 @@ def test_a_node_with_a_missing_attribute_is_unknown(attribute: str) -> None:
     assert {node.state for node in nodes} == {NodeState.UNKNOWN}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", NAMES)
 def test_truncated_output_is_an_error(name: str) -> None:
     seed = random.randrange(1 << 30)

@@ -66,6 +66,7 @@ def programs(*nodes: FileNode) -> list[tuple[str, ...]]:
     return [argv for node in nodes for argv, _ in node.sent]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "file",
     [
@@ -79,6 +80,7 @@ async def test_each_recording_is_read_as_by_the_complete_reading(file: Path, nod
     await assert_same_view(LargeCluster(MIN_NODES), node)
 
 
+@pytest.mark.slow
 async def test_usual_changes_are_read_without_the_records_that_are_known(node: FileNode) -> None:
     cib, large = ChangingCib(NODES, MACHINES), LargeCluster(NODES)
     changes: list[tuple[Callable[[], None], int]] = [

@@ -58,6 +58,7 @@ def refusal_of(read: Callable[[str], Any], answer: str) -> Message | None:
     return None
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", CASES)
 @quick
 @given(data=st.data())

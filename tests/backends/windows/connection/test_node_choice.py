@@ -84,6 +84,7 @@ async def test_a_cluster_whose_nodes_all_respond_slowly_is_still_followed(winlab
         await notices_a_change(console)
 
 
+@pytest.mark.slow
 async def test_a_stopped_cluster_has_no_quorum_and_is_followed_again_after_its_start(winlab):
     async with observed(lab := winlab(nodes=2)) as console:
         lab.run("stop-cluster\nsettle")

@@ -36,6 +36,7 @@ def test_every_example_is_tested():
     assert len(EXAMPLES) == len(PIPELINES["commands"])
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("name", "version"),
     [(name, "2025") for name in EFFECTS]

@@ -21,6 +21,7 @@ from vms.domain.items import Power, VirtualMachine
 longer = pytest.mark.simulation
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("version", ["2012R2", "2025"])
 async def test_a_notification_causes_a_read_of_only_that_role(winlab, version):
     async with observed(lab := winlab(version, nodes=2)) as console:
@@ -110,6 +111,7 @@ async def test_the_data_gets_older_while_an_announced_change_cannot_be_read(winl
         assert console.main.seen_at < console.observations[asked].at
 
 
+@pytest.mark.slow
 async def test_heartbeats_keep_all_sources_current(winlab):
     """Pages show the age of the oldest source."""
     async with observed(winlab(nodes=1, machines=1)) as console:

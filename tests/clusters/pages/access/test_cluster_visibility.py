@@ -114,6 +114,7 @@ def admin_path(model: Any, view: str = "changelist", *args: Any) -> str:
     return reverse(f"admin:{model._meta.app_label}_{model._meta.model_name}_{view}", args=args)
 
 
+@pytest.mark.slow
 def test_no_admin_table_lists_filters_or_finds_a_hidden_cluster(staff: Client) -> None:
     for model in MODELS:
         assert SECRET not in text_of(staff, admin_path(model)), model
@@ -176,6 +177,7 @@ def test_every_admin_table_with_clusters_is_restricted() -> None:
     )
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "table",
     [

@@ -147,7 +147,8 @@ SERVER_ADDRESSES = {"health", "set_language"}
 
 def test_the_table_contains_every_address() -> None:
     assert {name for name in get_resolver().reverse_dict if isinstance(name, str)} == {
-        *USER_ADDRESSES, *CLUSTER_ADDRESSES, *SUPERUSER_ADDRESSES, *WALL_ADDRESSES, *SIGN_IN_ADDRESSES, *SERVER_ADDRESSES
+        *USER_ADDRESSES, *CLUSTER_ADDRESSES, *SUPERUSER_ADDRESSES, *WALL_ADDRESSES,
+        *SIGN_IN_ADDRESSES, *SERVER_ADDRESSES
     }  # fmt: skip
 
 
@@ -162,6 +163,7 @@ def test_every_address_needs_a_signed_in_user(cluster: Cluster, method: str) -> 
     assert [name for name in accepted if not answers[name].headers["Location"].startswith("/accounts/login/")] == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("method", ["get", "post"])
 def test_a_cluster_without_a_grant_looks_like_a_missing_one(charlie: Client, method: str) -> None:
     for name in CLUSTER_ADDRESSES:
@@ -171,6 +173,7 @@ def test_a_cluster_without_a_grant_looks_like_a_missing_one(charlie: Client, met
         assert b"DC-0" not in existing.content, name
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("method", ["get", "post"])
 def test_only_superusers_manage_connections(alice: Client, method: str) -> None:
     for name, args in SUPERUSER_ADDRESSES.items():
@@ -231,6 +234,7 @@ def test_a_superuser_is_shown_as_administrator(cluster: Cluster) -> None:
     assert "<small>Administrator</small>" in root.get("/clusters/ams/").content.decode()
 
 
+@pytest.mark.slow
 def test_get_requests_change_no_data(cluster: Cluster) -> None:
     root = Client()
     root.force_login(User.objects.create_superuser("root"))

@@ -47,6 +47,7 @@ def shown(browser, path):
     return " ".join(unescape(" ".join([re.sub(r"<[^>]*>", " ", page), *labels])).split())
 
 
+@pytest.mark.slow
 def test_no_page_fails_or_shows_an_id(alice):
     Wall.objects.create(name="Room", slug="room")
     paths = [*map(address, CLUSTER_ADDRESSES), *WITH_UNKNOWN_VALUES, "/", "/handover/", "/wall/room/", "/find/?q=csv"]

@@ -38,6 +38,7 @@ def events(cluster: Cluster) -> Cluster:
     return cluster
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("query", "found"),
     [
