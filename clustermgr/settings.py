@@ -215,8 +215,8 @@ AUTHENTICATION_BACKENDS = [
     "django.contrib.auth.backends.ModelBackend",
     "clustermgr.accounts.services.directory.backend.DirectoryBackend",
 ]
-# Sessions name the backend that has signed them in. Those of released versions have these names.
-FORMER_AUTHENTICATION_BACKENDS = {"clusters.people.directory.backend.DirectoryBackend": AUTHENTICATION_BACKENDS[1]}
+# Sessions name the backend that reads their user, and only Django's own does. So former names lead to that one.
+FORMER_AUTHENTICATION_BACKENDS = {"clusters.people.directory.backend.DirectoryBackend": AUTHENTICATION_BACKENDS[0]}
 LOGIN_URL = "login"
 CSRF_FAILURE_VIEW = "clusters.views.login_required.csrf_failure"
 LOGIN_REDIRECT_URL = "/"

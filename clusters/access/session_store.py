@@ -17,7 +17,7 @@ class SessionStore(db.SessionStore):
     """A stored session. The class must keep its name, because that is part of the signature of each session."""
 
     def decode(self, session_data: str | bytes) -> dict[str, Any]:
-        """Return the session with the present name of its authentication backend, so that its user stays signed in."""
+        """Return the session with a former authentication backend replaced, so that its user stays signed in."""
         session = super().decode(session_data)
         if backend := settings.FORMER_AUTHENTICATION_BACKENDS.get(session.get(BACKEND_SESSION_KEY, "")):
             session[BACKEND_SESSION_KEY] = backend
