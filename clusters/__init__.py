@@ -1,0 +1,1 @@
+"""The core of the console: what every failover cluster has (docs/architecture.md)."""

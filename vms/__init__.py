@@ -1,0 +1,1 @@
+"""What only virtual machines have. `extension` adds it to the core."""

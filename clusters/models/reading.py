@@ -35,7 +35,7 @@ class Sample(models.Model):
     NOW = 60
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="samples")
-    minute = models.SmallIntegerField()  # of the hour; higher numbers are those of longer times (`ledger.spans`)
+    minute = models.SmallIntegerField()  # of the hour; higher numbers are those of longer times (`readings.spans`)
     at = models.DateTimeField()  # wall time; the start of the minute or the longer time
     body = models.BinaryField()  # processor and memory
     rates = models.BinaryField(default=b"")  # storage and network; empty if the cluster does not report them

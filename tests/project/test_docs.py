@@ -48,6 +48,42 @@ def test_every_link_is_valid() -> None:
     ]
 
 
+def test_the_tree_has_the_folders_of_the_product_and_no_others() -> None:
+    parents = (*PRODUCT, "clusters/domain", "clusters/presenters", "clustermgr/server", "clustermgr/backends")
+    patterns = [f"{parent}/*/__init__.py" for parent in (*parents, "clustermgr/backends/*")]
+    folders = {path.parent for pattern in patterns for path in ROOT.glob(pattern)}
+    assert not folders - _tree().keys()
+    assert not [folder for folder in _tree() if not folder.is_dir()]
+
+
+def test_the_files_in_the_tree_exist() -> None:
+    assert not [
+        f"{folder.relative_to(ROOT)}: {name}"
+        for folder, description in _tree().items()
+        for name in re.findall(r"[\w/]+\.(?:py|json|psm1)\b", description)
+        if not any(folder.rglob(name)) and not (ROOT / name).exists()
+    ]
+
+
+def test_the_paths_in_the_documents_for_developers_exist() -> None:
+    documents = ("CONTRIBUTING.md", "docs/architecture.md", "docs/extending.md", "docs/live.md")
+    text = "\n".join((ROOT / name).read_text(encoding="utf-8") for name in documents)
+    paths = re.findall(r"[` ]((?:clusters|vms|clustermgr|templates|static|tests)/[\w./-]*)(?:[` ]|$)", text, flags=re.M)
+    assert paths
+    assert not {path for path in paths if not (ROOT / path).exists() and not (ROOT / "templates" / path).exists()}
+
+
+def _tree() -> dict[Path, str]:
+    """Return the folders of the tree in architecture.md, with their descriptions."""
+    block = (ROOT / "docs/architecture.md").read_text(encoding="utf-8").split("```")[1]
+    parts: list[str] = []
+    tree = {}
+    for indent, name, description in re.findall(r"^( *)(\S+)/ +(.*)", block, flags=re.MULTILINE):
+        parts[len(indent) // 2 :] = [name]
+        tree[ROOT.joinpath(*parts)] = description
+    return tree
+
+
 def _documents() -> str:
     return "\n".join(document.read_text(encoding="utf-8") for document in DOCUMENTS)
 

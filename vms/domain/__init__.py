@@ -1,0 +1,1 @@
+"""What virtual machines are, and their rules. No Django, clock, randomness or I/O."""

@@ -26,7 +26,7 @@ GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
     (lazy("Programs"), ("api", "command-line", "powershell", "ansible")),
     (lazy("Training"), ("rehearsals", "simulator", "scenarios")),
     (lazy("Console"), ("operations", "container", "access", "monitoring", "benchmarks")),
-    (lazy("For developers"), ("architecture", "live", "states", "usability")),
+    (lazy("For developers"), ("architecture", "extending", "live", "states", "usability")),
 )
 """All documents, by subject."""
 

@@ -49,7 +49,10 @@ def code_at(secret: str, period: int) -> str:
 @sensitive_variables()
 @transaction.atomic
 def activate(user: User, secret: str, code: str, now: datetime) -> bool:
-    """Store the secret if the code shows that the app has it. It replaces an earlier app. Raises Unreadable."""
+    """Store the secret if the code shows that the app has it. It replaces an earlier app.
+
+    Raises UnreadableSecret.
+    """
     period = _period_of(secret, code, now)
     if period is None:
         return False
@@ -62,7 +65,7 @@ def activate(user: User, secret: str, code: str, now: datetime) -> bool:
 @sensitive_variables()
 @transaction.atomic
 def use(user: User, code: str, now: datetime) -> bool:
-    """Return whether the code is right and was not used before. Raises Unreadable."""
+    """Return whether the code is right and was not used before. Raises UnreadableSecret."""
     factor = stored.factors_of(user).filter(type=stored.APP).select_for_update().first()
     secret = stored_secrets.read(stored.secret_name(factor)) if factor else ""
     period = _period_of(secret, code, now) if secret else None

@@ -1,0 +1,1 @@
+"""Creates a simulated cluster, and changes its members, settings and faults."""

@@ -1,0 +1,1 @@
+"""Creates a simulated cluster from the observed state of any cluster."""

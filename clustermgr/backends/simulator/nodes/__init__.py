@@ -1,0 +1,1 @@
+"""Simulated nodes: membership, starts, drains, failback and networks."""

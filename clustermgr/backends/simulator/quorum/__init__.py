@@ -1,0 +1,1 @@
+"""The votes and the witness of a simulated cluster."""

@@ -1,0 +1,1 @@
+"""Simulated roles and resources: placement, starts, moves and failures."""

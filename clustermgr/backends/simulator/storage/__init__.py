@@ -1,0 +1,1 @@
+"""Simulated disks and shared volumes."""

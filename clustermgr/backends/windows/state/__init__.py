@@ -1,1 +1,1 @@
-"""Turns the tables of a Windows cluster into its state. Virtual machines are added by the package `vms`."""
+"""Turns the tables of a Windows cluster into its state. Virtual machines are added by `hyperv`."""

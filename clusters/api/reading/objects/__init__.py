@@ -1,1 +1,1 @@
-"""The fields of each kind of object. Importing a module adds its lists."""
+"""The fields of each kind of object. The API finds the lists of these modules."""
