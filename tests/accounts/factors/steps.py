@@ -72,6 +72,7 @@ class Device:
     def __init__(self) -> None:
         self.key, self.id, self.owner = ec.generate_private_key(ec.SECP256R1()), token_bytes(16), ""
         self.origin, self.verifies = f"https://{HOST}", True
+        self.host = HOST
 
     def add(self, client: Client, name: str = "laptop") -> Any:
         options = client.post("/accounts/factors/passkey/").json()["publicKey"]
@@ -96,7 +97,7 @@ class Device:
 
     def _data(self, flags: int, credential: bytes = b"") -> AuthenticatorData:
         flags |= AuthenticatorData.FLAG.UP | (AuthenticatorData.FLAG.UV if self.verifies else 0)
-        return AuthenticatorData.create(sha256(HOST.encode()).digest(), flags, 0, credential)
+        return AuthenticatorData.create(sha256(self.host.encode()).digest(), flags, 0, credential)
 
     def _answer(self, **parts: bytes) -> str:
         response = {"userHandle": self.owner, **{name: websafe_encode(value) for name, value in parts.items()}}

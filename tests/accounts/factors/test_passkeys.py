@@ -7,14 +7,24 @@ from allauth.mfa.models import Authenticator
 from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
+from fido2.utils import websafe_decode
 
 from clustermgr.accounts.services.factors import passkeys
 from clusters.models import ApiToken
-from tests.accounts.factors.steps import WITH_PASSKEYS, Device, create_token, enter_password, is_signed_in, make_old
+from tests.accounts.factors.steps import (
+    PASSWORD,
+    WITH_PASSKEYS,
+    Device,
+    create_token,
+    enter_password,
+    is_signed_in,
+    make_old,
+)
 
 pytestmark = WITH_PASSKEYS
 
 ALONE, SECOND, CONFIRM = "/accounts/login/passkey/", "/accounts/factor/passkey/", "/accounts/confirm/passkey/"
+FLAWS = [{"verifies": False}, {"origin": "https://elsewhere.example"}, {"host": "elsewhere.example"}]
 
 
 def device_of(user: User, name: str = "laptop") -> Device:
@@ -37,13 +47,38 @@ def test_a_passkey_alone_signs_in_and_leads_only_to_own_pages(erin: User) -> Non
     assert (is_signed_in(client), client.session["way"]) == (True, "passkey")
 
 
-@pytest.mark.parametrize("flaw", [{"verifies": False}, {"origin": "https://elsewhere.example"}, {"key": Device().key}])
+@pytest.mark.parametrize("flaw", [*FLAWS, {"key": Device().key}])
 @pytest.mark.parametrize("address", [ALONE, SECOND])
 def test_a_wrong_answer_is_refused(erin: User, address: str, flaw: dict[str, object]) -> None:
     device, client = device_of(erin), enter_password()
     vars(device).update(flaw)
     assert device.use(client, address).status_code == 422
     assert not is_signed_in(client)
+
+
+@pytest.mark.parametrize("flaw", FLAWS)
+def test_a_wrongly_created_passkey_is_not_stored(erin: User, flaw: dict[str, object]) -> None:
+    device = Device()
+    vars(device).update(flaw)
+    assert device.add(enter_password()).status_code == 422
+    assert not Authenticator.objects.exists()
+
+
+def test_the_person_and_the_console_keep_the_names_that_devices_have_stored(db: None) -> None:
+    """The number of the user in base 36, and the host without its port."""
+    device = device_of(User.objects.create_user("erin", password=PASSWORD, pk=1295))
+    assert websafe_decode(device.owner) == b"zz"
+    assert device.use(Client(), ALONE).status_code == 200
+    assert Client().post(ALONE, headers={"host": "localhost:8000"}).json()["publicKey"]["rpId"] == "localhost"
+
+
+def test_only_the_passkey_that_has_answered_counts_as_used(erin: User) -> None:
+    client, second = enter_password(), Device()
+    Device().add(client, "laptop")
+    second.add(client, "phone")
+    second.use(Client(), ALONE)
+    found = Authenticator.objects.filter(type="webauthn")
+    assert {row.data["name"]: bool(row.last_used_at) for row in found} == {"laptop": False, "phone": True}
 
 
 def test_the_passkey_of_another_person_is_refused(erin: User, root: User) -> None:
