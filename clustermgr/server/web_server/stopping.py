@@ -56,7 +56,10 @@ async def _close(port: Any) -> None:
 
 
 def _ignore_new_connections(listening: socket.socket) -> None:
-    """Leave new connections unanswered. Their next attempt is refused, and a proxy then uses another process."""
+    """Leave new connections unanswered. Their next attempt is refused, and a proxy then uses another process.
+
+    Without the filter, the system takes connections until the port closes, and then resets the last ones.
+    """
     if sys.platform == "linux":
         program = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *step) for step in _WITHOUT_SYN))
         with suppress(OSError):
