@@ -1,6 +1,6 @@
 """Runs queries that follow every change, or that every process runs every second.
 
-Django takes several times longer to build such a query than the database to answer it. Here its SQL is built once.
+Django takes at least ten times longer to build such a query than SQLite to answer it. Here its SQL is built once.
 """
 
 from collections.abc import Callable, Sequence
