@@ -28,14 +28,14 @@ class Port:
         self.late = sockets.enter_context(socket.socket())
         self.late.setblocking(False)
 
-    def doRead(self):
+    def doRead(self):  # noqa: N802 (Twisted's name)
         with suppress(BlockingIOError):
             while True:
                 connection, client = self.socket.accept()
                 self._sockets.enter_context(connection)
                 self.taken.append(client)
 
-    def stopListening(self):
+    def stopListening(self):  # noqa: N802 (Twisted's name)
         self.late.connect_ex(self.socket.getsockname())
         self.socket.close()
 
