@@ -18,7 +18,7 @@ from tests.support.source_code import PRODUCT, ROOT, Module, calls, modules, wit
 
 PROGRAMS = ("clustermgr.asgi", "clustermgr.settings")
 """These set up the process."""
-LIBRARY_CALLS = {"admin.site.register", "admin.site.unregister", "show", "ElementTree.register_namespace"}
+LIBRARY_CALLS = {"admin.site.register", "admin.site.unregister", "show", "ElementTree.register_namespace", "register_namespace"}
 """Django's administration is filled from `admin` modules, and ElementTree has no other way to set a prefix."""
 CHANGED_WHILE_RUNNING = {"connections.CONTROLLED", "settings.ALLOWED_HOSTS"}
 CHANGING = {"add", "append", "clear", "discard", "extend", "insert", "pop", "remove", "setdefault", "update"}
@@ -26,6 +26,7 @@ INSTALLERS = ("clusters.extending", "clusters.ledger.mapping", "clusters.present
 """The start, and the two modules whose additions wait for earlier ones."""
 
 
+@pytest.mark.slow
 def test_no_module_changes_another() -> None:
     assert not [fault for module in modules(*PRODUCT) if not within(module.name, *PROGRAMS) for fault in faults(module)]
 
@@ -58,6 +59,7 @@ def test_each_app_only_installs_its_extension() -> None:
         assert isinstance(app.extension, Extension), app.name
 
 
+@pytest.mark.slow
 def test_only_the_start_changes_values_of_other_modules_and_only_tables_and_signals(tmp_path) -> None:
     names = [one.name for one in modules(*PRODUCT) if not within(one.name, *PROGRAMS) and one.path.stem != "__main__"]
     environment = os.environ | {"CLUSTERMGR_VAR_DIR": str(tmp_path), "DJANGO_SETTINGS_MODULE": "clustermgr.settings"}
@@ -68,6 +70,7 @@ def test_only_the_start_changes_values_of_other_modules_and_only_tables_and_sign
     assert not [
         f"{changer} changes {name}"
         for changer, name, kind in changes
+        if not name.startswith("clustermgr.settings.")  # Django adds its defaults
         if changer != START or kind not in ("Table", "Rows", "Members", "Signal", "ModelSignal")
     ]
 

@@ -37,6 +37,7 @@ def test_each_package_has_its_reason():
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("folders", "declared"),
     [(PRODUCT, RUNTIME + OPTIONAL), (("tests", "benchmarks"), RUNTIME + OPTIONAL + TEST + DEV)],

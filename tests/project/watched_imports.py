@@ -10,7 +10,6 @@ from importlib.machinery import PathFinder, SourceFileLoader
 
 import django
 from django.contrib.auth import signals as auth_signals
-from django.core import signals as request_signals
 from django.db.models import signals as model_signals
 from django.dispatch import Signal
 
@@ -74,7 +73,7 @@ class Loader(SourceFileLoader):
 def main():
     names = sys.stdin.read().split()
     watcher = Watcher({name.partition(".")[0] for name in names})
-    for module in (auth_signals, model_signals, request_signals):
+    for module in (auth_signals, model_signals):  # libraries connect to those of requests when they are imported
         watcher.watch_module(module)
     sys.meta_path.insert(0, watcher)
     django.setup()
