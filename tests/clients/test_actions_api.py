@@ -66,7 +66,7 @@ def test_the_second_request_changes_nothing(call):
 
 ADD_WEBHOOK = """
 from django.utils import timezone
-from clustermgr.alerts import addresses, signing
+from clustermgr.alerts.services import addresses, signing
 from clustermgr.alerts.services.address_formats import Parsed
 from clusters.models import AlertAddress
 address = AlertAddress(name="Robot", service="signed", created_at=timezone.now())

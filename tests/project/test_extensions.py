@@ -18,7 +18,7 @@ from tests.support.source_code import PRODUCT, ROOT, Module, calls, modules, wit
 
 PROGRAMS = ("clustermgr.asgi", "clustermgr.settings")
 """These set up the process."""
-LIBRARY_CALLS = {"admin.site.register", "admin.site.unregister", "show", "ElementTree.register_namespace", "register_namespace"}
+LIBRARY_CALLS = {"admin.site.register", "admin.site.unregister", "show", "register_namespace"}
 """Django's administration is filled from `admin` modules, and ElementTree has no other way to set a prefix."""
 CHANGED_WHILE_RUNNING = {"connections.CONTROLLED", "settings.ALLOWED_HOSTS"}
 CHANGING = {"add", "append", "clear", "discard", "extend", "insert", "pop", "remove", "setdefault", "update"}

@@ -30,7 +30,7 @@ ok
 """
 SET_UP = """
 from django.utils import timezone
-from clustermgr.alerts import addresses
+from clustermgr.alerts.services import addresses
 from clustermgr.alerts.services.channels import SERVICES
 from clusters.credentials import of_clusters as credentials
 from clusters.models import AlertAddress, Cluster, Wall
