@@ -140,3 +140,16 @@ def test_the_header_fits_the_smallest_phone_while_the_page_connects(sign_in: Cal
     }))"""
     page.goto("/clusters/amsterdam/networks/")
     assert page.evaluate(widest) <= WIDTHS[0]
+
+
+def test_earlier_validation_reports_fit_into_the_narrowest_window(sign_in: Callable[..., Page]) -> None:
+    page = sign_in(language="nl")
+    page.goto("/clusters/amsterdam/validation/")
+    page.locator("form .primary").click()
+    page.locator(".all-tests").wait_for()
+    page.goto("/clusters/amsterdam/validation/")
+    page.set_viewport_size({"width": WIDTHS[0], "height": TALL})
+    expect(page.locator(".reports li").first).to_be_visible()
+    beyond = page.evaluate("""[...document.querySelectorAll('main *')]
+        .filter((element) => element.getBoundingClientRect().right > innerWidth).map((element) => element.className)""")
+    assert page.evaluate("document.documentElement.scrollWidth") <= WIDTHS[0], beyond
