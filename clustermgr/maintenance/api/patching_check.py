@@ -7,7 +7,7 @@ from django.utils import timezone
 from pydantic import Field
 
 from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN
-from clustermgr.maintenance.services import node_checks
+from clustermgr.maintenance.services import checks_for_programs
 from clusters.api.caller import ApiRequest
 from clusters.api.reading.finding import find
 from clusters.api.reading.moments import moment_of
@@ -43,7 +43,7 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
     if moment.stale:
         reasons = [say("patching-without-current-data")]
     else:
-        reasons = node_checks.refusals(found, moment.snapshot, checked.id, timezone.now())
+        reasons = checks_for_programs.refusals(found, moment.snapshot, checked.id, timezone.now())
     refusals = [message_json(reason, names) for reason in reasons]
     ask_again = any(one in ASK_AGAIN for one in reasons)
     return json_response(
