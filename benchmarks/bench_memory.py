@@ -10,9 +10,11 @@ from argparse import Namespace
 from collections.abc import Iterator
 from contextlib import closing
 from functools import partial
+from http import HTTPStatus
 from itertools import count
 from pathlib import Path
 from statistics import median
+from urllib.error import HTTPError
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
@@ -26,7 +28,7 @@ CLUSTER = "/clusters/bench001/"
 OPEN_PAGES = ("/", CLUSTER, f"{CLUSTER}roles/")
 PARTS = ("nodes/", "disks/", "events/", "operations/", "compare/", "audit/")
 PAGES = (*OPEN_PAGES, *(CLUSTER + part for part in PARTS), "/incidents/", "/handover/", "/find/?q=VM-0042")
-ROUND_SECONDS = 1  # at least, so that the migrations end as fast as they are requested
+ROUND_SECONDS = 1  # at least
 GROWTH = "growth in the last third, %"
 
 
@@ -37,7 +39,12 @@ def rounds(server: Server, visitor: Visitor) -> Iterator[float]:
         for path in PAGES:
             visitor.get(path)
         machine = f"VM-{number % MACHINES + 1:04}"
-        visitor.post(f"{CLUSTER}do/live-migrate-best?kind=role", key=machine, token=f"bench{number}")
+        try:
+            visitor.post(f"{CLUSTER}do/live-migrate-best?kind=role", key=machine, token=f"bench{number}")
+        except HTTPError as error:
+            error.close()
+            if error.code != HTTPStatus.UNPROCESSABLE_ENTITY:  # its last migration may still be queued
+                raise
         time.sleep(max(0, began + ROUND_SECONDS - time.monotonic()))
         yield server.process_status("VmRSS") / 1024
 
