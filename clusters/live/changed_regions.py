@@ -4,7 +4,6 @@ Each region is rendered once for all pages that show it. A large region is sent 
 changed, the browser receives that line, not the whole tree.
 """
 
-from collections import OrderedDict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import partial
@@ -14,10 +13,10 @@ from django.template.loader import render_to_string
 from clusters.ledger.changes_since import Changed
 from clusters.ledger.positions import Position
 from clusters.live.fragment_cache import render_cached
+from clusters.live.recent_html import RecentHtml
 from clusters.live.regions import ALL_CLUSTERS, REGIONS, Digests, PageRegion, Split, View
 from clusters.models import Cluster
 
-MAX_REGIONS = 4096
 PIECES_PER_CHANGE = 4  # if more than one piece in four changed, replacing the whole region is less work for browsers
 
 
@@ -28,9 +27,10 @@ class RenderedRegion:
     digests: Digests
     pieces: tuple[str, ...]
     whole: Callable[[], str]
+    length: int
 
 
-_RENDERED: OrderedDict[tuple[object, ...], RenderedRegion] = OrderedDict()
+_RENDERED = RecentHtml[RenderedRegion](characters=2_000_000, length_of=lambda region: region.length)
 
 
 def fragments(
@@ -69,21 +69,20 @@ def _render_region(view: View, on_page: PageRegion, shown: Cluster | list[Cluste
     region = REGIONS[on_page.region]
     # Only personal regions depend on the permissions. All others are shared by all users.
     key = (on_page, at, view.language, view.audience if region.personal else None)
-    rendered = _RENDERED.get(key)
-    if rendered is None:
-        context = region.context(shown, on_page, view.audience)
-        if region.split and context is not None:
-            rendered = _render_pieces(region.split(context))
-        else:
-            template = region.otherwise if context is None else region.template
-            html = render_to_string(template, {"cluster": shown, **(context or {})})
-            rendered = RenderedRegion((hash(html),), (), partial(str, html))
-        _RENDERED[key] = rendered
-        if len(_RENDERED) > MAX_REGIONS:
-            _RENDERED.popitem(last=False)
-    return rendered
+    return _RENDERED.get(key, lambda: _render_anew(view, on_page, shown))
+
+
+def _render_anew(view: View, on_page: PageRegion, shown: Cluster | list[Cluster]) -> RenderedRegion:
+    region = REGIONS[on_page.region]
+    context = region.context(shown, on_page, view.audience)
+    if region.split and context is not None:
+        return _render_pieces(region.split(context))
+    template = region.otherwise if context is None else region.template
+    html = render_to_string(template, {"cluster": shown, **(context or {})})
+    return RenderedRegion((hash(html),), (), partial(str, html), len(html))
 
 
 def _render_pieces(split: Split) -> RenderedRegion:
     pieces = tuple(render_cached(*piece) for piece in split.pieces)
-    return RenderedRegion((hash(split.shape), *map(hash, pieces)), pieces, partial(render_cached, *split.whole))
+    digests = (hash(split.shape), *map(hash, pieces))
+    return RenderedRegion(digests, pieces, partial(render_cached, *split.whole), sum(map(len, pieces)))

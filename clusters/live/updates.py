@@ -5,11 +5,11 @@ that missed updates has an older position and gets a larger frame. If no frame c
 is Resync, and the browser loads the page again.
 """
 
-from collections import OrderedDict
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from functools import lru_cache
+from functools import lru_cache, partial
+from typing import Any
 
 from django.template.loader import render_to_string
 from django.utils import timezone, translation
@@ -24,6 +24,7 @@ from clusters.ledger.positions import LedgerMark, Position
 from clusters.live import changed_regions, loaded_changes
 from clusters.live.fragment_cache import render_cached
 from clusters.live.list_window import LIST_WINDOWS, ROW_TOKENS, MergedRows, PageList, Window, merge_rows
+from clusters.live.recent_html import RecentHtml
 from clusters.live.regions import Digests, PageRegion, View
 from clusters.models import Cluster, Ledger, LogEntry, Operation
 from clusters.presenters import current_state
@@ -33,7 +34,6 @@ from clusters.presenters.lists.page import edge, list_page
 from clusters.presenters.lists.rows import present_row
 from clusters.presenters.words.names import names_of
 
-MAX_ROWS = 4096
 MAX_POSITION_TEXTS = 64
 MAX_LOADED = 4  # positions and permissions for which all clusters are kept
 ALL_CHANGED: Changed = {"everything": {}}
@@ -206,7 +206,7 @@ def _is_reachable(old: LedgerMark, ledger: Ledger) -> bool:
 # The list
 
 
-_ROWS: OrderedDict[tuple[object, ...], str] = OrderedDict()
+_ROWS = RecentHtml[str](characters=1_000_000, length_of=len)
 
 
 def _render_list_changes(
@@ -251,17 +251,15 @@ def _render_rows(view: View, cluster: Cluster, kind: str, keys: list[str]) -> di
         return {}
     names = names_of(state_of(cluster))
     names_digest = hash(frozenset(names.items()))
+
+    def render(row: Any) -> str:
+        return render_cached("clusters/lists/_row.html", "row", present_row(kind, row, names, cluster.slug))
+
     rendered = {}
     for key, row in listing.rows(cluster, kind, keys).items():
         content = (row.pk, row.seq) if isinstance(row, LogEntry | Operation) else row
         cache_key = (cluster.pk, kind, content, names_digest, view.language)
-        if cache_key not in _ROWS:
-            _ROWS[cache_key] = render_cached(
-                "clusters/lists/_row.html", "row", present_row(kind, row, names, cluster.slug)
-            )
-            if len(_ROWS) > MAX_ROWS:
-                _ROWS.popitem(last=False)
-        rendered[key] = _ROWS[cache_key]
+        rendered[key] = _ROWS.get(cache_key, partial(render, row))
     return rendered
 
 
