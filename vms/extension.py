@@ -56,7 +56,6 @@ EXTENSION = Extension(
         *EVENTS,
         protections.LOSSES.plus(LOSSES),
         protections.STORED_ON.plus(machines_on),
-        role_interruptions.MOVES_LIVE.plus(machine_losses.moves_live),
         role_interruptions.TAKEN_OFFLINE.plus(machine_losses.turned_off),
         totals.EVENTS.plus({20415: (totals.LIVE_MIGRATIONS, "blackout_ms")}),
     ),

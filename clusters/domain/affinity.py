@@ -6,6 +6,7 @@ stops because of a rule: it takes effect when the role starts or moves (P24).
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
+from copy import copy
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import ClassVar
@@ -59,6 +60,16 @@ class Affinity:
         self._sites = {node.id: node.site for node in state.all(Node)} if self._rules else {}
         roles = (state.find(Role, member) for member in self._rules)
         self._nodes = {role.id: Counter(nodes_in_use(role)) for role in roles if role}
+
+    def copy(self, refusals: Mapping[str, Message]) -> "Affinity":
+        """Return a copy that follows these refusals."""
+        other = copy(self)
+        other._refusals = refusals
+        other._nodes = {role: nodes.copy() for role, nodes in self._nodes.items()}
+        return other
+
+    def rules_of(self, role: str) -> Iterable[AffinityRule]:
+        return self._rules.get(role, ())
 
     def __contains__(self, role: str) -> bool:
         """Return whether there is a rule for the role."""

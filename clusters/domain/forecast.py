@@ -14,7 +14,7 @@ from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.observing.changes import between
 from clusters.domain.observing.move_methods import MOVE_STATUSES, Method
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.quorum import survives_without
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState

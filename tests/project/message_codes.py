@@ -14,7 +14,7 @@ from clustermgr.backends.pacemaker.state import nodes
 from clusters.contract.ssh import errors
 from clusters.domain import faults, states
 from clusters.domain.incidents.incident import UNOBSERVED
-from clusters.domain.placement.choice import REFUSING_STATES
+from clusters.domain.placement.capacity import REFUSING_STATES
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.versions import features as versions
 from tests.support.source_code import PRODUCT, Module, calls, modules

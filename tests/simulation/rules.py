@@ -15,7 +15,7 @@ from clustermgr.backends.simulator.roles.free_memory import reservations
 from clusters.domain.bookings import INACTIVE, Bookings
 from clusters.domain.editing.dependencies import role_state_of
 from clusters.domain.items import Node, Resource, Role
-from clusters.domain.placement.choice import node_refusal
+from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.states import Priority, ResourceState, RoleState
 from vms.domain.items import Power, VirtualMachine
 

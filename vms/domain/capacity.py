@@ -1,6 +1,6 @@
 """Plans capacity: whether everything still runs with more virtual machines and without some nodes."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
 from dataclasses import dataclass, replace
 
 from clusters.domain import quorum
@@ -9,12 +9,14 @@ from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
-from clusters.domain.placement.node_losses import Loss, capacity_without, fail_over, fails_over, losses, without_memory
+from clusters.domain.placement.capacity import Capacity, without_memory
 from clusters.domain.quorum import QuorumResult
 from clusters.domain.state import State
-from clusters.domain.states import NodeState, RoleState, RoleType
+from clusters.domain.states import RoleState, RoleType
 from clusters.domain.text.name_lists import listed
+from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.margin import NodeFailure, single_failures
+from clusters.domain.verdicts.outage import failure
 
 NEW = "\0"
 """Begins the ids of planned machines. No cluster can use it in a name."""
@@ -52,7 +54,7 @@ class CapacityOutlook:
     votes: QuorumResult
     stopped: tuple[Stopped, ...]
     memory: tuple[NodeMemory, ...]
-    next_losses: tuple[Loss, ...]
+    next_losses: tuple[NodeFailure, ...]
 
 
 def unknown(state: State, count: int) -> Message:
@@ -70,14 +72,18 @@ def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> Cap
     """Start `count` new machines with this memory, then let the nodes in `lost` fail at the same moment."""
     added, refusal, with_new = _add_machines(state, count, memory_mb)
     votes = quorum.votes_without(state, lost)
-    stopped, after = _lose_nodes(with_new, lost)
+    judge = Judge(with_new, counts_votes=False)
+    reasons = judge.suffer(failure(*lost)).reasons
+    roles = ((with_new.find(Role, identity), reason) for reason in reasons for identity in reason.roles)
+    stopped = tuple(Stopped(role, reason.cause) for role, reason in roles if role)
+    after = judge.state_afterwards()
     now = memory_in_use(state)
     planned = memory_in_use(after)
     memory = tuple(
         NodeMemory(node, now[node.id], 0 if node.id in lost else planned[node.id], node.id in lost)
         for node in state.nodes()
     )
-    next_losses = [loss for loss in losses(after) if loss.stranded] if votes.quorum else []
+    next_losses = [loss for loss in single_failures(after) if loss.stranded] if votes.quorum else []
     next_losses.sort(key=lambda loss: -len(loss.stranded))
     return CapacityOutlook(added, refusal, votes, stopped, memory, tuple(next_losses))
 
@@ -96,29 +102,6 @@ def _add_machines(state: State, count: int, memory_mb: int) -> tuple[int, Messag
         capacity.add_role(role, target)
         added.append((key_of(role), replace(role, state=RoleState.ONLINE, owner=target)))
     return count, NOTHING, state.with_changes(added)
-
-
-def _lose_nodes(state: State, lost: Collection[str]) -> tuple[tuple[Stopped, ...], State]:
-    """Return the roles that no other node can take, and the state after the failover."""
-    roles = [role for role in state.all(Role) if role.owner in lost and fails_over(role)]
-    remaining = capacity_without(state, lost, roles, Capacity(state).bookings)
-    stopped: list[Stopped] = []
-    changes: list[tuple[Key, Item]] = [
-        (key_of(node), replace(node, state=NodeState.DOWN)) for node in state.nodes() if node.id in lost
-    ]
-    for role, target in fail_over(roles, remaining):
-        if target:
-            changes.append((key_of(role), replace(role, owner=target, target="")))
-        else:
-            stopped.append(Stopped(role, placement.no_node(tuple(_reasons(state, role, remaining, lost)))))
-            changes.append((key_of(role), replace(role, state=RoleState.OFFLINE)))
-    return tuple(stopped), state.with_changes(changes)
-
-
-def _reasons(state: State, role: Role, remaining: Capacity, lost: Collection[str]) -> Iterator[Message]:
-    """Return why the other nodes cannot take the role."""
-    refusals = placement.rank(state, role.id, capacity=remaining).refusals
-    return (refusal.reason for refusal in refusals if refusal.node not in lost)
 
 
 def is_new(role: Role) -> bool:

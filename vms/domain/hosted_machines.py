@@ -1,11 +1,13 @@
-"""The machines of all nodes, roles or not, in the form that the gate before harmful steps needs."""
+"""The machines of all nodes, roles or not, in the forms that the gate and the judge need."""
 
 from collections.abc import Collection, Iterator
 
+from clusters.domain.placement.other_machines import OtherMachine
 from clusters.domain.requests.announced_stops import AnnouncedMachine
 from clusters.domain.state import State
 from vms.domain.conditions import OWNER_ONLY
-from vms.domain.items import UnclusteredMachine, VirtualMachine
+from vms.domain.items import HostOffer, Power, UnclusteredMachine, VirtualMachine
+from vms.domain.needs import is_real
 from vms.domain.volumes import volumes_of
 
 
@@ -22,3 +24,33 @@ def _hosted(machine: VirtualMachine, node: str, role: str) -> AnnouncedMachine:
     return AnnouncedMachine(
         machine.uuid, machine.name, node, role, frozenset(volumes_of(machine)), machine.power in OWNER_ONLY
     )
+
+
+def other_machines(state: State) -> Iterator[OtherMachine]:
+    """Yield the machines that are no roles, and may be using their node."""
+    for outside in state.all(UnclusteredMachine):
+        machine = outside.machine
+        if outside.node and outside.config and machine.power not in OWNER_ONLY:
+            volumes = frozenset(volumes_of(machine))
+            yield OtherMachine(
+                outside.name, outside.node, machine.memory_mb, volumes, machine.power is not Power.UNKNOWN
+            )
+
+
+def unread_hosts(state: State) -> set[str]:
+    """Return the nodes of a real cluster with a hypervisor that have not described themselves."""
+    read = {offer.id for offer in state.all(HostOffer)}
+    has_hypervisor = is_real(state) and (read or state.kinds.get(VirtualMachine.kind))
+    return {node.id for node in state.nodes()} - read if has_hypervisor else set()
+
+
+def machines_named(state: State, name: str) -> Iterator[VirtualMachine]:
+    """Yield the machines that have this short name, in small letters, or this address in the network."""
+    for machine in (*state.all(VirtualMachine), *(other.machine for other in state.all(UnclusteredMachine))):
+        own = (machine.computer_name or machine.name).partition(".")[0].casefold()
+        if name == own or any(name in adapter.addresses for adapter in machine.adapters):
+            yield machine
+
+
+def nodes_of_server(state: State, name: str) -> Iterator[str]:
+    return (machine.owner for machine in machines_named(state, name))

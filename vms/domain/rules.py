@@ -3,21 +3,29 @@
 from clusters.domain import codec
 from clusters.domain.editing import disk_changes
 from clusters.domain.incidents import interruptions
-from clusters.domain.placement import choice as placement
+from clusters.domain.placement import other_machines, role_needs
 from clusters.domain.requests import announced_stops
+from clusters.domain.verdicts import votes
 from clusters.domain.versions import features
-from vms.domain import versions
+from vms.domain import hosted_machines, needs, versions
+from vms.domain.actions import machine_losses
 from vms.domain.commands import COMMANDS
-from vms.domain.hosted_machines import hosted_machines
 from vms.domain.items import ITEMS
-from vms.domain.volumes import needed_volumes, users_of, volume_of
+from vms.domain.volumes import needed_volumes, unread_running_machines, users_of, volume_of
 
 RULES = (
     features.COMMAND_RULES.plus(versions.RULES),
     interruptions.VOLUMES.plus(volume_of),
-    placement.NEEDED_VOLUMES.plus(needed_volumes),
+    role_needs.NEEDED_VOLUMES.plus(needed_volumes),
+    role_needs.UNREAD_VOLUMES.plus(unread_running_machines),
+    role_needs.MOVES_LIVE.plus(machine_losses.moves_live),
+    role_needs.NEEDS.plus(needs.of_machines),
+    role_needs.LIVE_NEEDS.plus(needs.refreshed_configuration, needs.tested_connections),
+    other_machines.OTHER_MACHINES.plus(hosted_machines.other_machines),
+    other_machines.UNREAD_HOSTS.plus(hosted_machines.unread_hosts),
+    votes.SERVER_NODES.plus(hosted_machines.nodes_of_server),
     disk_changes.USERS.plus(users_of),
-    announced_stops.MACHINES.plus(hosted_machines),
+    announced_stops.MACHINES.plus(hosted_machines.hosted_machines),
 )
 """A program that runs the simulator without Django installs these itself, and `STORED_CLASSES`."""
 

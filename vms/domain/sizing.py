@@ -7,11 +7,11 @@ from dataclasses import dataclass, replace
 from clusters.domain.items import Disk, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
-from clusters.domain.placement.node_losses import losses
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.margin import single_failures
 from vms.domain.items import UnclusteredMachine
 
 NUMBER_AT_END = re.compile(r"(.*?)(\d+)", re.DOTALL)
@@ -67,7 +67,9 @@ def fit(state: State, role: Role, node: str = "") -> Fit:
         rooms.append(NodeRoom(member.id, member.name, all_mb, used, used + added, reason, is_unknown))
     running = replace(role, state=RoleState.ONLINE, owner=target, target="")
     afterwards = without.with_changes([(key_of(role), running)])
-    stranded = max((len(loss.stranded) for loss in losses(afterwards)), default=0) if target and not refusal else 0
+    stranded = (
+        max((len(loss.stranded) for loss in single_failures(afterwards)), default=0) if target and not refusal else 0
+    )
     return Fit("" if refusal else target, refusal, tuple(rooms), stranded)
 
 

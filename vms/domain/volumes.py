@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator
 from clusters.domain.items import Disk, Item, Role
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
-from vms.domain.items import UnclusteredMachine, VirtualMachine
+from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 
 
 def volume_of(state: State, role: str) -> str:
@@ -46,6 +46,10 @@ def unread_machines(state: State) -> list[VirtualMachine]:
     """Return the machines whose disks are unknown, by name. Each of them may have files on every volume."""
     unread = (machine for machine in state.all(VirtualMachine) if not machine.is_hardware_known)
     return sorted(unread, key=lambda machine: machine.name)
+
+
+def unread_running_machines(state: State) -> list[VirtualMachine]:
+    return [machine for machine in unread_machines(state) if machine.power not in (Power.OFF, Power.SAVED)]
 
 
 def may_have_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain.placement.node_losses import Loss
 from clusters.domain.states import NodeState
+from clusters.domain.verdicts.margin import NodeFailure
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.lists.rows import href
 from clusters.presenters.words import values
@@ -125,7 +125,7 @@ def _meter(memory: NodeMemory) -> Meter:
     return Meter(node.name, text, min(now, planned), max(0, planned - now), max(0, now - planned))
 
 
-def _next_loss(slug: str, loss: Loss) -> NextLoss:
+def _next_loss(slug: str, loss: NodeFailure) -> NextLoss:
     count = len(loss.stranded)
     text = ngettext("%(count)s role cannot restart", "%(count)s roles cannot restart", count) % {"count": count}
     existing = [role.name for role in loss.stranded if not is_new(role)]

@@ -16,12 +16,15 @@ from vms.words import (
     lifecycle_actions,
     lifecycle_sentences,
     loss_sentences,
+    needs,
     repairs,
     sentences,
 )
 
 TEXTS = (
-    *catalogue_plus(lifecycle_sentences.SENTENCES, loss_sentences.SENTENCES, repairs.SENTENCES, sentences.SENTENCES),
+    *catalogue_plus(
+        lifecycle_sentences.SENTENCES, loss_sentences.SENTENCES, needs.SENTENCES, repairs.SENTENCES, sentences.SENTENCES
+    ),
     ACTIONS.plus(actions.ACTIONS | lifecycle_actions.ACTIONS | repairs.ACTIONS),
     OPERATIONS.plus(actions.OPERATIONS | lifecycle_actions.OPERATIONS | repairs.OPERATIONS),
     QUESTIONS.plus(actions.QUESTIONS | lifecycle_actions.QUESTIONS),

@@ -16,7 +16,7 @@ from clustermgr.alerts.domain.stages import AlertStage
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, IncidentOutcome
 from clusters.domain.incidents.incident import Incident as Value
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
-from clusters.domain.placement.node_losses import without_memory
+from clusters.domain.placement.capacity import without_memory
 from clusters.domain.state import State
 from clusters.domain.values.legible import legible
 from clusters.incidents import records

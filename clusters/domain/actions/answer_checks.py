@@ -8,6 +8,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
+from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.placement.migration_slots import Slots, refuses_excess
 
 
@@ -28,7 +29,7 @@ def target_refusal(action: Action, context: ActionContext, key: Key, target: str
     if node is None:
         return say("no-such-node", node=target)
     if role is None:
-        return say("target-is-drained-node") if key == Key(Node.kind, target) else placement.node_refusal(node)
+        return say("target-is-drained-node") if key == Key(Node.kind, target) else node_refusal(node)
     if target == role.owner:
         return say("already-owner")
     needs_free_slot = action.uses_migration_slot and role.state not in INACTIVE and refuses_excess(state.cluster)

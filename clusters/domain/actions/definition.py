@@ -13,7 +13,7 @@ from clusters.domain.editing.networks import without_migration_network
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.text.amounts import amount, is_between
 

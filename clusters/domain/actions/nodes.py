@@ -10,7 +10,7 @@ from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.placement.choice import node_refusal
+from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.placement.leaving_nodes import drains_on_shutdown, stops_cluster, stops_cluster_together
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, RoleState

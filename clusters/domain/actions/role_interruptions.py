@@ -13,14 +13,13 @@ from clusters.domain.editing import affinity_changes, disk_changes
 from clusters.domain.editing.dependencies import dependents
 from clusters.domain.items import Disk, Network, Node, Resource, Role, key_of
 from clusters.domain.messages import say
+from clusters.domain.placement.needs import Way
+from clusters.domain.placement.role_needs import way_of_drain
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskUse, NetworkUse, ResourceState, RoleState
 from clusters.domain.text.name_lists import split_names
 from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
-
-MOVES_LIVE: Rows[Callable[[State, Role], bool]] = Rows()
-"""Functions that return whether the cluster moves a running role without interrupting it. `vms` adds one."""
 
 TAKEN_OFFLINE: Rows[Callable[[State, str], Iterable[CommandEffect]]] = Rows()
 """Functions that return what else happens to the role with this id when it is taken offline. `vms` adds one."""
@@ -186,7 +185,7 @@ def _taken_offline(state: State, roles: Iterable[str]) -> Iterator[CommandEffect
 
 def _moved(state: State, roles: Iterable[Role]) -> Iterator[CommandEffect]:
     for role in filter(may_run, roles):
-        if not any(moves_live(state, role) for moves_live in MOVES_LIVE):
+        if way_of_drain(state, role) is not Way.LIVE:
             yield CommandEffect(Risk.INTERRUPTS, say("roles-restart-elsewhere", names=role.name))
 
 

@@ -42,6 +42,20 @@ def migration_refusal(state: State, source: str, target: str) -> Message:
     return say("no-migration-network-between", node=source, other=target)
 
 
+def unconnected_for_migrations(state: State) -> dict[str, set[str]]:
+    """Return for each node in service the others with which no chosen network connects it, if there are any."""
+    networks = {network.id for network in state.all(Network) if network.migration_rank}
+    connected = _connected_nodes(state, networks)
+    members = {
+        node.id: connected.get(node.id, set()) for node in state.nodes() if networks and node.state in IN_SERVICE
+    }
+    others = {
+        source: {target for target, theirs in members.items() if target != source and own.isdisjoint(theirs)}
+        for source, own in members.items()
+    }
+    return {source: targets for source, targets in others.items() if targets}
+
+
 def automatic_metrics(networks: Iterable[Network]) -> Mapping[str, int]:
     """Return the metrics that the cluster sets itself: lowest for fast networks that clients do not use."""
     metrics: dict[str, int] = {}

@@ -9,7 +9,7 @@ from clusters.domain.editing import client_access, disk_changes
 from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskUse, RoleType
 from clusters.domain.values.priorities import PRIORITIES

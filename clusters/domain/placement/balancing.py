@@ -11,7 +11,8 @@ from math import ceil
 
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.messages import Message, say
-from clusters.domain.placement.choice import Capacity, NodeCandidate, rank
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.choice import NodeCandidate, rank
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 from clusters.domain.versions.profiles import number

@@ -1,24 +1,24 @@
 """Chooses the best node for a role, and gives the reason why a node cannot take it.
 
-Candidates are the running nodes among the possible owners. They are sorted by preferred owners, anti-affinity, free
-memory, number of roles, and name. `Capacity` has the figures of each node, so that placing thousands of roles is fast.
+Candidates are the running nodes among the possible owners that have what the role needs (`needs`). They are sorted by
+preferred owners, anti-affinity, free memory, number of roles, and name.
 """
 
-from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
-from clusters.domain.affinity import TOGETHER, Affinity, AffinityRule, Strength
-from clusters.domain.bookings import Bookings, nodes_in_use
-from clusters.domain.items import Node, Role, VolumeAccess
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.affinity import TOGETHER, AffinityRule, Strength
+from clusters.domain.bookings import nodes_in_use
+from clusters.domain.items import Node, Role
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.placement.capacity import REFUSING_STATES, Capacity
+from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
-from clusters.domain.states import AccessState, DrainState, NodeState, RoleType
-from clusters.domain.values.tables import Rows
-from clusters.domain.versions.windows_versions import windows_version
+from clusters.domain.states import RoleType
 
-NEEDED_VOLUMES: Rows[Callable[[State, str], Collection[str]]] = Rows()
-"""Functions that return the shared volumes that a role needs. Other apps add theirs."""
+ABOUT_THE_NODE = frozenset({*REFUSING_STATES.values(), "already-owner", "excluded-from-selection"})
+"""Reasons that would apply to any role."""
+MAX_REASONS = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +29,7 @@ class NodeCandidate:
     free_after_mb: int | None  # None: unknown
     roles: int
     notes: tuple[Message, ...] = ()
+    is_certain: bool = True  # False: a fact is missing, which the last notes name
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,202 +62,135 @@ class Ranking:
         return next((refusal.reason for refusal in self.refusals if refusal.node == node), NOTHING)
 
 
-@dataclass(frozen=True, slots=True)
-class Reservation:
-    """Memory of a node that is reserved for a role. Only roles with a higher priority may use it."""
-
-    role: str
-    priority: int
-    node: str
-    memory_mb: int
-
-
-class Capacity:
-    """The free capacity of each node, and whether it accepts roles.
-
-    Call `add_role` and `remove_role` while planning. `bookings` are those of the simulator, which are copied. Without
-    them, the roles of the state are counted.
-    """
-
-    def __init__(self, state: State, bookings: Bookings | None = None, reserved: Iterable[Reservation] = ()) -> None:
-        self.nodes = state.nodes()
-        self.node_refusals = {node.id: node_refusal(node) for node in self.nodes}
-        self.accepting_nodes = [node for node in self.nodes if not self.node_refusals[node.id]]
-        self.is_memory_known = not any(node.is_memory_unknown for node in self.accepting_nodes)
-        self.bookings = bookings.copy() if bookings else Bookings.of(state)
-        self.affinity = Affinity(state, self.node_refusals)
-        self.unreached = _unreached_volumes(state)
-        self._state = state
-        self.reserved = {reservation.role: reservation for reservation in reserved}
-        profile = windows_version(state.cluster)
-        self.max_vms_per_node = profile.max_vms_per_node if profile else None
-        self.max_vms = profile.max_vms if profile else None
-        # Windows keeps roles at their site if it can.
-        self.sites = {node.id: node.site for node in self.nodes if node.site} if profile and profile.start_sets else {}
-        self.enforces_anti_affinity = dict(state.cluster.properties).get("ClusterEnforcedAntiAffinity", "0") == "1"
-
-    def free_mb(self, node: Node) -> int:
-        """Return the memory that no role is known to use. It means nothing if that of the node is unknown."""
-        return (node.memory_mb or 0) - self.bookings.memory_mb[node.id]
-
-    def free_for(self, role: Role, node: Node) -> int:
-        """Return the memory that the role may use on the node, with what it uses there already."""
-        own = role.known_memory_mb if node.id in nodes_in_use(role) else 0
-        return self.free_mb(node) - reserved_from(role, node.id, self.reserved.values()) + own
-
-    def missing_volume(self, role: Role, node: Node) -> str:
-        """Return a volume that the role needs and only other nodes reach, or ""."""
-        if not (unreached := self.unreached.get(node.id)):
-            return ""
-        needed = {disk for find in NEEDED_VOLUMES for disk in find(self._state, role.id)}
-        return min(unreached & needed, default="")
-
-    def add_role(self, role: Role, node: str) -> None:
-        """Add a role to a node."""
-        self.reserved.pop(role.id, None)
-        self.bookings.add_starting(role, node)
-        self.affinity.add(role.id, node)
-
-    def remove_role(self, role: Role, node: str) -> None:
-        """Remove a role from a node."""
-        self.bookings.add_starting(role, node, -1)
-        self.affinity.add(role.id, node, -1)
-
-    def reserve(self, reservation: Reservation) -> None:
-        """Keep memory free for a role that cannot start yet."""
-        self.reserved[reservation.role] = reservation
-
-    def stop_accepting(self, node: str, reason: Message) -> None:
-        """Refuse further roles on a node."""
-        self.node_refusals[node] = reason
-        self.accepting_nodes = [member for member in self.accepting_nodes if member.id != node]
-
-
-def _unreached_volumes(state: State) -> dict[str, set[str]]:
-    """Return the shared volumes that each node does not reach. Those that no node reaches say nothing about nodes."""
-    accesses = state.all(VolumeAccess)
-    if all(access.state is not AccessState.UNAVAILABLE for access in accesses):
-        return {}
-    reached = {access.disk for access in accesses if access.state is not AccessState.UNAVAILABLE}
-    unreached = defaultdict(set)
-    for access in accesses:
-        if access.state is AccessState.UNAVAILABLE and access.disk in reached:
-            unreached[access.node].add(access.disk)
-    return unreached
-
-
-def reserved_from(role: Role, node: str, reserved: Iterable[Reservation]) -> int:
-    """Return the memory that is reserved for other roles of the same or a higher priority."""
-    return sum(
-        reservation.memory_mb
-        for reservation in reserved
-        if reservation.node == node and reservation.role != role.id and reservation.priority >= role.priority
-    )
-
-
 def rank(
-    state: State, role_id: str, exclude: Collection[str] = frozenset(), capacity: Capacity | None = None
+    state: State,
+    role_id: str,
+    exclude: Collection[str] = frozenset(),
+    capacity: Capacity | None = None,
+    way: Way = Way.STARTS,
 ) -> Ranking:
     """Return all nodes, sorted for one role. `exclude` are nodes to leave out, such as the owner."""
     role = state.find(Role, role_id)
     if role is None:
         return Ranking((), ())
     capacity = capacity or Capacity(state)
-    checked = list(_check_nodes(role, capacity, exclude))
+    checked = list(_check_nodes(role, capacity, exclude, way))
     refusals = tuple(Refusal(node.id, reason) for node, reason in checked if reason)
-    fit = sorted((node for node, reason in checked if not reason), key=lambda node: _sort_key(role, node, capacity))
-    return Ranking(tuple(_candidate(role, node, capacity) for node in fit), refusals)
+    fit = [node for node, reason in checked if not reason]
+    fit.sort(key=lambda node: _sort_key(role, node, capacity, way))
+    return Ranking(tuple(_candidate(role, node, capacity, way) for node in fit), refusals)
 
 
-def best(role: Role, capacity: Capacity, exclude: Collection[str] = frozenset()) -> str:
+def best(role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: Way = Way.STARTS) -> str:
     """Return the best node, or "". Like `rank`, but without reasons and faster."""
-    plain = not (role.anti_affinity or role.apart_always or role.failed_nodes or role.id in capacity.bookings.possible)
-    plain = plain and capacity.is_memory_known and role.id not in capacity.affinity
-    if plain and not (capacity.reserved or capacity.unreached or capacity.sites):
-        return first_preferred_owner(role, capacity, exclude) or _node_with_most_free_memory(role, capacity, exclude)
-    fit = (node for node, reason in _check_nodes(role, capacity, exclude) if not reason)
-    chosen = min(fit, key=lambda node: _sort_key(role, node, capacity), default=None)
+    if _is_chosen_by_memory(role, capacity, exclude):
+        preferred = first_preferred_owner(role, capacity, exclude, way) if role.preferred_owners else ""
+        return preferred or _node_with_most_free_memory(role, capacity, exclude, way)
+    fit = (node for node, reason in _check_nodes(role, capacity, exclude, way) if not reason)
+    chosen = min(fit, key=lambda node: _sort_key(role, node, capacity, way), default=None)
     return chosen.id if chosen else ""
 
 
-def first_preferred_owner(role: Role, capacity: Capacity, exclude: Collection[str] = frozenset()) -> str:
+def _is_chosen_by_memory(role: Role, capacity: Capacity, exclude: Collection[str]) -> bool:
+    """Return whether only preferred owners and free memory decide the order of the nodes that may run the role."""
+    if role.anti_affinity or role.apart_always or role.id in capacity.affinity:
+        return False
+    if capacity.unknown_memory or capacity.reserved or capacity.sites:
+        return False
+    # On its own node, the memory that it uses would count as free.
+    return all(capacity.node_refusals.get(node, True) or node in exclude for node in nodes_in_use(role))
+
+
+def first_preferred_owner(
+    role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: Way = Way.STARTS
+) -> str:
     """Return the first preferred owner that can take the role, or ""."""
-    there = (node for node in role.preferred_owners if node in capacity.node_refusals and node not in exclude)
-    return next((node for node in there if not refusal(role, node, capacity)), "")
+    there = (node for node in role.preferred_owners if node in capacity.by_id and node not in exclude)
+    return next((node for node in there if not refusal(role, node, capacity, way)), "")
 
 
-def _node_with_most_free_memory(role: Role, capacity: Capacity, exclude: Collection[str]) -> str:
-    """Return the node with the most free memory, or "" if the role does not fit there, and therefore nowhere.
-
-    The result is the same as with `_sort_key` for a role without preferences, but faster.
-    """
+def _node_with_most_free_memory(role: Role, capacity: Capacity, exclude: Collection[str], way: Way) -> str:
+    """Return the same as `_sort_key` does for a role without preferences, but faster."""
     if _exceeds_cluster_limit(role, capacity):
         return ""
-    here = nodes_in_use(role)
-    booked = capacity.bookings
-    needed_mb = role.known_memory_mb
+    lacks = capacity.lacks(role, way)
+    possible = capacity.bookings.possible.get(role.id)
     most = capacity.max_vms_per_node if role.type is RoleType.VIRTUAL_MACHINE else None
-    found = min(
-        (
-            (booked.memory_mb[node.id] - (node.memory_mb or 0) - own * needed_mb, booked.roles[node.id] - own,
-             node.name, node.id)
-            for node in capacity.accepting_nodes
-            for own in (node.id in here,)  # the memory that the role itself uses there counts as free
-            if node.id not in exclude and (most is None or booked.machines[node.id] - own < most)
-        ),
-        default=None,
-    )  # fmt: skip
-    return found[-1] if found and -found[0] >= needed_mb else ""
+    needed_mb = role.known_memory_mb
+    doubtful = ""
+    for negated_free_mb, _roles, _name, node in capacity.rooms():
+        if possible is not None and node not in possible:
+            continue
+        if -negated_free_mb < needed_mb:
+            break
+        if node in exclude or node in lacks.closed or (most is not None and capacity.bookings.machines[node] >= most):
+            continue
+        if node not in lacks.doubtful:
+            return node
+        doubtful = doubtful or node
+    return doubtful
 
 
-def fits(role: Role, capacity: Capacity, exclude: Collection[str] = frozenset()) -> bool:
+def fits(role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: Way = Way.STARTS) -> bool:
     """Return whether any node can take the role."""
-    return any(not reason for _, reason in _check_nodes(role, capacity, exclude))
+    return any(not reason for _, reason in _check_nodes(role, capacity, exclude, way))
 
 
-def refusal(role: Role, node: str, capacity: Capacity) -> Message:
+def refusal(role: Role, node: str, capacity: Capacity, way: Way = Way.STARTS) -> Message:
     """Return why the node cannot take the role now, or NOTHING."""
-    member = next((member for member in capacity.nodes if member.id == node), None)
-    return _refusal(role, member, capacity) if member else say("no-such-node", node=node)
+    member = capacity.by_id.get(node)
+    return _refusal(role, member, capacity, way) if member else say("no-such-node", node=node)
+
+
+def doubts(role: Role, node: str, capacity: Capacity, way: Way = Way.STARTS) -> tuple[Message, ...]:
+    """Return the missing facts because of which a node that does not refuse the role may still fail to run it."""
+    lacks = capacity.lacks(role, way)
+    found = lacks.doubts(node) if node in lacks.doubtful else ()
+    is_unknown = role.memory_mb is None or (role.memory_mb > 0 and node in capacity.unknown_memory)
+    return (*found, say("memory-may-not-suffice")) if is_unknown else found
+
+
+def why_nowhere(
+    role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: Way = Way.STARTS
+) -> Message:
+    """Return why no node can take a role for which `best` has found none."""
+    return no_node(tuple(reason for _node, reason in _check_nodes(role, capacity, exclude, way)))
 
 
 def no_node(reasons: tuple[Message, ...]) -> Message:
-    """Return why no node can take the role. If the reasons differ, the message says so."""
-    # Ignore the reason of its owner node.
-    codes = {reason.code for reason in reasons} - {"already-owner"}
-    if codes == {"anti-affinity-conflict"} or codes == {"not-enough-memory"}:
-        return say(f"{codes.pop()}-anywhere")
-    if codes == {"affinity-rule-conflict"}:
-        rules = dict.fromkeys(reason.params[0][1] for reason in reasons if reason.code in codes)
+    """Return why no node can take the role: the reason of the nodes that come closest to taking it."""
+    own = [reason for reason in reasons if reason.code not in ABOUT_THE_NODE]
+    codes = {reason.code for reason in own}
+    if "not-enough-memory" in codes:
+        return say("not-enough-memory-anywhere") if len(codes) == 1 else say("not-enough-memory-where-allowed")
+    if "cluster-full" in codes:
+        return next(reason for reason in own if reason.code == "cluster-full")
+    if rules := dict.fromkeys(reason.params[0][1] for reason in own if reason.code == "affinity-rule-conflict"):
         return say("affinity-rule-conflict-anywhere", rule=", ".join(rules))
-    if codes == {"not-possible-owner"}:
-        return say("no-possible-owner")
-    if codes == {"cluster-full"}:
-        return next(reason for reason in reasons if reason.code in codes)
-    return say("no-node-can-host")
+    if "anti-affinity-conflict" in codes:
+        return say("anti-affinity-conflict-anywhere")
+    if lacking := list(dict.fromkeys(reason for reason in own if reason.code != "not-possible-owner")):
+        return say("no-other-node-can-run", why=to_parameter(lacking[:MAX_REASONS]))
+    return say("no-possible-owner") if own else say("no-node-can-host")
 
 
-def _check_nodes(role: Role, capacity: Capacity, exclude: Collection[str]) -> Iterator[tuple[Node, Message]]:
+def _check_nodes(role: Role, capacity: Capacity, exclude: Collection[str], way: Way) -> Iterator[tuple[Node, Message]]:
     for node in capacity.nodes:
         if node.id in exclude:
             yield node, say("already-owner") if node.id == role.owner else say("excluded-from-selection")
         else:
-            yield node, _refusal(role, node, capacity)
+            yield node, _refusal(role, node, capacity, way)
 
 
-def _refusal(role: Role, node: Node, capacity: Capacity) -> Message:
-    """Return the first reason: node state, possible owners (P17), enforced anti-affinity (P23), limits, memory."""
+def _refusal(role: Role, node: Node, capacity: Capacity, way: Way) -> Message:
+    """Return the first reason: node state, possible owners (P17), needs, enforced rules (P23), limits, memory."""
     if capacity.node_refusals[node.id]:
         return capacity.node_refusals[node.id]
     possible = capacity.bookings.possible.get(role.id)
     if possible is not None and node.id not in possible:
         return say("not-possible-owner")
-    if role.failed_nodes and (
-        failed := next((message for message in role.failed_nodes if ("node", node.id) in message.params), NOTHING)
-    ):
-        return failed
-    if disk := capacity.missing_volume(role, node):
-        return say("volume-not-reached-there", disk=disk)
+    if lacking := capacity.lacks(role, way).refusal(node.id):
+        return lacking
     # A role may stay where it is running: the rule takes effect when it restarts (P24).
     enforced = (*role.anti_affinity, *role.apart_always) if capacity.enforces_anti_affinity else role.apart_always
     if enforced and node.id not in nodes_in_use(role) and _has_conflict(role, node, capacity, enforced):
@@ -300,9 +234,9 @@ def _forbids(rule: AffinityRule, role: Role) -> bool:
     return rule.strength is Strength.ENFORCED and not (rule.rule_type in TOGETHER and nodes_in_use(role))
 
 
-def _sort_key(role: Role, node: Node, capacity: Capacity) -> tuple[int, int, bool, int, bool, int, int, str]:
-    """Return the sort key of a node: enforced rules, preferred owners, site, affinity, free memory, number of roles,
-    name."""
+def _sort_key(role: Role, node: Node, capacity: Capacity, way: Way) -> tuple[int | str, ...]:
+    """Return the sort key of a node: enforced rules, preferred owners, missing facts, site, affinity, free memory,
+    number of roles, name."""
     # The name makes the result unique: the forecast must be the same as what happens.
     preferred = role.preferred_owners
     order = preferred.index(node.id) if node.id in preferred else len(preferred)
@@ -311,9 +245,10 @@ def _sort_key(role: Role, node: Node, capacity: Capacity) -> tuple[int, int, boo
     return (
         sum(rule.strength is Strength.ENFORCED for rule in broken),
         order,
+        node.id in capacity.lacks(role, way).doubtful,
         _is_other_site(role, node, capacity),
         int(_has_conflict(role, node, capacity, role.anti_affinity)) + len(broken),
-        node.is_memory_unknown,
+        node.id in capacity.unknown_memory,
         -capacity.free_for(role, node),
         others,
         node.name,
@@ -326,7 +261,7 @@ def _is_other_site(role: Role, node: Node, capacity: Capacity) -> bool:
     return site is not None and capacity.sites.get(node.id) != site
 
 
-def _candidate(role: Role, node: Node, capacity: Capacity) -> NodeCandidate:
+def _candidate(role: Role, node: Node, capacity: Capacity, way: Way) -> NodeCandidate:
     notes = []
     if node.id in role.preferred_owners:
         notes.append(say("preferred-owner", rank=role.preferred_owners.index(node.id) + 1))
@@ -335,34 +270,13 @@ def _candidate(role: Role, node: Node, capacity: Capacity) -> NodeCandidate:
     if _is_other_site(role, node, capacity):
         notes.append(say("at-another-site"))
     notes += [say("breaks-affinity-rule", rule=rule.name) for rule in _broken_rules(role, node, capacity)]
-    free_after = None
-    if role.memory_mb is None or node.is_memory_unknown:
-        notes.append(say("memory-may-not-suffice"))
-    else:
-        free_after = capacity.free_for(role, node) - role.memory_mb
-    return NodeCandidate(node.id, free_after, capacity.bookings.roles[node.id], tuple(notes))
+    missing = doubts(role, node.id, capacity, way)
+    is_known = role.memory_mb is not None and node.id not in capacity.unknown_memory
+    free_after = capacity.free_for(role, node) - role.known_memory_mb if is_known else None
+    return NodeCandidate(node.id, free_after, capacity.bookings.roles[node.id], (*notes, *missing), not missing)
 
 
 def _has_conflict(role: Role, node: Node, capacity: Capacity, names: Collection[str]) -> bool:
     """Return whether another role with one of these anti-affinity classes is on the node."""
     own = 1 if node.id in nodes_in_use(role) else 0
     return any(capacity.bookings.classes[node.id, name] > own for name in names)
-
-
-REFUSING_STATES: dict[NodeState, str] = {
-    NodeState.UP: "",
-    NodeState.PAUSED: "node-paused",
-    NodeState.JOINING: "node-joining",
-    NodeState.ISOLATED: "node-isolated",
-    NodeState.QUARANTINED: "node-quarantined",
-    NodeState.DOWN: "node-down",
-    NodeState.UNKNOWN: "node-unknown",
-}
-"""Why a node in that state accepts no roles."""
-
-
-def node_refusal(node: Node) -> Message:
-    """Return why the node accepts no roles now (its state, or a drain), or NOTHING."""
-    leaving = node.paused or node.drain is DrainState.DRAINING
-    code = REFUSING_STATES[node.state] or ("node-paused" if leaving else "")
-    return say(code) if code else NOTHING

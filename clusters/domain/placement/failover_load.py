@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from clusters.domain.items import Node
-from clusters.domain.placement.choice import node_refusal
+from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.utilization import Utilization
 

@@ -1,11 +1,13 @@
 """Chooses roles that are taken offline to free memory for a role of higher priority (C08, event 1251)."""
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Role
-from clusters.domain.placement.choice import Capacity, refusal
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.choice import refusal
 
 NEVER_PREEMPTED_FROM = 3000
 """Default of MinimumNeverPreemptPriority: roles from this priority on are never taken offline for others."""
@@ -38,14 +40,17 @@ def preempt(
         return None
     # Never for a role of the same priority, or both would take turns.
     limit = min(role.priority, never_from)
-    lower = [other for other in roles if other.priority < limit and other.state not in INACTIVE]
+    lower = defaultdict(list)
+    for other in roles:
+        if other.priority < limit and other.state not in INACTIVE:
+            lower[other.owner].append(other)
     preemptions = []
     for node in capacity.nodes:
         # A node with another reason would refuse the role even with enough memory.
-        if node.id in exclude or refusal(role, node.id, capacity).code != "not-enough-memory":
+        if node.id in exclude or node.id not in lower or refusal(role, node.id, capacity).code != "not-enough-memory":
             continue
         missing_mb = role.known_memory_mb - capacity.free_for(role, node)
-        victims = _victims([other for other in lower if other.owner == node.id], missing_mb)
+        victims = _victims(lower[node.id], missing_mb)
         if victims:
             preemptions.append(Preemption(node.id, victims))
     return min(preemptions, key=_cost, default=None)

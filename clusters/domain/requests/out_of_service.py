@@ -12,7 +12,8 @@ from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.placement.choice import Capacity, best
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.choice import best
 from clusters.domain.quorum import MEMBER_STATES, survives_without
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.items import Node, Role
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.presenters.board.board_facts import BoardFacts

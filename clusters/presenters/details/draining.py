@@ -15,6 +15,7 @@ from clusters.domain.keys import Key
 from clusters.domain.observing.move_methods import MOVE_STATUSES
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.placement import choice as placement
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.states import DrainState, NodeState
 from clusters.models import Operation
 from clusters.presenters.actions.cures import TO_LEAVE, Cure, possible_cures
@@ -163,7 +164,7 @@ def _stayed(subject: TabSubject, role: Role) -> Stayed:
     return Stayed(role.name, href, why_it_stayed(subject, role), cures)
 
 
-def why_it_stayed(subject: TabSubject, role: Role, capacity: placement.Capacity | None = None) -> str:
+def why_it_stayed(subject: TabSubject, role: Role, capacity: Capacity | None = None) -> str:
     """Return why the role is still on the node after a drain that stopped."""
     if role.information:
         return sentence(role.information, subject.names)

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Interface, Node, Resource, Role, VolumeAccess, key_of
 from clusters.domain.keys import Key
-from clusters.domain.placement import choice as placement
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState, NodeState
 from clusters.presenters.actions.links import properties_address
 from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
@@ -99,7 +99,7 @@ def node_roles(subject: TabSubject) -> FactTable:
     """Return the roles that are on the node, have a resource there, or are moving to it."""
     hosted = {resource.role for resource in subject.state.all(Resource) if resource.owner == subject.id}
     # Summed up once: a node may have hundreds of roles.
-    capacity = placement.Capacity(subject.state) if subject.item.drain == DrainState.FAILED else None
+    capacity = Capacity(subject.state) if subject.item.drain == DrainState.FAILED else None
     roles = [
         role for role in shown_roles(subject.state) if subject.id in (role.owner, role.target) or role.id in hosted
     ]
@@ -121,7 +121,7 @@ def node_roles(subject: TabSubject) -> FactTable:
     return FactTable(_("Roles"), heads, rows, _("No roles are on this node."))
 
 
-def _role_text(subject: TabSubject, role: Role, capacity: placement.Capacity | None) -> str:
+def _role_text(subject: TabSubject, role: Role, capacity: Capacity | None) -> str:
     """Return the information about a role. `capacity` is None if no drain stopped."""
     if capacity is None or role.owner != subject.id:
         return sentence(role.information, subject.names)

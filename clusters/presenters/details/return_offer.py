@@ -7,7 +7,8 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.items import Node, Role, key_of
-from clusters.domain.placement.choice import Capacity, first_preferred_owner
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.choice import first_preferred_owner
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.domain.values.tables import Rows

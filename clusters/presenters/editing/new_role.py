@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from clusters.domain.commands import CreateRole
 from clusters.domain.editing import client_access, new_roles
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.domain.versions.features import known_priorities

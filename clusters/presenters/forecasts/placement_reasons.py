@@ -12,7 +12,8 @@ from clusters.domain.bookings import INACTIVE
 from clusters.domain.forecast import Forecast, ForecastOutcome
 from clusters.domain.items import Role
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity, NodeCandidate
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.choice import NodeCandidate
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of

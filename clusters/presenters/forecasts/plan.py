@@ -11,7 +11,7 @@ from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.domain.versions.profiles import number

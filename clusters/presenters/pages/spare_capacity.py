@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.observing.changes import ItemChange
-from clusters.domain.placement.node_losses import Loss, losses
 from clusters.domain.state import State
+from clusters.domain.verdicts.margin import NodeFailure, single_failures
 from clusters.presenters.lists.moves import NEVER, changes_since
 
 
@@ -20,23 +20,23 @@ class _CachedLoss:
     roles: int  # number of the observation of the roles
     resources: int
     nodes: Hashable
-    loss: Loss | None
+    loss: NodeFailure | None
 
 
 _cache: dict[int, _CachedLoss] = {}
 
 
-def unplaced(cluster_id: int | None, state: State) -> Loss | None:
+def unplaced(cluster_id: int | None, state: State) -> NodeFailure | None:
     """Return the failure of a node that would leave roles without a node; None if any node can fail. Without an id,
     nothing is cached."""
     if cluster_id is None:
-        return next((loss for loss in losses(state) if loss.stranded), None)
+        return next((loss for loss in single_failures(state) if loss.stranded), None)
     cached = _cache.get(cluster_id)
     roles, moved = changes_since(cluster_id, Role.kind, state, cached.roles if cached else NEVER)
     resources, changed = changes_since(cluster_id, Resource.kind, state, cached.resources if cached else NEVER)
     nodes = _nodes(state)
     if cached is None or cached.nodes != nodes or _matters(moved) or _matters(changed):
-        loss = next((loss for loss in losses(state) if loss.stranded), None)
+        loss = next((loss for loss in single_failures(state) if loss.stranded), None)
     else:
         loss = cached.loss
     _cache[cluster_id] = _CachedLoss(roles, resources, nodes, loss)

@@ -7,8 +7,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.items import Node
-from clusters.domain.placement.node_losses import Loss
 from clusters.domain.states import DrainState
+from clusters.domain.verdicts.margin import NodeFailure
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cache_id, cached_until_change, state_of
@@ -115,7 +115,7 @@ def _capacity(cluster: Cluster, nodes: tuple[Node, ...]) -> tuple[str, str]:
     return _("Enough memory if any 1 node fails (without %(node)s: %(percent)s %% in use)") % figures, "calm"
 
 
-def _capacity_warning(loss: Loss) -> str:
+def _capacity_warning(loss: NodeFailure) -> str:
     """Return the most important role without a node, and the number of the others."""
     first = loss.stranded[0]
     more = len(loss.stranded) - 1

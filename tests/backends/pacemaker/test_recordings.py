@@ -5,7 +5,8 @@ import re
 import pytest
 
 from clusters.domain.items import Disk, Node, Resource, Role, VolumeAccess
-from clusters.domain.placement.choice import Capacity, best, rank
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.choice import best, rank
 from clusters.domain.states import RoleState
 from clusters.presenters.words.sentences import sentence
 from tests.backends.pacemaker.recordings import NAMES, chosen_view, state, text

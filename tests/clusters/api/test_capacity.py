@@ -6,9 +6,9 @@ import pytest
 from django.utils import timezone
 
 from clusters.domain.items import Node, Role, key_of
-from clusters.domain.placement.survival import survival
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
+from clusters.domain.verdicts.margin import margin
 from clusters.models import Source
 from clusters.presenters.current_state import state_of
 
@@ -27,19 +27,19 @@ def with_one_machine_each(count, memory_gb):
 
 @pytest.mark.parametrize(("memory_gb", "nodes"), [(60, 0), (40, 3), (28, 4), (1, 5)])
 def test_each_combination_of_failed_nodes_is_tried(memory_gb, nodes):
-    found = survival(with_one_machine_each(6, memory_gb))
-    assert (found.nodes, found.is_exact, len(found.losses)) == (nodes, True, 0 if nodes else 6)
+    found = margin(with_one_machine_each(6, memory_gb), at_once=True, counts_votes=False)
+    assert (found.nodes, found.is_exact) == (nodes, True)
 
 
 def test_a_large_cluster_gets_the_number_that_is_certain():
-    found = survival(with_one_machine_each(64, 1))
-    assert (found.nodes, found.is_exact) == (1, False)
+    found = margin(with_one_machine_each(64, 1), at_once=True, counts_votes=False)
+    assert (found.nodes, found.is_exact) == (62, False)
 
 
 def test_the_smaller_number_counts_and_a_plan_says_what_would_stop(reader, cluster):
     Source.objects.update(seen_at=timezone.now())
     answer, state = reader.get(CAPACITY).json(), state_of(cluster)
-    numbers = state.cluster.survives, survival(state).nodes
+    numbers = state.cluster.survives, margin(state, at_once=True, counts_votes=False).nodes
     assert answer["survives"] == {
         "nodes": min(numbers),
         "by_quorum": numbers[0],

@@ -12,11 +12,12 @@ from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Node, Role, key_of
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.balancing import ProcessorUse, recommend
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.failover_load import failover_loads
-from clusters.domain.placement.node_losses import losses
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState, RoleType
 from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.margin import single_failures
 from tests.maintenance.domain.test_validation import find
 from vms.domain import capacity
 from vms.domain.hardware import Checkpoint, VirtualDisk
@@ -45,8 +46,8 @@ def test_a_node_with_unknown_memory_is_the_last_candidate_and_says_so():
     known, unknown = placement.rank(state, "r", {"1"}).candidates
     assert (known.node, known.free_after_mb, known.notes) == ("3", 4 * GB, ())
     assert (unknown.node, unknown.free_after_mb, unknown.notes[0].code) == ("2", None, "memory-may-not-suffice")
-    assert placement.best(ROLE, placement.Capacity(state), {"1"}) == "3"
-    assert placement.best(ROLE, placement.Capacity(state), {"1", "3"}) == "2"
+    assert placement.best(ROLE, Capacity(state), {"1"}) == "3"
+    assert placement.best(ROLE, Capacity(state), {"1", "3"}) == "2"
 
 
 def test_it_is_unknown_what_is_left_after_a_role_of_unknown_size():
@@ -56,7 +57,7 @@ def test_it_is_unknown_what_is_left_after_a_role_of_unknown_size():
 
 def test_no_shortage_is_claimed_and_no_load_is_estimated():
     state = cluster()
-    assert not any(loss.stranded for loss in losses(state))
+    assert not any(loss.stranded for loss in single_failures(state))
     assert failover_loads([FULL, UNREAD, FREE]) == {}
     assert capacity.unknown(state, 0).code == "memory-not-reported"
 

@@ -16,11 +16,10 @@ from clusters.api.tasks.shared_fields import message_or_null
 from clusters.domain.bookings import memory_in_use
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.placement.node_losses import Loss
-from clusters.domain.placement.survival import Survival, survival
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.margin import Margin, NodeFailure, margin, single_failures
 from clusters.presenters.words.names import names_of
 from vms.domain import capacity
 from vms.forms.capacity import DEFAULT_MEMORY_MB, MAX_MACHINES
@@ -103,7 +102,7 @@ def get_capacity(request: ApiRequest, cluster: str, query: Query[CapacityQuestio
     count = int(bool(query.memory_mb)) if query.count is None else query.count
     lost = {find(state, "node", name, field="lost").id for name in query.lost}
     unknown = capacity.unknown(state, count)
-    survived = None if capacity.unknown(state, 0) else survival(state)
+    survived = None if capacity.unknown(state, 0) else margin(state, at_once=True, counts_votes=False)
     has_plan = not unknown and bool(count or lost or query.count is not None)
     used = memory_in_use(state)
     return json_response(
@@ -111,7 +110,7 @@ def get_capacity(request: ApiRequest, cluster: str, query: Query[CapacityQuestio
             **age_of(moment),
             survives=_survives(state, survived, moment.stale),
             unknown=message_or_null(unknown or (say("capacity-data-old") if moment.stale else NOTHING), names),
-            losses=[_loss(loss) for loss in survived.losses] if survived else [],
+            losses=[_loss(loss) for loss in single_failures(state) if loss.stranded] if survived else [],
             nodes=[
                 {
                     "id": node.id,
@@ -126,7 +125,7 @@ def get_capacity(request: ApiRequest, cluster: str, query: Query[CapacityQuestio
     )
 
 
-def _survives(state: State, survived: Survival | None, stale: bool) -> Survives:
+def _survives(state: State, survived: Margin | None, stale: bool) -> Survives:
     """Old data gives no numbers, because scripts take a node out of service on their word."""
     cluster = state.cluster
     is_known = not stale and bool(state.nodes()) and cluster.has_quorum is not None
@@ -154,7 +153,7 @@ def _plan(state: State, count: int, memory_mb: int, lost: set[str]) -> CapacityP
     }
 
 
-def _loss(loss: Loss) -> NodeLoss:
+def _loss(loss: NodeFailure) -> NodeLoss:
     return {"node": loss.node.id, "node_name": loss.node.name, "stranded": [_role(role) for role in loss.stranded]}
 
 

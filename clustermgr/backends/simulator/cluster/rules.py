@@ -14,7 +14,7 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import Message, say
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import node_refusal
+from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.states import RoleState
 

@@ -10,7 +10,7 @@ from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Resource, Role
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.recovery import MoveMethod, by_priority
 from clusters.domain.states import DrainState, ResourceState, RoleState
 

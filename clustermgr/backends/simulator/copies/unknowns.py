@@ -9,7 +9,7 @@ from clusters.domain.commands import Command, target_in
 from clusters.domain.items import Node, Role
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.placement.choice import node_refusal
+from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType

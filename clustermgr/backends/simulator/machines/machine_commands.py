@@ -12,6 +12,7 @@ from clusters.domain.commands import MoveRole
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.placement import choice as placement
+from clusters.domain.placement.needs import Way
 from clusters.domain.placement.recovery import MoveMethod
 from vms.domain import commands
 from vms.domain.items import Heartbeat, MigrationState, Power
@@ -31,7 +32,9 @@ def live_migrate(engine: Engine, key: str, command: commands.LiveMigrate) -> Non
         role_commands.move(engine, key, MoveRole(role.id, command.target))  # only the owner changes (P25)
         return
     capacity = free_capacity(engine)
-    target = command.target or placement.best(role, capacity, {role.owner})
+    # If no node is fit for a live migration, Windows tries one, and reports why it fails.
+    target = command.target or placement.best(role, capacity, {role.owner}, Way.LIVE)
+    target = target or placement.best(role, capacity, {role.owner})
     if power is not Power.RUNNING:
         reason = say("invalid-state", power=power)
     elif not target:

@@ -13,10 +13,10 @@ from clusters.domain.placement.recovery import MoveMethod, drain_method
 from clusters.domain.states import DiskUse, RoleState
 from vms.domain import migration
 from vms.domain.items import Heartbeat, MigrationState, Power
+from vms.domain.needs import NEEDED_ON_TARGET
 
 SETUP_MS = round(migration.SETUP_SECONDS * 1000)
 STATES = {"setup": MigrationState.SETUP, "transfer": MigrationState.TRANSFER, "move": MigrationState.MOVE}
-NEEDED_ON_TARGET = frozenset({"switch", "network", "disk", "iso"})
 
 
 @dataclass(frozen=True, slots=True)

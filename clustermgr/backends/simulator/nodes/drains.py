@@ -1,5 +1,7 @@
 """Drains nodes: how each role leaves, and what follows at the end (D05-D13)."""
 
+from dataclasses import replace
+
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import Drain
 from clustermgr.backends.simulator.quorum import services
@@ -12,7 +14,8 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.operations import Phase
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.needs import Way
 from clusters.domain.placement.recovery import MoveMethod, by_priority
 from clusters.domain.states import DrainState, RoleState
 
@@ -155,20 +158,24 @@ def _move_role(engine: Engine, drain: Drain, role: Role, capacity: Capacity) -> 
     if _is_changing(engine, role.id):
         drain.awaited.append(role.id)
         return
-    target = drain.target or placement.best(role, capacity, {drain.node})
-    refused = placement.refusal(role, target, capacity) if target else say("no-node-can-host")
+    # Stopping the service (D14) takes roles offline with their offline action, as it does without a drain.
+    method = _method(engine, role) if drain.gentle else MoveMethod.MOVE
+    way = Way.LIVE if method is MoveMethod.LIVE else Way.STARTS
+    placed = role if role.state not in INACTIVE or role.persistent_online else replace(role, memory_mb=0)
+    # If no node is fit for a live migration, Windows tries one, and reports why it fails.
+    target = drain.target or placement.best(placed, capacity, {drain.node}, way)
+    target = target or placement.best(placed, capacity, {drain.node})
+    refused = placement.refusal(placed, target, capacity) if target else placement.why_nowhere(placed, capacity)
     if refused:
         _role_left(engine, drain, role.id, refused)
         return
-    capacity.add_role(role, target)
+    capacity.add_role(placed, target)
     if role.id in engine.awaiting_providers and role.state in INACTIVE:
         start_order.wait_on(engine, role.id, target, drain.why)  # a change would start it before its providers
         _role_left(engine, drain, role.id, NOTHING)
         return
     if waiting := start_order.stop_waiting(engine, role.id):
         role_changes.release(engine, waiting, say("interrupted-by-operation", by=drain.why.cause))
-    # Stopping the service (D14) takes roles offline with their offline action, as it does without a drain.
-    method = _method(engine, role) if drain.gentle else MoveMethod.MOVE
     moves.move(engine, role, target, drain.why, method)
 
 

@@ -24,7 +24,7 @@ from clusters.domain.items import ActiveFault, Interface, Resource, Role, Volume
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.placement import choice as placement
+from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.states import DrainState, NodeState
 
 AFTER_DRAINS = {
@@ -266,7 +266,7 @@ def _remove(engine: Engine, node: str) -> None:
     others = [other for other in engine.facts.nodes() if other.id != node]
     # Every role needs an owner, even if its possible owners say that it cannot run there. A node that takes no roles is
     # the last choice.
-    owner = min(others, key=lambda other: bool(placement.node_refusal(other))).id
+    owner = min(others, key=lambda other: bool(node_refusal(other))).id
     for role in engine.facts.roles_on(node):
         role = engine.change(role, owner=owner)
         if migration := engine.migration_of(role):

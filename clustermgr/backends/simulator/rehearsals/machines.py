@@ -7,7 +7,7 @@ from clustermgr.backends.simulator.engine.engine import Tables
 from clusters.domain.affinity import TOGETHER, AffinityRule
 from clusters.domain.commands import Command
 from clusters.domain.items import Role
-from clusters.domain.placement.choice import NEEDED_VOLUMES
+from clusters.domain.placement.role_needs import NEEDED_VOLUMES
 from clusters.domain.state import State
 
 Group = tuple[str, Sequence[str]]

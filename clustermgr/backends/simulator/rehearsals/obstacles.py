@@ -7,6 +7,7 @@ from clustermgr.backends.simulator.roles.free_memory import free_capacity
 from clustermgr.rehearsals.domain.results import Obstacle
 from clusters.domain.items import Role
 from clusters.domain.placement import choice as placement
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.states import Priority
 
 BY_REFUSAL = {
@@ -38,7 +39,7 @@ def obstacles_to_leaving(engine: Engine, roles: Iterable[Role], node: str) -> di
     return {role.id: _refused(role, capacity, {node}, Obstacle.MEMORY) for role in roles}
 
 
-def _refused(role: Role, capacity: placement.Capacity, left_out: Collection[str], if_it_fits: Obstacle) -> Obstacle:
+def _refused(role: Role, capacity: Capacity, left_out: Collection[str], if_it_fits: Obstacle) -> Obstacle:
     nodes = (node.id for node in capacity.accepting_nodes if node.id not in left_out)
     codes = {placement.refusal(role, node, capacity).code for node in nodes}
     if "" in codes:

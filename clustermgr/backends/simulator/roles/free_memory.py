@@ -6,7 +6,7 @@ from clustermgr.backends.simulator.engine.engine import Engine
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Role
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity, Reservation, reserved_from
+from clusters.domain.placement.capacity import Capacity, Reservation, reserved_from
 
 
 def free_capacity(engine: Engine, except_role: str = "") -> Capacity:

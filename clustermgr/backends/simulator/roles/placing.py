@@ -16,9 +16,10 @@ from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import GroupSet, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import say
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.placement.preemption import preempt
 from clusters.domain.placement.recovery import by_priority, recent
 from clusters.domain.placement.start_order import roles_before
@@ -104,7 +105,9 @@ def has_memory(engine: Engine, role: Role, node: str) -> bool:
     """Return whether the node has enough free memory for a role that is offline."""
     host = engine.facts.node(node)
     needed = role.known_memory_mb if role.state in INACTIVE else 0
-    used = (host.memory_used_mb or 0) + free_memory.reserved_mb(engine, role, node)
+    others = (machine for machine in other_machines(engine.facts) if machine.node == node and machine.is_certain)
+    used = (host.memory_used_mb or 0) + sum(machine.memory_mb or 0 for machine in others)
+    used += free_memory.reserved_mb(engine, role, node)
     return host.memory_mb is None or used + needed <= host.memory_mb
 
 
@@ -129,18 +132,13 @@ def _node_for(role: Role, capacity: Capacity, request: StartRequest) -> str:
 def _wait(engine: Engine, role: Role, capacity: Capacity, why: ChangeReason) -> None:
     """Let the role wait, and preempt less important roles for it if that helps (C08)."""
     engine.waiting.add(role.id)
-    engine.change(engine.facts.role(role.id), information=_reason(role, capacity))
+    engine.change(engine.facts.role(role.id), information=placement.why_nowhere(role, capacity))
     for resource in engine.facts.resources_of(role.id):
         engine.wanted[resource.id] = True
     with engine.caused_by(why):
         status.refresh(engine, role.id)
     if engine.profile.priorities:
         _preempt(engine, role, capacity)
-
-
-def _reason(role: Role, capacity: Capacity) -> Message:
-    reasons = tuple(placement.refusal(role, node.id, capacity) for node in capacity.nodes)
-    return placement.no_node(tuple(reason for reason in reasons if reason.code not in ("node-down", "node-isolated")))
 
 
 def _preempt(engine: Engine, role: Role, capacity: Capacity) -> None:

@@ -14,8 +14,8 @@ from clusters.domain.items import ActiveFault, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
-from clusters.domain.placement import choice as placement
 from clusters.domain.placement import migration_slots
+from clusters.domain.placement.capacity import node_refusal
 
 TICK_MS = 1_000
 
@@ -196,7 +196,7 @@ def _plan(engine: Engine, transfer: Transfer, mb_s: int) -> None:
 def _refusal(engine: Engine, transfer: Transfer, role: Role) -> Message:
     """Return why a migration that was waiting cannot start any more, or NOTHING."""
     # A node that is being stopped is still up, but would stop the role again.
-    if placement.node_refusal(engine.facts.node(transfer.target)):
+    if node_refusal(engine.facts.node(transfer.target)):
         return say("target-not-up", node=transfer.target)
     return say("role-moved") if role.owner != transfer.source else NOTHING
 

@@ -7,6 +7,7 @@ from clustermgr.backends.simulator.engine.records import Service
 from clustermgr.backends.simulator.quorum import witness
 from clustermgr.backends.simulator.quorum.services import members
 from clustermgr.backends.simulator.roles import failures
+from clustermgr.backends.simulator.storage import pool
 from clusters.domain.items import Disk, Node, Resource, Role, VolumeAccess
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
@@ -31,6 +32,7 @@ NOT_REPORTED = ("NodeDown", "CoordinatorChange", OFFLINE)  # reported elsewhere,
 
 def refresh(engine: Engine) -> None:
     """Update all disks after a change of paths or membership."""
+    pool.refresh(engine)
     for disk in engine.facts.all(Disk):
         refresh_disk(engine, disk.id)
     refresh_all_unclustered(engine)
@@ -149,7 +151,9 @@ def take_over(engine: Engine, disk: Disk, node: str) -> Disk:
 
 
 def _refresh_volume(engine: Engine, disk: Disk) -> None:
-    reaching = [node for node in members(engine) if engine.world.reaches(node, disk.id)]
+    reaching = (
+        [node for node in members(engine) if engine.world.reaches(node, disk.id)] if pool.is_usable(engine) else []
+    )
     if disk.owner not in reaching and reaching:
         disk = take_over(engine, disk, next_owner(engine, disk))
     timer = f"paths:{disk.id}"

@@ -8,7 +8,7 @@ from clustermgr.backends.windows.observing.interpreter import Interpreter
 from clustermgr.backends.windows.state.targets import GroupMove, Moving, with_targets
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Role
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.migration_slots import Slots
 from clusters.domain.state import State
 

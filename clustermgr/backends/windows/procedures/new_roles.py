@@ -20,7 +20,7 @@ from clusters.domain.editing import new_roles
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.choice import Capacity
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.states import RoleType
 
 GROUP_TYPES = {

@@ -26,11 +26,12 @@ from clusters.domain.affinity import (
 from clusters.domain.bookings import Bookings
 from clusters.domain.items import Role
 from clusters.domain.messages import say
-from clusters.domain.placement.node_losses import losses, without_memory
+from clusters.domain.placement.capacity import without_memory
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, ResourceState, RoleState
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unread import has_unread_owners
+from clusters.domain.verdicts.margin import single_failures
 
 LEAST_OWNERS = 2
 
@@ -80,7 +81,7 @@ def room_after_loss(state: State, at: datetime) -> Findings:
     if missing := without_memory(state):
         yield unknown(say("found-value-not-reported", nodes=listed(missing)), missing)
         return
-    stranded = {loss.node: loss.stranded for loss in losses(state) if loss.stranded}
+    stranded = {loss.node: loss.stranded for loss in single_failures(state) if loss.stranded}
     if not stranded:
         return
     worst, roles = max(stranded.items(), key=lambda loss: (len(loss[1]), loss[0].name))

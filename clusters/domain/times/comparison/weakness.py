@@ -11,13 +11,13 @@ from enum import StrEnum
 from clusters.domain import quorum
 from clusters.domain.items import Item, Node, Resource, Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.placement.node_losses import losses
 from clusters.domain.state import State
 from clusters.domain.states import Priority, WitnessState
 from clusters.domain.times.comparison.differences import FieldDifference
 from clusters.domain.times.comparison.fields import EXISTENCE, PROPERTY, Topic
 from clusters.domain.values.item_copies import changed
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.margin import single_failures
 
 FAIL_OVER = 2  # of `Resource.restart_action`
 MAX_TRIED_ROLES = 5_000
@@ -128,7 +128,7 @@ def _suspects(found: Iterable[FieldDifference]) -> dict[str, list[FieldDifferenc
 
 
 def _stranded(state: State) -> set[str]:
-    return {role.id for loss in losses(state) for role in loss.stranded}
+    return {role.id for loss in single_failures(state) for role in loss.stranded}
 
 
 def _without(old: State, new: State, taken_back: Iterable[FieldDifference]) -> State:

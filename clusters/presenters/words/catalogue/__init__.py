@@ -20,6 +20,7 @@ from clusters.presenters.words.catalogue import (
     roles,
     side_effects,
     updating,
+    verdicts,
     versions,
     watching,
 )
@@ -42,6 +43,7 @@ TEXTS = catalogue_plus(
     roles.SENTENCES,
     side_effects.SENTENCES,
     updating.SENTENCES,
+    verdicts.SENTENCES,
     versions.SENTENCES,
     watching.SENTENCES,
 )

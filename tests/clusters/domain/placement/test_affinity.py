@@ -6,7 +6,8 @@ from clusters.domain.affinity import AffinityRule, RuleType, Strength, anti_affi
 from clusters.domain.commands import AddAffinityRule, Command, RemoveAffinityRule, SetAffinityRule
 from clusters.domain.editing.affinity_changes import refusal, rule_of
 from clusters.domain.items import ClusterInfo, Item, Node, Role
-from clusters.domain.placement.choice import Capacity, best, rank
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.choice import best, rank
 from clusters.domain.requests.undo import undo_command
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState

@@ -7,7 +7,8 @@ import pytest
 from clustermgr.backends.simulator.engine.facts import Facts
 from clusters.domain.bookings import Bookings, memory_in_use
 from clusters.domain.items import Item, Node, Resource, Role, key_of
-from clusters.domain.placement.choice import Capacity, best
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.choice import best
 from clusters.domain.states import RoleState, RoleType
 
 NODES = ("n1", "n2", "n3")

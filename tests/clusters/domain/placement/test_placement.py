@@ -9,7 +9,8 @@ from hypothesis import strategies as st
 
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Resource, Role, VolumeAccess, key_of
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.placement.choice import Capacity, best, rank, refusal
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.choice import best, rank, refusal
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, NodeState, RoleState, RoleType
 from clusters.domain.values.traits import Trait

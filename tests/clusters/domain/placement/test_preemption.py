@@ -4,7 +4,8 @@ from dataclasses import replace
 from typing import Any
 
 from clusters.domain.items import Node, Role
-from clusters.domain.placement.choice import Capacity, Reservation, best
+from clusters.domain.placement.capacity import Capacity, Reservation
+from clusters.domain.placement.choice import best
 from clusters.domain.placement.preemption import preempt
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, Priority, RoleState

@@ -5,6 +5,7 @@ from django.test import Client
 
 from clusters.domain.items import Node, Resource
 from clusters.domain.placement import choice as placement
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.states import DrainState, NodeState
 from clusters.models import Cluster
 from tests.support import sample_cluster
@@ -32,7 +33,7 @@ def test_the_free_memory_of_nodes_is_calculated_once(
     alice: Client, cluster: Cluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sample_cluster.store(cluster, instead=(STOPPED,))
-    counted = Mock(wraps=placement.Capacity)
+    counted = Mock(wraps=Capacity)
     monkeypatch.setattr(placement, "Capacity", counted)
     alice.get("/clusters/ams/nodes/ams-hv02?tab=roles")
     assert counted.call_count == 1

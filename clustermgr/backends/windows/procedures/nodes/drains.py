@@ -16,6 +16,7 @@ from clusters.domain.commands import Failback, PauseNode
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import choice as placement
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.recovery import by_priority
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, NodeState
@@ -132,7 +133,7 @@ def _outcome(run: Run, command: PauseNode, before: Node, view: View) -> str:
 def _failure(state: State, command: PauseNode, staying: Sequence[Role]) -> Message:
     """Return which roles could not leave, and why the most important ones could not."""
     roles = by_priority(staying)
-    capacity = placement.Capacity(state)
+    capacity = Capacity(state)
     reasons = [
         say("drain-stopped", role=role.id, why=to_parameter([_reason(state, role, command.target, capacity)]))
         for role in roles[:MAX_REASONS]
@@ -142,7 +143,7 @@ def _failure(state: State, command: PauseNode, staying: Sequence[Role]) -> Messa
     return say("windows-drain-stopped", why=to_parameter(reasons))
 
 
-def _reason(state: State, role: Role, target: str, capacity: placement.Capacity) -> Message:
+def _reason(state: State, role: Role, target: str, capacity: Capacity) -> Message:
     """Windows reports no reason for each role, except that its migration has failed."""
     if target:
         no_place = placement.refusal(role, target, capacity)

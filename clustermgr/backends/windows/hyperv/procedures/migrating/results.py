@@ -17,7 +17,7 @@ from clustermgr.backends.windows.procedures.role_progress import lost_node
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import Message, say, to_parameter
-from clusters.domain.placement.choice import node_refusal
+from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.states import RoleState
 from vms.domain.items import MigrationState, Power, VirtualMachine
 

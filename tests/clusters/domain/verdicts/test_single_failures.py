@@ -8,11 +8,12 @@ from hypothesis import strategies as st
 
 from clusters.domain.items import ClusterInfo, Item, Node, Resource, Role
 from clusters.domain.messages import say
-from clusters.domain.placement import node_losses as module
-from clusters.domain.placement.node_losses import losses
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
 from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.margin import single_failures
+from clusters.domain.verdicts.outage import failure
 
 GB = 1024
 
@@ -27,7 +28,7 @@ def role(name: str, owner: str, memory_gb: int, **more: object) -> Role:
 
 
 def stranded(*items: Item) -> dict[str, list[str]]:
-    found = losses(State.of([ClusterInfo("self", "C"), *items]))
+    found = single_failures(State.of([ClusterInfo("self", "C"), *items]))
     return {loss.node.id: [role.id for role in loss.stranded] for loss in found if loss.stranded}
 
 
@@ -79,7 +80,6 @@ def test_the_fast_check_finds_every_role_without_a_node(
         for n, (owner, size, has_preference) in enumerate(roles)
     ]
     info = ClusterInfo("self", "C", profile, traits=(Trait.SIMULATED,) if profile else ())
-    stranded_roles = stranded(info, *items)
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(module, "_certainly_fit", lambda *_args: False)
-        assert stranded(info, *items) == stranded_roles
+    judge = Judge(State.of([info, *items]), counts_votes=False)
+    tried = {one: list(judge.copy().suffer(failure(one)).lost_roles) for one in judge.storage.serving}
+    assert stranded(info, *items) == {one: lost for one, lost in tried.items() if lost}

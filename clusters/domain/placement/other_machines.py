@@ -1,0 +1,27 @@
+"""Machines that run on the nodes, and are no roles. They use memory, and nothing moves them. `vms` finds them."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+
+from clusters.domain.state import State
+from clusters.domain.values.tables import Rows
+
+
+@dataclass(frozen=True, slots=True)
+class OtherMachine:
+    """A machine that runs, or may run. `volumes` are the disks of the cluster that have its files."""
+
+    name: str
+    node: str
+    memory_mb: int | None
+    volumes: frozenset[str] = frozenset()
+    is_certain: bool = True  # False: its state is unknown
+
+
+OTHER_MACHINES: Rows[Callable[[State], Iterable[OtherMachine]]] = Rows()
+UNREAD_HOSTS: Rows[Callable[[State], Iterable[str]]] = Rows()
+"""Functions that return the nodes that have not said which machines they have."""
+
+
+def other_machines(state: State) -> list[OtherMachine]:
+    return [machine for find in OTHER_MACHINES for machine in find(state)]

@@ -1,0 +1,201 @@
+"""How many nodes can fail for certain, whichever they are, without trying it. The true number may be higher.
+
+A role finds no node only if the roles that failed over before it have filled every node that may run it. So it is
+certain to find one while those nodes together have more room than all failed nodes had roles.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from itertools import accumulate
+
+from clusters.domain import quorum
+from clusters.domain.affinity import RuleType, Strength
+from clusters.domain.items import Role
+from clusters.domain.messages import Message, say
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.needs import NO_LACKS
+from clusters.domain.verdicts import recovery
+from clusters.domain.verdicts.can_run import limit_of
+from clusters.domain.verdicts.failover import Failover
+from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.outage import Manner
+from clusters.domain.verdicts.verdict import Limit, Reason
+from clusters.domain.versions.windows_versions import windows_version
+
+
+@dataclass(frozen=True, slots=True)
+class Bounds:
+    """`hoped` holds if all missing facts turn out well, and `certain` whatever they are.
+
+    `suspects` are orders of failures that are likely to cause the first loss. `unproven` are the nodes for which even
+    their single failure has to be tried.
+    """
+
+    hoped: int
+    certain: int
+    missing: tuple[Reason, ...]
+    suspects: tuple[tuple[str, ...], ...]
+    unproven: frozenset[str]
+
+
+def bounds(judge: Judge, at_once: bool) -> Bounds:
+    """Return the bounds of a cluster that has suffered nothing yet, or only drains."""
+    roles = _RoleBounds(judge.failover)
+    found = [roles.bounds(), _of_storage(judge)]
+    if judge.counts_votes:
+        found.append(_of_votes(judge, at_once, min(one.hoped for one in found)))
+    found.sort(key=lambda one: one.hoped)
+    hoped = min(found[0].hoped, max(len(judge.storage.serving - judge.away) - 1, 0))
+    return Bounds(
+        hoped,
+        min(hoped, *(one.certain for one in found)),
+        tuple(reason for one in found for reason in one.missing),
+        tuple(order for one in found for order in one.suspects),
+        frozenset[str]().union(*(one.unproven for one in found)),
+    )
+
+
+def _exactly(count: int, order: tuple[str, ...], serving: frozenset[str]) -> Bounds:
+    return Bounds(count, count, (), (order,), frozenset() if count else serving)
+
+
+def _of_votes(judge: Judge, at_once: bool, enough: int) -> Bounds:
+    votes, state = judge.votes, judge.state
+    serving = judge.storage.serving
+    heaviest = sorted(state.nodes(), key=lambda node: (node.id not in votes.with_witness, -node.current_vote))
+    count = votes.spare
+    if count <= enough and not (at_once or votes.with_witness) and windows_version(state.cluster):
+        count = max(count, quorum.survives_in_turn(quorum.ballot_of(state)))
+    count = 0 if votes.outages else count
+    return _exactly(count, tuple(node.id for node in heaviest if node.id in serving), serving)
+
+
+def _of_storage(judge: Judge) -> Bounds:
+    storage = judge.storage
+    serving = storage.serving - judge.away
+    paths = {volume: nodes & serving for volume, nodes in storage.paths.items()}
+    fewest = min((nodes | storage.unread[volume] for volume, nodes in paths.items()), key=len, default=serving)
+    hoped = _exactly(max(len(fewest) - 1, 0), tuple(sorted(fewest)), serving)
+    if storage.has_pool:
+        health = Reason(Limit.STORAGE, say("verdict-pool-health-unknown"))
+        return Bounds(0, 0, (health,), (tuple(sorted(serving)),), serving)
+    unread = [volume for volume, nodes in storage.unread.items() if nodes]
+    missing = tuple(Reason(Limit.STORAGE, say("volume-access-unknown", disk=volume)) for volume in unread[:1])
+    certain = min((len(paths[volume]) - 1 for volume in unread), default=hoped.hoped)
+    return replace(hoped, certain=max(min(certain, hoped.hoped), 0), missing=missing)
+
+
+class _RoleBounds:
+    """Roles are grouped by the number of nodes that may run them. The fullest nodes stand for those."""
+
+    def __init__(self, failover: Failover) -> None:
+        self._failover = failover
+        capacity = self._capacity = failover.capacity
+        self._accepting = frozenset(node.id for node in capacity.accepting_nodes)
+        hosted = failover.hosted
+        loads = {node: sum([role.memory_mb or 0 for role in roles]) for node, roles in hosted.items()}
+        self._fullest = tuple(sorted(hosted, key=lambda node: (-loads[node], node)))
+        self._displaced_mb = list(accumulate(loads[node] for node in self._fullest))
+        self._displaced = list(accumulate(sorted(map(len, hosted.values()), reverse=True)))
+        self._in_class = Counter[str]()
+        for (_node, name), count in capacity.bookings.classes.items():
+            self._in_class[name] += count
+        self._doubts: dict[Message, None] = {}
+        self._narrowest: tuple[int, tuple[str, ...]] = len(hosted) + 1, ()
+
+    def bounds(self) -> Bounds:
+        largest = defaultdict[tuple[int, int], dict[str, int]](dict)  # by the numbers of nodes, then by node
+        for node, roles in self._failover.hosted.items():
+            for role in roles:
+                sizes = largest[self._numbers_of_nodes(role, node)]
+                sizes[node] = max(sizes.get(node, 0), role.memory_mb or 0)
+        hoped = certain = len(self._fullest)
+        unproven = set(self._unrecovered())
+        for (may, can), sizes in largest.items():
+            count = self._failures(may, max(sizes.values()), is_strict=False)
+            hoped = min(hoped, count)
+            certain = min(certain, self._failures(can, max(sizes.values()), is_strict=True))
+            unproven.update(() if count else sizes)
+        if self._capacity.unknown_memory and any(self._displaced_mb):
+            self._doubts[say("memory-may-not-suffice")] = None
+        missing = (*self._recovery_doubts(), *(Reason(limit_of(doubt), doubt) for doubt in self._doubts))
+        hoped = 0 if unproven else hoped
+        certain = 0 if any(reason.limit is Limit.RECOVERY for reason in missing) else min(certain, hoped)
+        return Bounds(hoped, certain, missing, (self._narrowest[1], self._fullest), frozenset(unproven))
+
+    def _numbers_of_nodes(self, role: Role, node: str) -> tuple[int, int]:
+        """Return how many nodes may run the role, and how many can for certain."""
+        capacity = self._capacity
+        lacks = capacity.lacks(role)
+        possible = capacity.bookings.possible.get(role.id)
+        allowed = self._accepting if possible is None else self._accepting & possible
+        may = can = len(allowed)
+        if lacks is not NO_LACKS:
+            allowed -= lacks.closed
+            may, can = len(allowed), len(allowed - lacks.doubtful)
+            self._doubts.update((lack.message, None) for lack in lacks.found if not lack.is_certain and can < may)
+        if role.memory_mb is None:
+            self._doubts[say("memory-may-not-suffice")] = None
+            can = 0
+        if may < self._narrowest[0]:
+            self._narrowest = may, (node, *sorted(allowed - {node}))
+        if role.anti_affinity or role.apart_always or role.id in capacity.affinity:
+            closed = self._closed_by_rules(role, capacity)
+            return may - closed, can - closed
+        return may, can
+
+    def _closed_by_rules(self, role: Role, capacity: Capacity) -> int:
+        """Return how many nodes other roles can keep this one from."""
+        names = (*role.anti_affinity, *role.apart_always) if capacity.enforces_anti_affinity else role.apart_always
+        rules = (rule for rule in capacity.affinity.rules_of(role.id) if rule.strength is Strength.ENFORCED)
+        everywhere = len(self._accepting)
+        by_rules = (
+            len(rule.members) - 1 if rule.rule_type is RuleType.DIFFERENT_NODES else everywhere for rule in rules
+        )
+        return sum(by_rules) + sum(self._in_class[name] - 1 for name in names)
+
+    def _failures(self, nodes: int, memory_mb: int, is_strict: bool) -> int:
+        """Return how many nodes can fail before a role of this size may find none of so many nodes free."""
+        capacity = self._capacity
+        unknown = capacity.unknown_memory
+        endless = self._displaced_mb[-1] + memory_mb
+        free = sorted(
+            -1 if is_strict and memory_mb and node.id in unknown
+            else endless if node.memory_mb is None
+            else capacity.free_mb(node)
+            for node in capacity.accepting_nodes
+        )  # fmt: skip
+        rooms = [free_mb - memory_mb + 1 for free_mb in free[: max(nodes, 0)] if free_mb >= memory_mb]
+        for count, displaced_mb in enumerate(self._displaced_mb):
+            # The nodes with most room are those that have failed, or have their maximum number of machines.
+            left = rooms[: max(len(rooms) - count - 1 - self._full_nodes(count), 0)]
+            if not left or (memory_mb and sum(left) <= displaced_mb - memory_mb):
+                return count
+        return len(self._displaced_mb)
+
+    def _full_nodes(self, earlier_failures: int) -> int:
+        capacity = self._capacity
+        if capacity.max_vms and capacity.bookings.running > capacity.max_vms:
+            return len(self._accepting)
+        if not capacity.max_vms_per_node:
+            return 0
+        places = capacity.max_vms_per_node - max(capacity.bookings.machines.values(), default=0)
+        return self._displaced[earlier_failures] // places if places > 0 else len(self._accepting)
+
+    def _unrecovered(self) -> Iterator[str]:
+        """Yield the nodes with roles that the cluster would leave alone. An empty node may get some later."""
+        failover = self._failover
+        for node in self._capacity.nodes:
+            is_held = bool(failover.unmanaged) and any(
+                role.id in failover.unmanaged for role in failover.hosted[node.id]
+            )
+            if is_held or recovery.against_recovery(failover.state, node, Manner.FAIL):
+                yield node.id
+
+    def _recovery_doubts(self) -> Iterator[Reason]:
+        for node in self._capacity.nodes:
+            if doubt := recovery.doubt_about_recovery(node, Manner.FAIL):
+                yield Reason(Limit.RECOVERY, doubt)
+        if any(self._failover.unmonitored.values()):
+            yield Reason(Limit.RECOVERY, say("verdict-role-state-unknown"))

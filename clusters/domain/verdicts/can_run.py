@@ -1,0 +1,45 @@
+"""May this role run on that node?"""
+
+from collections.abc import Iterator
+
+from clusters.domain.items import Disk, Role, VolumeAccess
+from clusters.domain.messages import Message, say
+from clusters.domain.placement import choice
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.needs import Way
+from clusters.domain.placement.role_needs import NO_PATH, needed_volumes
+from clusters.domain.state import State
+from clusters.domain.states import USABLE_ACCESS, DiskState
+from clusters.domain.verdicts import recovery, votes
+from clusters.domain.verdicts.verdict import Limit, Verdict, join, no, remark, unknown
+
+OF_MEMORY = frozenset(
+    {"not-enough-memory", "not-enough-memory-anywhere", "not-enough-memory-where-allowed", "memory-may-not-suffice"}
+)
+OF_STORAGE = frozenset({"volume-not-reached-there", "volume-access-unknown", "disk-paths-unknown"})
+UNUSABLE = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENANCE})
+
+
+def can_run(state: State, role: Role, node: str, way: Way = Way.STARTS, capacity: Capacity | None = None) -> Verdict:
+    """Return whether the role would run on the node. Pass one `capacity` of the state when you ask for many."""
+    capacity = capacity or Capacity(state)
+    if refusal := choice.refusal(role, node, capacity, way):
+        return no(limit_of(refusal), refusal, [role.id])
+    doubts = (unknown(limit_of(doubt), doubt, [role.id]) for doubt in choice.doubts(role, node, capacity, way))
+    blocked = [no(Limit.RECOVERY, why, [role.id]) for why in [recovery.against_starts(state)] if why]
+    return join((votes.at_present(state), *blocked, *doubts, *_volumes(state, role, node)))
+
+
+def limit_of(refusal: Message) -> Limit:
+    """Return the limit that a refusal or a doubt of `choice` belongs to."""
+    return Limit.MEMORY if refusal.code in OF_MEMORY else Limit.STORAGE if refusal.code in OF_STORAGE else Limit.OWNERS
+
+
+def _volumes(state: State, role: Role, node: str) -> Iterator[Verdict]:
+    for volume in sorted(needed_volumes(state, role.id)):
+        disk = state.find(Disk, volume)
+        access = state.find(VolumeAccess, f"{volume}@{node}")
+        if disk and access and disk.state in UNUSABLE:
+            yield no(Limit.STORAGE, say("volume-not-usable", disk=volume), [role.id])
+        elif access and access.state in USABLE_ACCESS and access.reason == NO_PATH:
+            yield remark(say("access-redirected-there", node=node))

@@ -1,0 +1,228 @@
+"""Does each role of the nodes that go get another node? The roles are placed as the cluster places them."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
+from copy import copy
+from dataclasses import dataclass, field, replace
+
+from clusters.domain.bookings import INACTIVE
+from clusters.domain.items import Role
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.placement import choice
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.needs import Way
+from clusters.domain.placement.preemption import MAY_PREEMPT_FROM, NEVER_PREEMPTED_FROM, preempt
+from clusters.domain.placement.recovery import by_priority, starts_by_itself
+from clusters.domain.placement.role_needs import way_of_drain
+from clusters.domain.state import State
+from clusters.domain.states import INTERNAL_ROLES, RoleState
+from clusters.domain.text.name_lists import listed
+from clusters.domain.verdicts import recovery
+from clusters.domain.verdicts.can_run import limit_of
+from clusters.domain.verdicts.outage import Manner, Outage
+from clusters.domain.verdicts.verdict import Limit, Reason, Verdict
+from clusters.domain.versions.profiles import number
+from clusters.domain.versions.windows_versions import windows_version
+
+
+@dataclass(frozen=True, slots=True)
+class _Findings:
+    """The roles of one outage that need a word, by their cause."""
+
+    lost: defaultdict[tuple[Limit, Message], list[Role]] = field(default_factory=lambda: defaultdict(list))
+    doubted: defaultdict[tuple[Limit, Message], list[Role]] = field(default_factory=lambda: defaultdict(list))
+    preempted: list[Role] = field(default_factory=list)
+    not_started: list[Role] = field(default_factory=list)
+
+
+class Failover:
+    """Where the roles run after some outages. `moved` has the new node of each role that left its own, or ""."""
+
+    def __init__(self, state: State) -> None:
+        self.state = state
+        self.capacity = Capacity(state)
+        self.moved: dict[str, str] = {}
+        self.unmanaged = recovery.unmanaged_roles(state)
+        self.hosted: dict[str, list[Role]] = {node.id: [] for node in self.capacity.nodes}
+        self.unmonitored = defaultdict[str, list[Role]](list)
+        for role in state.all(Role):
+            if role.type in INTERNAL_ROLES or role.owner not in self.hosted:
+                continue
+            if role.state not in INACTIVE:
+                self.hosted[role.owner].append(role)
+            elif role.state is RoleState.UNKNOWN:
+                self.unmonitored[role.owner].append(role)
+        self._lowest_priority = min((role.priority for roles in self.hosted.values() for role in roles), default=0)
+
+    def copy(self) -> "Failover":
+        other = copy(self)
+        other.capacity = self.capacity.copy()
+        other.moved = dict(self.moved)
+        other.hosted = {node: list(roles) for node, roles in self.hosted.items()}
+        return other
+
+    def suffer(self, outage: Outage) -> Verdict:
+        """Place the roles of the nodes. After a drain, those that could not leave are still there."""
+        nodes = [node for node in dict.fromkeys(outage.nodes) if node in self.hosted]
+        findings = _Findings()
+        for node in nodes:
+            self.capacity.stop_accepting(node, say("node-paused" if outage.manner is Manner.DRAIN else "node-down"))
+        leaving = {role.id: (role, node) for node in nodes for role in self._leaving(node, outage.manner, findings)}
+        waiting: list[Role] = []
+        for role in by_priority(role for role, _node in leaving.values()):
+            source = leaving[role.id][1]
+            if outage.manner is Manner.DRAIN:
+                self._drain(role, source, findings)
+            else:
+                waiting += self._restart(role, source, findings)
+        while waiting:  # preempted roles try again last, and may preempt still less important ones
+            role, *waiting = by_priority(waiting)
+            waiting += self._start(role, findings)
+        return _verdict(findings, outage.manner)
+
+    def _leaving(self, node: str, manner: Manner, findings: _Findings) -> list[Role]:
+        """Take the roles from the node, and return those that the cluster tries to place."""
+        roles, self.hosted[node] = self.hosted[node], []
+        member = self.capacity.by_id[node]
+        if unmonitored := self.unmonitored.get(node):
+            findings.doubted[Limit.RECOVERY, say("verdict-role-state-unknown")] += unmonitored
+        refusal = recovery.against_recovery(self.state, member, manner)
+        if roles and (doubt := recovery.doubt_about_recovery(member, manner)):
+            findings.doubted[Limit.RECOVERY, doubt] += roles
+        leaving = []
+        for role in roles:
+            if refusal or role.id in self.unmanaged:
+                findings.lost[Limit.RECOVERY, refusal or recovery.why_unmanaged()].append(role)
+                self._leave_behind(role, node, manner)
+            elif manner is Manner.FAIL and not starts_by_itself(role):
+                findings.not_started.extend([role] if role.persistent_online else [])
+                self._leave_behind(role, node, manner)
+            else:
+                leaving.append(role)
+        if manner is not Manner.DRAIN:
+            for role in leaving:
+                if role.target or role.id in self.capacity.affinity:
+                    self._release(role, node)
+        return leaving
+
+    def _release(self, role: Role, node: str) -> None:
+        """Free the target of a move that is under way, and let the role hold no other to or from its site."""
+        self.capacity.affinity.add(role.id, node, -1)
+        if role.target and role.target != node and role.id not in self.moved:
+            self.capacity.remove_role(role, role.target)
+
+    def _leave_behind(self, role: Role, node: str, manner: Manner) -> None:
+        if manner is Manner.DRAIN:
+            self.hosted[node].append(role)
+        else:
+            self.capacity.stop_role(role, node)
+            self.moved[role.id] = ""
+
+    def _drain(self, role: Role, source: str, findings: _Findings) -> None:
+        role = role if role.owner == source else replace(role, owner=source, target="")
+        if role.target and role.target != source and not self.capacity.node_refusals.get(role.target, True):
+            self._record(role, role.target)  # its memory is booked there already
+            return
+        # Asking how it moves takes long, and matters only if a live migration needs more than a start.
+        needs_more = self.capacity.lacks(role, Way.LIVE).found != self.capacity.lacks(role).found
+        way = way_of_drain(self.state, role) if needs_more else Way.STARTS
+        if target := choice.best(role, self.capacity, way=way):
+            self.capacity.affinity.add(role.id, source, -1)
+            self._place(role, target, findings, way)
+        else:
+            self._lose(role, findings, way)
+            self.hosted[source].append(role)
+
+    def _restart(self, role: Role, source: str, findings: _Findings) -> Collection[Role]:
+        if role.target or role.id in self.capacity.affinity:
+            # Rules are stricter for a role that starts than for one that moves. Copying each role would take too long.
+            self.capacity.bookings.add_starting(role := _stopped(role, source), source, -1)
+        return self._start(role, findings)
+
+    def _start(self, role: Role, findings: _Findings) -> Collection[Role]:
+        """Place the role, and return the roles that are taken offline for it."""
+        if target := choice.best(role, self.capacity):
+            self._place(role, target, findings)
+            return ()
+        target, victims = self._preemption(role)
+        for victim in victims:
+            self.hosted[target] = [other for other in self.hosted[target] if other.id != victim.id]
+            self.capacity.stop_role(victim, target)
+        if victims:
+            self._place(role, target, findings)
+        else:
+            self._lose(role, findings)
+            self.moved[role.id] = ""
+        findings.preempted.extend(victims)
+        return [_stopped(victim, target) for victim in victims]
+
+    def _preemption(self, role: Role) -> tuple[str, tuple[Role, ...]]:
+        version = windows_version(self.state.cluster)
+        if not (version and version.priorities) or role.priority <= self._lowest_priority:
+            return "", ()
+        properties = self.state.cluster.properties
+        running = (
+            other if other.owner == node.id else replace(other, owner=node.id, target="")
+            for node in self.capacity.accepting_nodes
+            for other in self.hosted[node.id]
+            if other.priority < role.priority and (not other.target or other.id in self.moved)
+        )
+        never_from = number(properties, "MinimumNeverPreemptPriority", NEVER_PREEMPTED_FROM)
+        may_from = number(properties, "MinimumPreemptorPriority", MAY_PREEMPT_FROM)
+        found = preempt(role, running, self.capacity, never_from=never_from, may_from=may_from)
+        return (found.node, found.victims) if found else ("", ())
+
+    def _place(self, role: Role, target: str, findings: _Findings, way: Way = Way.STARTS) -> None:
+        doubts = choice.doubts(role, target, self.capacity, way)
+        if doubts and not self._has_certain_node(role, way):
+            for doubt in doubts:
+                findings.doubted[limit_of(doubt), doubt].append(role)
+        self.capacity.add_role(role, target)
+        self._record(replace(role, state=RoleState.ONLINE, owner=target) if role.state in INACTIVE else role, target)
+
+    def _has_certain_node(self, role: Role, way: Way) -> bool:
+        """Return whether the cluster has another choice if the role does not start on its preferred owner."""
+        if not role.preferred_owners:
+            return False  # then such a node would have been chosen
+        other = choice.best(replace(role, preferred_owners=()), self.capacity, way=way)
+        return not choice.doubts(role, other, self.capacity, way)
+
+    def _record(self, role: Role, target: str) -> None:
+        self.hosted[target].append(replace(role, owner=target, target="") if role.target else role)
+        self.moved[role.id] = target
+
+    def _lose(self, role: Role, findings: _Findings, way: Way = Way.STARTS) -> None:
+        why = choice.why_nowhere(role, self.capacity, way=way)
+        findings.lost[limit_of(why), why].append(role)
+
+
+def _stopped(role: Role, node: str) -> Role:
+    return replace(role, state=RoleState.OFFLINE, owner=node, target="")
+
+
+def _verdict(findings: _Findings, manner: Manner) -> Verdict:
+    reasons = []
+    for (limit, why), roles in findings.lost.items():
+        names, because = listed(roles), to_parameter([why])
+        message = (
+            say("verdict-roles-cannot-leave", roles=names, why=because)
+            if manner is Manner.DRAIN
+            else say("verdict-roles-stay-offline", roles=names, why=because)
+        )
+        reasons.append(Reason(limit, message, _ids(roles)))
+    missing = [
+        Reason(limit, say("verdict-roles-in-doubt", roles=listed(roles), why=to_parameter([why])), _ids(roles))
+        for (limit, why), roles in findings.doubted.items()
+    ]
+    lost = {role for reason in reasons for role in reason.roles}
+    return Verdict(tuple(reasons), tuple(missing), tuple(filter(None, _remarks(findings, lost))))
+
+
+def _remarks(findings: _Findings, lost: Collection[str]) -> Iterator[Message]:
+    returning = {role.id: role for role in findings.preempted if role.id not in lost}.values()
+    yield say("verdict-roles-preempted", roles=listed(returning)) if returning else NOTHING
+    yield say("verdict-roles-not-started", roles=listed(findings.not_started)) if findings.not_started else NOTHING
+
+
+def _ids(roles: Iterable[Role]) -> tuple[str, ...]:
+    return tuple(role.id for role in by_priority(roles))

@@ -1,0 +1,114 @@
+"""What does the cluster lose in an outage, at its worst moment?"""
+
+from collections.abc import Iterable, Iterator
+from copy import copy
+from dataclasses import replace
+
+from clusters.domain.items import Item, Role, key_of
+from clusters.domain.messages import say
+from clusters.domain.placement.other_machines import UNREAD_HOSTS, OtherMachine
+from clusters.domain.state import State
+from clusters.domain.states import NodeState, RoleState
+from clusters.domain.verdicts import votes
+from clusters.domain.verdicts.failover import Failover
+from clusters.domain.verdicts.outage import Manner, Outage
+from clusters.domain.verdicts.storage import Storage
+from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
+
+OUT_OF_SIGHT = frozenset({NodeState.UNKNOWN, NodeState.ISOLATED})
+
+
+def loses(state: State, *outages: Outage, after: Iterable[Outage] = ()) -> Verdict:
+    """Return the verdict on these outages, one after the other: yes if nothing is lost.
+
+    Those in `after` count as done before, such as open operations. The age of the state is for the caller to add.
+    """
+    judge = Judge(state)
+    for earlier in after:
+        judge.suffer(earlier)
+    return join(map(judge.suffer, outages))
+
+
+class Judge:
+    """A cluster that suffers outages, one after the other. To ask many questions, make it once and `copy` it.
+
+    Without `counts_votes`, the cluster is taken to keep its quorum.
+    """
+
+    def __init__(self, state: State, counts_votes: bool = True) -> None:
+        self.state = state
+        self.counts_votes = counts_votes
+        self.votes = votes.Votes.of(state)
+        self.storage = Storage(state)
+        self.failover = Failover(state)
+        self.away = frozenset[str]()
+        self.drained = frozenset[str]()
+        self._at_present = votes.at_present(state)
+        self._unread_hosts = {node for find in UNREAD_HOSTS for node in find(state)}
+
+    def copy(self) -> "Judge":
+        other = copy(self)
+        other.failover = self.failover.copy()
+        return other
+
+    def suffer(self, outage: Outage) -> Verdict:
+        """Return what this outage adds to the losses. The next one begins where it ends."""
+        before = self.away
+        self.votes = self.votes.after(outage)
+        if outage.manner is Manner.DRAIN:
+            self.drained = self.drained.union(outage.nodes)
+        else:
+            self.away = before.union(outage.nodes)
+        if self.counts_votes and not self._at_present.is_yes:
+            return self._at_present
+        counted = self.votes.verdict() if self.counts_votes else YES
+        if counted.reasons:
+            return counted
+        has_witness = not any(earlier.witness for earlier in self.votes.outages)
+        return join((
+            counted,
+            *(self.storage.without_nodes(self.away, before, has_witness) if self.away != before else ()),
+            *map(self.storage.without_volume, outage.volumes),
+            self.failover.suffer(outage),
+            *(verdict for node in outage.nodes for verdict in self._rest_of_node(node, outage.manner)),
+        ))  # fmt: skip
+
+    def _rest_of_node(self, node: str, manner: Manner) -> Iterator[Verdict]:
+        """Yield what happens to the machines that are no roles. Without its Cluster service, a node has no volumes."""
+        capacity = self.failover.capacity
+        member = capacity.by_id.get(node)
+        if member is None:
+            yield unknown(Limit.DATA, say("no-such-node", node=node))
+            return
+        if manner is not Manner.FAIL and member.state in OUT_OF_SIGHT:
+            yield unknown(Limit.DATA, say("verdict-node-unknown", node=node))
+        if manner is Manner.DRAIN or member.state is NodeState.DOWN:
+            return
+        machines = [machine for machine in capacity.other_machines if machine.node == node]
+        stopping = [machine for machine in machines if manner is not Manner.STOP or machine.volumes]
+        if manner is Manner.FAIL:
+            if stopping:
+                yield remark(say("verdict-other-machines-stop", node=node, machines=_names(stopping)))
+            return
+        if running := [machine for machine in stopping if machine.is_certain]:
+            yield no(Limit.OTHER_MACHINES, say("verdict-other-machines-stop", node=node, machines=_names(running)))
+        if node in self._unread_hosts or len(running) < len(stopping):
+            yield unknown(Limit.OTHER_MACHINES, say("verdict-other-machines-unknown", node=node))
+
+    def state_afterwards(self) -> State:
+        """Return the state with the nodes that are away or drained, and the roles on their new nodes."""
+        changed: list[Item] = []
+        for node in self.state.nodes():
+            if node.id in self.away:
+                changed.append(replace(node, state=NodeState.DOWN))
+            elif node.id in self.drained:
+                changed.append(replace(node, state=NodeState.PAUSED, paused=True))
+        for identity, target in self.failover.moved.items():
+            if role := self.state.find(Role, identity):
+                running = role.state if target else RoleState.OFFLINE
+                changed.append(replace(role, state=running, owner=target or role.owner, target=""))
+        return self.state.with_changes((key_of(item), item) for item in changed)
+
+
+def _names(machines: Iterable[OtherMachine]) -> str:
+    return ", ".join(sorted(machine.name for machine in machines))

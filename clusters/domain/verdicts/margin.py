@@ -1,0 +1,166 @@
+"""How many nodes can the cluster lose, in the worst choice, before a role stays down?"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import combinations
+
+from clusters.domain.items import Node, Role
+from clusters.domain.state import State
+from clusters.domain.verdicts import votes
+from clusters.domain.verdicts.bounds import Bounds, bounds
+from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.outage import failure
+from clusters.domain.verdicts.verdict import YES, Limit, Reason, Verdict
+
+MAX_STEPS = 2_000
+"""Roles that are placed in the trials with several nodes. Their number grows too fast to try all in a large cluster."""
+STEPS_FOR_A_NODE = 10
+"""Preparing a trial takes about as long as placing so many roles."""
+
+
+@dataclass(frozen=True, slots=True)
+class Margin:
+    """`nodes` can fail. If `missing` has facts, it may be fewer. Unless it `is_exact`, it may be more.
+
+    `failing` are the ids of one node more, and `verdict` says what the failure of the last of them costs.
+    """
+
+    nodes: int
+    is_exact: bool = True
+    failing: tuple[str, ...] = ()
+    verdict: Verdict = YES
+    missing: tuple[Reason, ...] = ()
+
+    @property
+    def limit(self) -> Limit | None:
+        """What runs out first; None if that was not found."""
+        return self.verdict.reasons[0].limit if self.verdict.reasons else None
+
+
+@dataclass(frozen=True, slots=True)
+class NodeFailure:
+    """The failure of one node, with the roles that would stay offline, the most important first."""
+
+    node: Node
+    verdict: Verdict
+    stranded: tuple[Role, ...]
+
+
+def margin(state: State, at_once: bool = False, counts_votes: bool = True) -> Margin:
+    """Return the margin for nodes that fail one after the other, or all `at_once`."""
+    if counts_votes and not (now := votes.at_present(state)).is_yes:
+        return Margin(0, verdict=now, missing=now.missing)
+    return margin_of(Judge(state, counts_votes), at_once)
+
+
+def margin_of(judge: Judge, at_once: bool = False) -> Margin:
+    """Return the margin of a cluster after the outages that it has suffered."""
+    known = bounds(judge, at_once)
+    search = _Search(judge, known, at_once)
+    found = search.margin()
+    if found.nodes <= known.certain:
+        return found
+    return replace(found, missing=tuple(search.missing) if search.is_complete(found.nodes) else known.missing)
+
+
+def single_failures(state: State) -> Iterator[NodeFailure]:
+    """Yield the nodes whose failure is not certain to cost nothing, without regard to votes. The fullest is first."""
+    judge = Judge(state, counts_votes=False)
+    known = bounds(judge, at_once=True)
+    for node in _fullest_first(judge):
+        if known.certain or (node not in known.unproven and not known.missing):
+            continue
+        verdict = judge.copy().suffer(failure(node))
+        if not verdict.is_yes:
+            roles = (state.find(Role, role) for role in verdict.lost_roles)
+            yield NodeFailure(judge.failover.capacity.by_id[node], verdict, tuple(filter(None, roles)))
+
+
+def _fullest_first(judge: Judge) -> list[str]:
+    capacity = judge.failover.capacity
+    serving = judge.storage.serving - judge.away
+    return sorted(serving, key=lambda node: (-capacity.bookings.memory_mb[node], capacity.by_id[node].name))
+
+
+class _OutOfStepsError(Exception):
+    pass
+
+
+class _Search:
+    """Tries ever more failures, from the number that is known to cost nothing."""
+
+    def __init__(self, judge: Judge, known: Bounds, at_once: bool) -> None:
+        self._judge = judge
+        self._known = known
+        self._at_once = at_once
+        self._nodes = _fullest_first(judge)
+        self._steps = 0
+        self._tried_all: set[int] = set()
+        self.missing: dict[Reason, None] = {}
+        self._missing_of_trials: dict[Reason, None] = {}
+
+    def is_complete(self, count: int) -> bool:
+        """Return whether every choice of so many nodes was tried, so that `missing` has all that matters."""
+        return count in self._tried_all
+
+    def margin(self) -> Margin:
+        for count in range(self._known.hoped + 1, len(self._nodes) + 1):
+            try:
+                if found := self._suspected_loss(count) or self._any_loss(count):
+                    return found
+            except _OutOfStepsError:
+                return Margin(count - 1, is_exact=False)
+        return Margin(max(len(self._nodes) - 1, 0))
+
+    def _suspected_loss(self, count: int) -> Margin | None:
+        orders = (dict.fromkeys((*order, *self._nodes)) for order in self._known.suspects)
+        serving = set(self._nodes)
+        chosen = dict.fromkeys(tuple(node for node in order if node in serving)[:count] for order in orders)
+        return next(filter(None, map(self._try, chosen)), None)
+
+    def _any_loss(self, count: int) -> Margin | None:
+        self._missing_of_trials = {}
+        if count == 1 and not self._known.missing:
+            choices: Iterable[Sequence[str]] = ((node,) for node in self._nodes if node in self._known.unproven)
+            found = next(filter(None, map(self._try, choices)), None)
+        elif self._at_once:
+            found = next(filter(None, map(self._try, combinations(self._nodes, count))), None)
+        else:
+            found = self._loss_in_turn(self._judge, (), count)
+        if found is None:
+            self._tried_all.add(count)
+            self.missing = dict.fromkeys(_one_for_each_limit(self._missing_of_trials))
+        return found
+
+    def _try(self, nodes: Sequence[str]) -> Margin | None:
+        judge = self._judge.copy()
+        verdict = YES
+        for together in [nodes] if self._at_once else [(node,) for node in nodes]:
+            verdict = self._suffer(judge, together, len(nodes))
+        return Margin(len(nodes) - 1, True, tuple(nodes), verdict) if verdict.reasons else None
+
+    def _loss_in_turn(self, judge: Judge, failed: tuple[str, ...], count: int) -> Margin | None:
+        for node in self._nodes:
+            if node in failed:
+                continue
+            later = judge.copy()
+            verdict = self._suffer(later, (node,), count)
+            if verdict.reasons:
+                return Margin(len(failed), True, (*failed, node), verdict)
+            if len(failed) + 1 < count and (found := self._loss_in_turn(later, (*failed, node), count)):
+                return found
+        return None
+
+    def _suffer(self, judge: Judge, nodes: Sequence[str], count: int) -> Verdict:
+        if count > 1:  # single failures are always tried
+            self._steps += sum(STEPS_FOR_A_NODE + len(judge.failover.hosted[node]) for node in nodes)
+            if self._steps > MAX_STEPS:
+                raise _OutOfStepsError
+        verdict = judge.suffer(failure(*nodes))
+        self._missing_of_trials.update(dict.fromkeys(verdict.missing))
+        return verdict
+
+
+def _one_for_each_limit(reasons: Iterable[Reason]) -> Iterable[Reason]:
+    """Each node has its own roles in doubt, mostly for the same cause."""
+    return {reason.limit: reason for reason in reversed(list(reasons))}.values()

@@ -1,0 +1,45 @@
+"""Will the cluster move or restart the roles of a node at all? Only Pacemaker can be kept from it."""
+
+from clusters.domain.items import Node, Resource
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.outage import Manner
+
+NOTHING_STARTS = frozenset({"cluster-maintenance-mode", "no-fencing-device", "why-all-stopped"})
+"""Codes of the hint and the remarks of a cluster."""
+NOT_FENCEABLE = "node-not-fenceable"
+"""Among the remarks of a node: no fencing device can cut its power."""
+FENCING_UNKNOWN = "node-fencing-unknown"
+"""Likewise: only a device itself can say whether it can."""
+
+
+def against_starts(state: State) -> Message:
+    """Return why the cluster starts no role anywhere, or NOTHING."""
+    notes = (state.cluster.hint, *state.cluster.remarks)
+    return next((note for note in notes if note.code in NOTHING_STARTS), NOTHING)
+
+
+def against_recovery(state: State, node: Node, manner: Manner) -> Message:
+    """Return why the roles of the node would start nowhere else, or NOTHING."""
+    return against_starts(state) or (_remark(node, NOT_FENCEABLE) if manner is Manner.FAIL else NOTHING)
+
+
+def doubt_about_recovery(node: Node, manner: Manner) -> Message:
+    """Return why that is unknown, or NOTHING."""
+    return _remark(node, FENCING_UNKNOWN) if manner is Manner.FAIL else NOTHING
+
+
+def unmanaged_roles(state: State) -> frozenset[str]:
+    """Return the roles that the cluster leaves alone."""
+    if Trait.MAINTENANCE not in state.cluster.traits:
+        return frozenset()
+    return frozenset(resource.role for resource in state.all(Resource) if resource.locked)
+
+
+def why_unmanaged() -> Message:
+    return say("verdict-role-unmanaged")
+
+
+def _remark(node: Node, code: str) -> Message:
+    return next((remark for remark in node.remarks if remark.code == code), NOTHING)

@@ -1,0 +1,84 @@
+"""Does each volume in use keep a node with a path to it, and the storage pool its majority?"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+
+from clusters.domain.bookings import INACTIVE
+from clusters.domain.items import Disk, Role, VolumeAccess
+from clusters.domain.messages import say
+from clusters.domain.placement.other_machines import other_machines
+from clusters.domain.placement.recovery import by_priority
+from clusters.domain.placement.role_needs import NO_PATH, UNREAD_VOLUMES, needed_volumes
+from clusters.domain.state import State
+from clusters.domain.states import AccessState, DiskState, DiskUse, RoleType
+from clusters.domain.storage_pools import StoragePool, has_tie_breaker, pool_has_quorum
+from clusters.domain.text.name_lists import listed
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, remark, unknown
+
+NOT_WORKING = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENANCE})
+WITHOUT_ACCESS = frozenset({AccessState.UNAVAILABLE, AccessState.MAINTENANCE})
+SERVE_ANY_VOLUME = frozenset({RoleType.SCALE_OUT_FILE_SERVER, RoleType.INFRASTRUCTURE_FILE_SERVER})
+
+
+class Storage:
+    """The nodes through which each working shared volume is reached."""
+
+    def __init__(self, state: State) -> None:
+        self._state = state
+        self.serving = frozenset(node.id for node in state.nodes() if node.state in IN_SERVICE)
+        self.has_pool = bool(state.all(StoragePool)) or dict(state.cluster.properties).get("S2DEnabled") == "1"
+        read, direct = defaultdict[str, set[str]](set), defaultdict[str, set[str]](set)
+        for access in state.all(VolumeAccess):
+            read[access.disk].add(access.node)
+            if access.state not in WITHOUT_ACCESS and access.reason != NO_PATH:
+                direct[access.disk].add(access.node)
+        shared = (disk for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME)
+        volumes = sorted(disk.id for disk in shared if disk.state not in NOT_WORKING)
+        self.paths = {volume: self.serving & direct[volume] for volume in volumes}
+        self.unread = {volume: self.serving - read[volume] for volume in volumes}
+
+    def without_nodes(self, away: Collection[str], before: Collection[str], has_witness: bool) -> Iterator[Verdict]:
+        """Yield what is lost while these nodes are away, and was not lost while those `before` were."""
+        if self.has_pool:
+            yield self._pool(away, has_witness)
+        for volume, paths in self.paths.items():
+            if paths.difference(away) or not (paths | self.unread[volume]).difference(before):
+                continue
+            if self.unread[volume].difference(away):
+                yield unknown(Limit.STORAGE, say("volume-access-unknown", disk=volume))
+            else:
+                yield self.without_volume(volume, has_lost_paths=True)
+
+    def without_volume(self, volume: str, has_lost_paths: bool = False) -> Verdict:
+        """Return what stops with the volume."""
+        state = self._state
+        running = (role for role in state.all(Role) if role.state not in INACTIVE)
+        roles = by_priority(role for role in running if self._uses(role, volume))
+        others = [machine.name for machine in other_machines(state) if volume in machine.volumes]
+        if roles or others:
+            names = listed(roles) or ", ".join(others)
+            message = (
+                say("verdict-volume-without-path", disk=volume, roles=names)
+                if has_lost_paths
+                else say("verdict-volume-lost", disk=volume, roles=names)
+            )
+            return no(Limit.STORAGE, message, (role.id for role in roles))
+        if any(is_unread(state) for is_unread in UNREAD_VOLUMES):
+            return unknown(Limit.STORAGE, say("verdict-volume-users-unknown", disk=volume))
+        return remark(say("verdict-unused-volume-lost", disk=volume))
+
+    def _uses(self, role: Role, volume: str) -> bool:
+        disk = self._state.find(Disk, volume)
+        if disk and disk.use is not DiskUse.SHARED_VOLUME:
+            return disk.role == role.id
+        return role.type in SERVE_ANY_VOLUME or volume in needed_volumes(self._state, role.id)
+
+    def _pool(self, away: Collection[str], has_witness: bool) -> Verdict:
+        left = len(self.serving.difference(away))
+        nodes = len(self._state.nodes())
+        if left == len(self.serving):
+            return YES
+        if not pool_has_quorum(nodes, left, has_witness and has_tie_breaker(self._state)):
+            return no(Limit.STORAGE, say("verdict-pool-loses-quorum", left=left, all=nodes))
+        return unknown(Limit.STORAGE, say("verdict-pool-health-unknown"))

@@ -1,0 +1,86 @@
+"""The answer to "is this safe?": yes, no with reasons, or unknown with what is missing."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from enum import StrEnum
+
+from clusters.domain.messages import Message, from_parameter
+
+
+class VerdictAnswer(StrEnum):
+    YES = "yes"
+    NO = "no"
+    UNKNOWN = "unknown"
+
+
+class Limit(StrEnum):
+    """What runs out, or is unknown."""
+
+    QUORUM = "quorum"
+    RECOVERY = "recovery"  # the cluster does not restart roles: fencing, maintenance mode, unmanaged roles
+    STORAGE = "storage"
+    OWNERS = "owners"  # no other node may run the role, or has what it needs
+    MEMORY = "memory"
+    OTHER_MACHINES = "other-machines"  # that are no roles
+    DATA = "data"  # the console's own is old
+
+
+@dataclass(frozen=True, slots=True)
+class Reason:
+    """One loss, or one missing fact. `roles` are the ids of all roles that it concerns, the most important first."""
+
+    limit: Limit
+    message: Message
+    roles: tuple[str, ...] = ()
+
+    @property
+    def cause(self) -> Message:
+        """The message without the names of the roles, if it has such a part."""
+        why = dict(self.message.params).get("why") if self.message.code.startswith("verdict-roles-") else None
+        return from_parameter(why)[0] if why else self.message
+
+
+@dataclass(frozen=True, slots=True)
+class Verdict:
+    """`missing` are facts that were not read and could change the answer. `remarks` are worth saying, but no loss."""
+
+    reasons: tuple[Reason, ...] = ()
+    missing: tuple[Reason, ...] = ()
+    remarks: tuple[Message, ...] = ()
+
+    @property
+    def answer(self) -> VerdictAnswer:
+        return VerdictAnswer.NO if self.reasons else VerdictAnswer.UNKNOWN if self.missing else VerdictAnswer.YES
+
+    @property
+    def is_yes(self) -> bool:
+        return not (self.reasons or self.missing)
+
+    @property
+    def lost_roles(self) -> tuple[str, ...]:
+        return tuple(dict.fromkeys(role for reason in self.reasons for role in reason.roles))
+
+
+YES = Verdict()
+
+
+def no(limit: Limit, message: Message, roles: Iterable[str] = ()) -> Verdict:
+    return Verdict(reasons=(Reason(limit, message, tuple(roles)),))
+
+
+def unknown(limit: Limit, message: Message, roles: Iterable[str] = ()) -> Verdict:
+    return Verdict(missing=(Reason(limit, message, tuple(roles)),))
+
+
+def remark(message: Message) -> Verdict:
+    return Verdict(remarks=(message,))
+
+
+def join(verdicts: Iterable[Verdict]) -> Verdict:
+    """Return all that these verdicts say, so that the worst answer wins."""
+    parts = tuple(verdicts)
+    return Verdict(
+        tuple(dict.fromkeys(reason for part in parts for reason in part.reasons)),
+        tuple(dict.fromkeys(reason for part in parts for reason in part.missing)),
+        tuple(dict.fromkeys(message for part in parts for message in part.remarks)),
+    )

@@ -1,0 +1,133 @@
+"""Do the votes suffice while nodes or the witness are away?"""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
+
+from clusters.domain import quorum
+from clusters.domain.items import Interface, Resource, Role, Witness
+from clusters.domain.messages import say
+from clusters.domain.quorum import Ballot, QuorumResult
+from clusters.domain.state import State
+from clusters.domain.states import WitnessKind, WitnessState
+from clusters.domain.values.tables import Rows
+from clusters.domain.verdicts.outage import Manner, Outage
+from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, unknown
+from clusters.domain.versions.windows_versions import windows_version
+
+SERVER_NODES: Rows[Callable[[State, str], Iterable[str]]] = Rows()
+"""Functions that return the nodes on which a server with this name or address runs. Other apps add theirs."""
+
+
+def at_present(state: State) -> Verdict:
+    """Return whether the cluster runs."""
+    if not state.nodes():
+        return unknown(Limit.DATA, say("verdict-never-observed"))
+    if state.cluster.has_quorum is None:
+        return unknown(Limit.QUORUM, say("verdict-quorum-unknown"))
+    return YES if state.cluster.has_quorum else no(Limit.QUORUM, say("no-quorum"))
+
+
+def witness_server(state: State) -> str:
+    """Return the address or the short name of the server with the file share witness, in small letters; or ""."""
+    witness = state.find(Witness, "witness")
+    if witness is None or witness.type is not WitnessKind.SHARE or not witness.name.startswith("\\\\"):
+        return ""
+    server = witness.name[2:].partition("\\")[0].casefold()
+    return server if server.replace(".", "").isdigit() else server.partition(".")[0]
+
+
+def witness_nodes(state: State) -> frozenset[str]:
+    """Return the nodes with which the file share witness fails, because it is inside the cluster."""
+    if not (server := witness_server(state)):
+        return frozenset()
+    names = state.where(Resource.kind, "type", "network-name")
+    served = (one.role for one in names if isinstance(one, Resource) and (one.setting or one.name).casefold() == server)
+    return frozenset({
+        *(node.id for node in state.nodes() if node.name.casefold() == server),
+        *(adapter.node for adapter in state.all(Interface) if adapter.address == server),
+        *(role.owner for identity in served if (role := state.find(Role, identity))),
+        *(node for find in SERVER_NODES for node in find(state, server)),
+    })  # fmt: skip
+
+
+@dataclass(frozen=True, slots=True)
+class Votes:
+    """The votes of a running cluster after some outages. They are counted only if nodes beyond `spare` are away."""
+
+    state: State
+    spare: int  # nodes that may be away for certain, whichever they are
+    with_witness: frozenset[str]
+    outages: tuple[Outage, ...] = ()
+
+    @classmethod
+    def of(cls, state: State) -> "Votes":
+        if not windows_version(state.cluster):
+            return cls(state, _spare_of_fixed_votes(state), frozenset())
+        ballot = quorum.ballot_of(state)
+        inside = witness_nodes(state)
+        return cls(state, quorum.survives(_with_witness(ballot, False) if inside else ballot), inside)
+
+    def after(self, outage: Outage) -> "Votes":
+        if outage.manner is Manner.DRAIN or not (outage.nodes or outage.witness):
+            return self
+        return replace(self, outages=(*self.outages, outage))
+
+    def verdict(self) -> Verdict:
+        away = {node for outage in self.outages for node in outage.nodes}
+        if len(away) <= self.spare and not any(outage.witness for outage in self.outages):
+            return YES
+        result = self.result()
+        if result.quorum:
+            return YES
+        witness = self.state.find(Witness, "witness")
+        if witness and witness.state is WitnessState.UNKNOWN and self.result(has_witness=True).quorum:
+            return unknown(Limit.QUORUM, say("verdict-witness-unknown"))
+        figures = {"present": result.present, "votes": result.votes, "needed": result.needed}
+        return no(Limit.QUORUM, say("quorum-would-be-lost", **figures))
+
+    def result(self, has_witness: bool = False) -> QuorumResult:
+        """Return the count at the worst moment. `has_witness` assumes that the witness works."""
+        if not windows_version(self.state.cluster):
+            return self._fixed_result()
+        ballot = quorum.ballot_of(self.state)
+        ballot = _with_witness(ballot, True) if has_witness else ballot
+        result = _count(ballot)
+        for outage in self.outages:
+            fails = outage.manner is Manner.FAIL
+            if outage.witness or (fails and not self.with_witness.isdisjoint(outage.nodes)):
+                ballot = _with_witness(ballot, False)
+            if fails:
+                result, ballot = quorum.lose(ballot, *outage.nodes)
+            for node in () if fails else outage.nodes:
+                if result.quorum:
+                    ballot = quorum.leave(ballot, node)
+                    result = _count(ballot)
+            if not result.quorum:
+                break
+        return result
+
+    def _fixed_result(self) -> QuorumResult:
+        result = quorum.votes_without(self.state, {node for outage in self.outages for node in outage.nodes})
+        witness = self.state.find(Witness, "witness")
+        is_counted = witness is not None and witness.state is WitnessState.ONLINE
+        is_lost = is_counted and any(outage.witness for outage in self.outages)
+        present = result.present - (witness.vote if witness and is_lost else 0)
+        return replace(result, quorum=present >= result.needed and bool(self._members_left()), present=present)
+
+    def _members_left(self) -> set[str]:
+        members = {node.id for node in self.state.nodes() if node.state in quorum.MEMBER_STATES}
+        return members.difference(*(outage.nodes for outage in self.outages))
+
+
+def _spare_of_fixed_votes(state: State) -> int:
+    left = state.cluster.votes_present - state.cluster.votes_needed
+    votes = sorted((node.current_vote for node in state.nodes() if node.state in quorum.MEMBER_STATES), reverse=True)
+    return sum(sum(votes[:count]) <= left for count in range(1, len(votes)))
+
+
+def _with_witness(ballot: Ballot, online: bool) -> Ballot:
+    return replace(ballot, witness=replace(ballot.witness, online=online))
+
+
+def _count(ballot: Ballot) -> QuorumResult:
+    return quorum.decide(ballot, {voter.id for voter in ballot.voters if voter.up})

@@ -1,0 +1,42 @@
+"""What a node lacks for a role, and what a cluster loses in an outage."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import Sentences
+
+NEEDS = {
+    "not-enough-memory-where-allowed": lazy("The nodes that can run the role do not have enough free memory."),
+    "volume-access-unknown": lazy("It is unknown which nodes reach %(disk)s."),
+    "volume-not-usable": lazy("%(disk)s is not online."),
+    "disk-paths-unknown": lazy("The node has lost paths to the storage, and may not reach the disks of the role."),
+    "network-not-connected-there": lazy("The connection to the network %(network)s is down."),
+    "access-redirected-there": lazy("%(node)s has no path to the storage. Its access is redirected, and slower."),
+}
+OUTAGES = {
+    "verdict-cluster-stops": lazy("The cluster would stop with all its roles."),
+    "verdict-never-observed": lazy("The cluster has not responded yet."),
+    "verdict-quorum-unknown": lazy("The cluster does not report whether it has quorum."),
+    "verdict-witness-unknown": lazy("The quorum would depend on the witness, whose state is unknown."),
+    "verdict-node-unknown": lazy("The state of %(node)s is unknown."),
+    "verdict-role-state-unknown": lazy("The cluster does not know whether these roles run."),
+    "verdict-role-unmanaged": lazy("The cluster does not manage these roles."),
+    "verdict-roles-stay-offline": lazy("%(roles)s would stay offline. %(why)s"),
+    "verdict-roles-cannot-leave": lazy("%(roles)s cannot leave the node. %(why)s"),
+    "verdict-roles-in-doubt": lazy("It is unknown whether another node can run %(roles)s. %(why)s"),
+    "verdict-roles-preempted": lazy(
+        "%(roles)s would restart on another node, to free memory for more important roles."
+    ),
+    "verdict-roles-not-started": lazy("%(roles)s would stay offline, because the priority is No Auto Start."),
+    "verdict-volume-without-path": lazy("No remaining node has a path to %(disk)s. %(roles)s would stop."),
+    "verdict-volume-lost": lazy("%(roles)s would stop without %(disk)s."),
+    "verdict-unused-volume-lost": lazy("%(disk)s would go offline. No running role uses it."),
+    "verdict-volume-users-unknown": lazy("%(disk)s would go offline. The disks of some machines have not been read."),
+    "verdict-pool-loses-quorum": lazy(
+        "The storage pool would have only %(left)s of its %(all)s nodes. All its volumes would go offline."
+    ),
+    "verdict-pool-health-unknown": lazy("The console does not read whether the storage pool is healthy."),
+    "verdict-other-machines-stop": lazy("These machines on %(node)s are no roles, and would stop: %(machines)s."),
+    "verdict-other-machines-unknown": lazy("It is unknown whether %(node)s runs machines that are no roles."),
+}
+
+SENTENCES = Sentences(NEEDS | OUTAGES)

@@ -1,0 +1,126 @@
+"""What a virtual machine needs of a node: switches, processors, firmware and its files."""
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import cache
+
+from clusters.domain.items import Role
+from clusters.domain.messages import say
+from clusters.domain.placement.needs import Lack, LacksOf
+from clusters.domain.placement.role_needs import accepting_ids
+from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
+from clusters.domain.versions.windows_versions import is_windows
+from vms.domain.file_places import FilePlace, file_places
+from vms.domain.hardware import Firmware
+from vms.domain.items import HostOffer, VirtualMachine
+
+NEEDED_ON_TARGET = frozenset({"switch", "network", "disk", "iso"})
+"""Settings that other nodes do not know while they are changed outside the cluster, and not refreshed (F21)."""
+NOT_ALLOWED = "not-allowed"
+"""Stands for the cause of a failed connection if the console's account may not test it."""
+
+
+def is_real(state: State) -> bool:
+    """Return whether a hypervisor is read, so that what is not in the state may still exist."""
+    return Trait.WINDOWS in state.cluster.traits or Trait.MACHINE_FILES in state.cluster.traits
+
+
+class MachineNeeds:
+    """Answers for the machines of one state. Most machines ask the same, so each answer is kept."""
+
+    def __init__(self, state: State) -> None:
+        self._state = state
+        self._nodes = accepting_ids(state)
+        self._offers = state.all(HostOffer)
+        self._is_real = is_real(state)
+        self._place_of = file_places(state)
+        self.of_switch: Callable[[str], Sequence[Lack]] = cache(lambda name: tuple(self._switch(name)))
+        self.of_host: Callable[[int | None, Firmware, str], Sequence[Lack]] = cache(
+            lambda cpus, firmware, owner: (*self._processors(cpus, owner), *self._offer(firmware, owner))
+        )
+
+    def __call__(self, role: Role) -> Sequence[Lack]:
+        machine = self._state.find(VirtualMachine, role.id)
+        if machine is None:
+            return ()
+        lacks = [*self.of_host(machine.cpus, machine.firmware, machine.owner)]
+        for adapter in machine.adapters:
+            lacks += self.of_switch(adapter.switch)
+        for disk in machine.disks:
+            if disk.path and not disk.volume:
+                lacks += self._file(disk.path, machine, is_disk=True)
+        # libvirt leaves out a missing DVD.
+        if machine.dvd and is_windows(self._state.cluster):
+            lacks += self._file(machine.dvd, machine, is_disk=False)
+        if not machine.is_hardware_known:
+            lacks.append(Lack(self._nodes - {machine.owner}, say("machine-hardware-unread"), is_certain=False))
+        return lacks
+
+    def _switch(self, name: str) -> Iterator[Lack]:
+        having = {offer.id for offer in self._offers if name in offer.switches}
+        if name and not having and self._is_real and self._offers:
+            # For example the adapter of a host, which libvirt uses directly.
+            yield Lack(self._nodes, say("switch-unknown", switch=name), is_certain=False)
+        if having and (without := self._nodes & {offer.id for offer in self._offers} - having):
+            yield Lack(without, say("switch-missing-there", switch=name))
+        local = frozenset(offer.id for offer in self._offers if name in offer.local_switches)
+        if local and having - local:
+            yield Lack(local, say("switch-not-external-there", switch=name), is_certain=False)
+
+    def _processors(self, cpus: int | None, owner: str) -> Iterator[Lack]:
+        """Hyper-V does not start a machine with more processors than the node has. libvirt does."""
+        if not is_windows(self._state.cluster):
+            return
+        counts = {node.id: node.cpus for node in self._state.nodes()}
+        if cpus and (small := frozenset(node for node in self._nodes if 0 < (counts[node] or 0) < cpus)):
+            yield Lack(small, say("too-few-processors-there", cpus=cpus))
+        # A machine has at most as many as its present node.
+        most = cpus or counts.get(owner)
+        unknown = (node for node in self._nodes - {owner} if (count := counts[node]) is None or 0 < count < (most or 0))
+        if nodes := frozenset(unknown):
+            yield Lack(nodes, say("processors-unread"), is_certain=False)
+
+    def _offer(self, firmware: Firmware, owner: str) -> Iterator[Lack]:
+        without = frozenset(offer.id for offer in self._offers if offer.firmware and firmware not in offer.firmware)
+        if without and any(firmware in offer.firmware for offer in self._offers) and owner not in without:
+            yield Lack(without, say("firmware-missing-there", firmware=firmware.upper()))
+        if self._is_real and (unread := self._nodes - {owner, *(offer.id for offer in self._offers)}):
+            yield Lack(unread, say("host-unread"), is_certain=False)
+
+    def _file(self, path: str, machine: VirtualMachine, *, is_disk: bool) -> Iterator[Lack]:
+        """A file that is on no volume. Other nodes may have the same DVD at the same path, but never the same disk."""
+        place = self._place_of(path)
+        others = self._nodes - {machine.owner}
+        if place is FilePlace.LOCAL and is_disk:
+            yield Lack(others, say("disk-is-local", path=path))
+        elif place is not FilePlace.SHARED:
+            yield Lack(others, say("file-may-be-local", path=path), is_certain=False)
+
+
+def of_machines(state: State) -> LacksOf | None:
+    return MachineNeeds(state) if state.kinds.get(VirtualMachine.kind) else None
+
+
+def refreshed_configuration(state: State) -> LacksOf:
+    """A live migration fails while the cluster does not know what was changed outside (F21)."""
+    nodes = accepting_ids(state)
+
+    def lacks_of(role: Role) -> Sequence[Lack]:
+        machine = state.find(VirtualMachine, role.id) if role.drift else None
+        changed = [name for name, _value in machine.drift if name in NEEDED_ON_TARGET] if machine else []
+        return (Lack(nodes, say("configuration-not-refreshed", what=",".join(changed))),) if changed else ()
+
+    return lacks_of
+
+
+def tested_connections(state: State) -> LacksOf | None:
+    """A connection between two hosts that failed in its last test may have been repaired since."""
+    failed = {
+        offer.id: [
+            Lack(frozenset({other}), say("migration-test-failed", node=other, cause=cause), is_certain=False)
+            for other, cause in offer.connections
+            if cause and cause != NOT_ALLOWED
+        ]
+        for offer in state.all(HostOffer)
+    }
+    return (lambda role: failed.get(role.owner, ())) if any(failed.values()) else None
