@@ -24,9 +24,8 @@ from clusters.presenters.actions.critical_events import CRITICAL_EVENTS
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.board import processors, tiles
 from clusters.presenters.details import places, roles
-from clusters.presenters.lists import moves, role_counts
+from clusters.presenters.lists import margins, moves, role_counts
 from clusters.presenters.operations import details as operations
-from clusters.presenters.pages import spare_capacity
 from clusters.presenters.words import catalogue
 from clusters.views.key_converter import KeyConverter
 
@@ -37,7 +36,7 @@ def _forget_api_texts(cluster_id: int) -> None:
     texts.forget(cluster_id)
 
 
-WITH_CACHES = (states, current_state, loaded_changes, processors, tiles, moves, role_counts, spare_capacity)
+WITH_CACHES = (states, current_state, loaded_changes, processors, tiles, moves, role_counts, margins)
 
 EXTENSION = Extension(
     stored=(

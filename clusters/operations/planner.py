@@ -22,6 +22,8 @@ from clusters.domain.messages import Message, say
 from clusters.domain.observing.move_methods import methods_of, seconds_of
 from clusters.domain.requests.claims import drained_node
 from clusters.domain.requests.next_loss import PENDING, UNKNOWN
+from clusters.domain.verdicts.forecasts import joined
+from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.ledger import snapshots
 from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.snapshots import Snapshot
@@ -138,7 +140,8 @@ class Planner:
         # In a thread: comparing thousands of roles takes a while, and the event loop also serves browsers.
         states = snapshot.state, answer.state
         forecast = await asyncio.to_thread(compare, *states, methods, away, findings, seconds, answer.baseline)
-        return snapshot, answer, forecast
+        verdict = await asyncio.to_thread(verdict_on, snapshot.state, commands)
+        return snapshot, answer, joined(forecast, verdict)
 
     def _reason(self, error: Exception) -> Message:
         match error:

@@ -5,13 +5,19 @@ from clusters.domain.editing import disk_changes
 from clusters.domain.incidents import interruptions
 from clusters.domain.placement import other_machines, role_needs
 from clusters.domain.requests import announced_stops
-from clusters.domain.verdicts import votes
+from clusters.domain.verdicts import margin, relevance, votes
 from clusters.domain.versions import features
 from vms.domain import hosted_machines, needs, versions
 from vms.domain.actions import machine_losses
 from vms.domain.commands import COMMANDS
-from vms.domain.items import ITEMS
+from vms.domain.items import ITEMS, GuestService, StoredFile, VirtualMachine
 from vms.domain.volumes import needed_volumes, unread_running_machines, users_of, volume_of
+
+WITHOUT_EFFECT = (
+    "heartbeat migration migration_progress migration_round migration_left_mb blackout_ms migration_failure started_at "
+    "dirty_mb_s checkpoints checkpoint integration_services remarks warnings ip_addresses"
+)
+"""Fields of a machine that do not decide where it can start."""
 
 RULES = (
     features.COMMAND_RULES.plus(versions.RULES),
@@ -23,6 +29,9 @@ RULES = (
     role_needs.LIVE_NEEDS.plus(needs.refreshed_configuration, needs.tested_connections),
     other_machines.OTHER_MACHINES.plus(hosted_machines.other_machines),
     other_machines.UNREAD_HOSTS.plus(hosted_machines.unread_hosts),
+    margin.FAILED_READS.plus("host-unread", "machine-hardware-unread", "processors-unread"),
+    relevance.IGNORED_KINDS.plus(GuestService.kind, StoredFile.kind),
+    relevance.IGNORED_FIELDS.plus({VirtualMachine.kind: WITHOUT_EFFECT}),
     votes.SERVER_NODES.plus(hosted_machines.nodes_of_server),
     disk_changes.USERS.plus(users_of),
     announced_stops.MACHINES.plus(hosted_machines.hosted_machines),

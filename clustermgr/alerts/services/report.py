@@ -16,7 +16,6 @@ from clustermgr.alerts.domain.stages import AlertStage
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, IncidentOutcome
 from clusters.domain.incidents.incident import Incident as Value
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
-from clusters.domain.placement.capacity import without_memory
 from clusters.domain.state import State
 from clusters.domain.values.legible import legible
 from clusters.incidents import records
@@ -32,9 +31,8 @@ from clusters.presenters.incidents.texts import (
     role_outcome,
     unsettled_text,
 )
-from clusters.presenters.lists.quorum import quorum_words
+from clusters.presenters.lists.quorum import quorum_words, with_margin
 from clusters.presenters.moment_addresses import record_address
-from clusters.presenters.pages.spare_capacity import unplaced
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names, names_of
@@ -211,12 +209,9 @@ def _risk(row: Incident, snapshot: Snapshot, title: str) -> Section:
     """Return which further losses the cluster can tolerate."""
     state = snapshot.state
     is_old = Source.objects.filter(cluster=row.cluster_id, name=MAIN, failing_since__isnull=False).exists()
-    if is_old or not state.cluster.has_quorum or state.cluster.survives <= 0:
-        quorum = quorum_words(state.cluster, None, old=is_old)
-        return Section(title, (ReportRow(f"{quorum.sentence}."),))
-    count = state.cluster.survives
-    text = ngettext("The cluster can lose %(count)s more node.", "The cluster can lose %(count)s more nodes.", count)
-    return Section(title, (ReportRow(text % {"count": count}), ReportRow(_capacity(row.cluster_id, snapshot))))
+    words = with_margin(quorum_words(state.cluster, None, old=is_old), row.cluster_id, state)
+    texts = f"{words.sentence}.", words.margin.detail if words.margin else ""
+    return Section(title, tuple(ReportRow(text) for text in texts if text))
 
 
 def _others(row: Incident) -> Section:
@@ -232,20 +227,6 @@ def _steps(row: Incident, incident: Value, names: Names) -> Section:
     steps = next_steps(row.cluster, incident, names)
     rows = [ReportRow(f"{step.title}: {step.text}" if incident.ended_at else step.title) for step in steps]
     return Section(_("Next steps"), tuple(rows), is_numbered=True)
-
-
-def _capacity(cluster_id: int, snapshot: Snapshot) -> str:
-    loss = unplaced(cluster_id, snapshot.state)
-    if loss is None and any(node.is_memory_unknown for node in without_memory(snapshot.state)):
-        return _("If one more node fails, there may be no room for its roles: the free memory is unknown.")
-    if loss is None:
-        return _("If one more node fails, there is room for all its roles.")
-    text = ngettext(
-        "If %(node)s fails, there is no room for %(count)s role.",
-        "If %(node)s fails, there is no room for %(count)s roles.",
-        len(loss.stranded),
-    )
-    return text % {"node": loss.node.name, "count": len(loss.stranded)}
 
 
 def summary(subjects: Sequence[tuple[str, str]], title: str, level: int) -> Report:

@@ -25,11 +25,11 @@ from clusters.api.routes import route
 from clusters.api.schemas import Input, MessageOut, Output, json_response
 from clusters.api.tasks.shared_fields import message_or_null
 from clusters.domain.actions.definition import Risk
-from clusters.domain.bookings import Bookings
 from clusters.domain.messages import say
 from clusters.domain.requests.out_of_service import against_start, refusal
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
+from clusters.domain.verdicts.loses import Judge
 from clusters.ledger import clocks
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster
@@ -150,13 +150,13 @@ def _nodes(state: State, named: list[str] | None) -> list[str]:
 
 def _planned(state: State, run: Run) -> list[PlannedNode]:
     names = names_of(state)
-    bookings = Bookings.of(state)
+    judge = Judge(state)
     return [
         {
             "id": work.node,
             "name": names.get(work.node, work.node),
             "roles": len(state.roles_on(work.node)),
-            "refusal": message_or_null(refusal(state, work.node, bookings=bookings), names),
+            "refusal": message_or_null(refusal(state, work.node, judge=judge), names),
         }
         for work in run.nodes
     ]

@@ -9,12 +9,14 @@ from django.utils.translation import gettext as _
 from clustermgr.walls.presenters.clocks import clock_of
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.items import Disk, Role
+from clusters.domain.verdicts.verdict import Limit
 from clusters.models import Cluster
 from clusters.presenters.board.names import WallNames
-from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.current_state import cache_id, cached_until_change, state_of
+from clusters.presenters.lists.margins import margin_now
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.last_moves import last_moves
-from clusters.presenters.pages.spare_capacity import memory_after_loss, unplaced
+from clusters.presenters.pages.spare_capacity import memory_after_loss
 from clusters.presenters.words import values
 
 MEMORY_LIMIT = 90  # percent
@@ -66,7 +68,8 @@ def _meters(cluster: Cluster, masked: bool) -> tuple[Meter | None, Meter | None]
     if loss:
         label = _("%(cluster)s, 1 more node lost") % {"cluster": names.of_cluster}
         # There may be no room for one large role although much memory is free.
-        is_over = loss[1] >= MEMORY_LIMIT or unplaced(cluster.pk, state) is not None
+        margin = margin_now(cache_id(cluster), state)
+        is_over = loss[1] >= MEMORY_LIMIT or (not margin.nodes and margin.limit is Limit.MEMORY)
         memory = Meter(label, loss[1], MEMORY_LIMIT, is_over, is_old)
     if fullest:
         label = _("%(volume)s full") % {"volume": names.of_object("disk", fullest.id, fullest.name)}

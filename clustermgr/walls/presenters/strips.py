@@ -112,7 +112,7 @@ def _more(count: int) -> str:
 def _strip(cluster: Cluster, masked: bool) -> Strip:
     summary = summarize(cluster)
     info = state_of(cluster).find(ClusterInfo, "self")
-    quorum, severity = _quorum(info)
+    quorum, severity = _quorum(info, summary)
     mark = summary.page_mark
     up = sum(node.state in ("up", "paused") for node in summary.nodes)
     return Strip(
@@ -132,16 +132,17 @@ def _strip(cluster: Cluster, masked: bool) -> Strip:
     )
 
 
-def _quorum(info: ClusterInfo | None) -> tuple[str, int]:
-    """Return how many more nodes can fail, and how bad that is."""
+def _quorum(info: ClusterInfo | None, summary: ClusterSummary) -> tuple[str, int]:
+    """Return how many nodes can fail, and how bad that is."""
+    if margin := summary.quorum.margin:
+        return margin.short[:1].lower() + margin.short[1:], margin.severity
     if info is None or info.has_quorum is None:
         return _("quorum unknown"), 3
     if not info.has_quorum or info.is_frozen:
         return _("no quorum"), 4
-    if info.survives <= 0:
-        return _("can lose no more nodes"), 2
-    text = ngettext("can lose %(count)s more node", "can lose %(count)s more nodes", info.survives)
-    return text % {"count": info.survives}, 0
+    if summary.contact.old:
+        return _("quorum unknown"), 3
+    return _("forced quorum") if info.forced else _("cannot lose a node"), 2
 
 
 def _work(cluster: Cluster, summary: ClusterSummary, masked: bool) -> str:

@@ -17,10 +17,13 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.leaving_nodes import drains_on_shutdown, is_serving, stops_cluster
 from clusters.domain.requests import harm_gate
-from clusters.domain.requests.out_of_service import against_restart, stranded_roles
+from clusters.domain.requests.out_of_service import stranded_roles
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState
 from clusters.domain.values.tables import Rows
+from clusters.domain.verdicts.loses import loses
+from clusters.domain.verdicts.outage import restart, stop
+from clusters.domain.verdicts.verdict import Limit
 
 LEAVING = (commands.StopNode, commands.EvictNode, commands.ShutDownNode)
 SWITCHING_OFF = (commands.ShutDownNode, commands.PatchNode)
@@ -106,7 +109,10 @@ def against_leaving(state: State, command: Command, updating: Collection[str]) -
     node = command.subject.id
     if not updating or not takes_turns(state, command) or stops_cluster(state, node):
         return NOTHING
-    return say("other-node-installs-updates") if against_restart(state, node, updating) else NOTHING
+    alone = loses(state, stop(node))
+    added = set(loses(state, stop(node), after=[restart(*updating)]).reasons) - set(alone.reasons)
+    is_shared = any(reason.limit in (Limit.QUORUM, Limit.STORAGE) for reason in added)
+    return say("other-node-installs-updates") if is_shared else NOTHING
 
 
 def after_waiting(announced: Iterable[str], earlier: Iterable[Iterable[str]]) -> frozenset[str]:

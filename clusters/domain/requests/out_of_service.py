@@ -5,49 +5,76 @@ from dataclasses import replace
 
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.actions.upkeep import is_unmanaged
-from clusters.domain.bookings import Bookings
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
-from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.choice import best
-from clusters.domain.quorum import MEMBER_STATES, survives_without
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.quorum import MEMBER_STATES
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts import recovery
+from clusters.domain.verdicts.loses import Judge, loses
+from clusters.domain.verdicts.outage import drain, restart, stop
+from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 from clusters.domain.versions.windows_versions import windows_version
 
 NO_DRAIN = "drain-not-in-version"
+MUST_BE_KNOWN = frozenset({"verdict-witness-unknown", "volume-access-unknown"})
 
 
-def refusal(state: State, node: str, leaving: Collection[str] = (), bookings: Bookings | None = None) -> Message:
+def refusal(state: State, node: str, leaving: Collection[str] = (), judge: Judge | None = None) -> Message:
     """Return why the node cannot be taken out of service now, or NOTHING. The `leaving` nodes are counted as down,
-    because they may restart at any moment. `bookings` of the state make the check of many nodes faster."""
-    left = _without(state, leaving)
-    if reason := ACTIONS["pause-drain"].check(ActionContext(left), Key("node", node)):
-        # A node that was drained before the run is ready, if its restart does not stop the cluster.
+    because they may restart at any moment. A `judge` of the state makes the check of many nodes faster."""
+    if reason := ACTIONS["pause-drain"].check(ActionContext(_without(state, leaving)), Key("node", node)):
+        # A node that was drained before the run is ready, if its restart costs nothing.
         member = state.find(Node, node)
         is_empty = reason.code == NO_DRAIN and member is not None and is_emptied(state, member)
         return against_restart(state, node, leaving) if is_empty or reason.code == "already-drained" else reason
-    if reason := against_restart(state, node, leaving):
-        return reason
-    if held := held_roles(state, node):
-        return say("patching-roles-held", node=node, role=held[0].name, count=len(held))
-    if stranded := stranded_roles(left, node, leaving, bookings):
-        return say("patching-roles-without-target", node=node, role=stranded[0].name, count=len(stranded))
-    return NOTHING
+    return _first_reason(state, node, patching_verdict(state, node, leaving, judge))
+
+
+def patching_verdict(state: State, node: str, leaving: Collection[str] = (), judge: Judge | None = None) -> Verdict:
+    """Return whether the node can be drained, and then restarted, while the `leaving` ones are away."""
+    judge = judge.copy() if judge else Judge(state)
+    judge.suffer(restart(*leaving))
+    drained = judge.suffer(drain(node))
+    restarted = judge.suffer(restart(node))
+    # Roles that cannot leave keep the node from being restarted. What the restart would do to them does not matter.
+    reasons = tuple(reason for reason in restarted.reasons if not (drained.reasons and _is_about_roles(reason)))
+    return join((replace(restarted, reasons=reasons), drained))
 
 
 def against_restart(state: State, node: str, leaving: Collection[str] = ()) -> Message:
-    """Return why the cluster would stop without this node and the `leaving` ones, or NOTHING."""
+    """Return what the rest of the cluster would lose without this node and the `leaving` ones, or NOTHING."""
+    verdict = loses(state, restart(node), after=[restart(*leaving)])
+    reasons = tuple(reason for reason in verdict.reasons if not _is_about_roles(reason))
+    return _first_reason(state, node, replace(verdict, reasons=reasons))
+
+
+def _is_about_roles(reason: Reason) -> bool:
+    """Return whether it is about the roles of the node itself."""
+    return reason.message.code.startswith("verdict-roles-")
+
+
+def _first_reason(state: State, node: str, verdict: Verdict) -> Message:
+    """Return the reason to wait. A drain shows whether its roles find a node, and Windows refuses it while a pool is
+    being repaired. Before a restart, the gate asks the hypervisor. No later step finds out about votes and paths."""
     if state.cluster.has_quorum is not True:
         return say("no-quorum")
-    costs_quorum = survives_without(_without(state, leaving), node) is None
-    return say("patching-costs-quorum", node=node) if costs_quorum else NOTHING
+    if not verdict.reasons:
+        return next((reason.message for reason in verdict.missing if reason.message.code in MUST_BE_KNOWN), NOTHING)
+    first = verdict.reasons[0]
+    if first.limit is Limit.QUORUM:
+        return say("patching-costs-quorum", node=node)
+    role = state.find(Role, first.roles[0]) if _is_about_roles(first) else None
+    if role and first.cause == recovery.why_unmanaged():
+        return say("patching-roles-held", node=node, role=role.name, count=len(first.roles))
+    if role:
+        count, why = len(verdict.lost_roles), to_parameter([first.cause])
+        return say("patching-roles-without-target", node=node, role=role.name, count=count, why=why)
+    return first.message
 
 
 def against_restart_now(state: State, node: Node) -> Message:
@@ -88,30 +115,13 @@ def _without(state: State, nodes: Collection[str]) -> State:
     return state.with_changes((key_of(item), item) for item in changed)
 
 
-def held_roles(state: State, node: str) -> tuple[Role, ...]:
-    """Return the roles that stop a drain of the node, because Pacemaker leaves them alone: unmanaged or blocked."""
-    if Trait.MAINTENANCE not in state.cluster.traits:
-        return ()
-    present = (role for role in state.roles_on(node) if role.state is not RoleState.OFFLINE)
-    return tuple(role for role in present if role.type not in INTERNAL_ROLES and is_unmanaged(state, key_of(role)))
-
-
-def stranded_roles(
-    state: State, node: str, leaving: Collection[str] = (), bookings: Bookings | None = None
-) -> tuple[Role, ...]:
-    """Return the running roles of the node that no other node could take, after those of the `leaving` nodes."""
-    capacity = Capacity(state, bookings)
-    capacity.stop_accepting(node, say("node-down"))
-    stranded = []
-    for checked in (*leaving, node):
-        for role in sorted(state.roles_on(checked), key=lambda role: -role.known_memory_mb):
-            if role.state is not RoleState.ONLINE:
-                continue
-            if target := best(role, capacity, {node, *leaving}):
-                capacity.add_role(role, target)
-            elif checked == node:
-                stranded.append(role)
-    return tuple(stranded)
+def stranded_roles(state: State, node: str) -> tuple[Role, ...]:
+    """Return the running roles of the node that no other node takes, or only by taking other roles offline."""
+    judge = Judge(state, counts_votes=False)
+    stopped = judge.copy().suffer(stop(node))
+    preempts = any(remark.code == "verdict-roles-preempted" for remark in stopped.remarks)
+    lost = judge.suffer(drain(node)).lost_roles + stopped.lost_roles if stopped.reasons or preempts else ()
+    return tuple(role for role in state.roles_on(node) if role.id in lost)
 
 
 def is_emptied(state: State, node: Node) -> bool:

@@ -6,6 +6,7 @@ from itertools import combinations
 
 from clusters.domain.items import Node, Role
 from clusters.domain.state import State
+from clusters.domain.values.tables import Members
 from clusters.domain.verdicts import votes
 from clusters.domain.verdicts.bounds import Bounds, bounds
 from clusters.domain.verdicts.loses import Judge
@@ -16,6 +17,8 @@ MAX_STEPS = 2_000
 """Roles that are placed in the trials with several nodes. Their number grows too fast to try all in a large cluster."""
 STEPS_FOR_A_NODE = 10
 """Preparing a trial takes about as long as placing so many roles."""
+FAILED_READS = Members({"volume-access-unknown", "memory-may-not-suffice", "verdict-witness-unknown"})
+"""Codes of missing facts that the console usually has. Other apps add theirs."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +38,14 @@ class Margin:
     def limit(self) -> Limit | None:
         """What runs out first; None if that was not found."""
         return self.verdict.reasons[0].limit if self.verdict.reasons else None
+
+    @property
+    def severity(self) -> int:
+        """As that of roles: a warning if no node can fail, unknown if a read has failed. What a kind of cluster never
+        reports is no fault."""
+        if not self.nodes:
+            return 2
+        return 3 if any(reason.cause.code in FAILED_READS for reason in self.missing) else 0
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,6 +15,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.migration_slots import Slots
+from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.presenters.lists.facts import Meter, percent
@@ -54,7 +55,8 @@ def node_options(
             if node.id not in excluded
         ]
         return (*best, *up)
-    ranking = placement.rank(state, role.id, exclude={role.owner})
+    way = Way.LIVE if uses_migration_slot and role.state not in INACTIVE else Way.STARTS
+    ranking = placement.rank(state, role.id, exclude={role.owner}, way=way)
     names = names_of(state)
     nodes = {node.id: node for node in state.all(Node)}
     # A role that is not running only changes its owner, which needs no slot (P25).
@@ -67,7 +69,8 @@ def node_options(
             refused.append(_refused(candidate.node, taken, names))
         else:
             first = not fits and not best
-            verdict = _("Possible") if candidate.free_after_mb is None else _best(ranking) if first else _("Fits")
+            is_known = candidate.is_certain and candidate.free_after_mb is not None
+            verdict = _("Possible") if not is_known else _best(ranking) if first else _("Fits")
             hint = _hint(verdict, candidate, taken, names)
             fits.append(_candidate(candidate, nodes[candidate.node], role.known_memory_mb, first, hint))
     # The current owner node is omitted.

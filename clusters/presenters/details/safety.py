@@ -1,22 +1,34 @@
 """The checks that tell whether a node can be rebooted safely."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clusters.domain.items import Disk, Node, VolumeAccess
+from clusters.domain.commands import ShutDownNode
+from clusters.domain.items import Disk, Node
 from clusters.domain.quorum import survives_without
-from clusters.domain.states import AccessState, DiskState, DiskUse
+from clusters.domain.states import DiskState, DiskUse, DrainState
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.of_commands import verdict_on
+from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 from clusters.models import Operation, Transition
+from clusters.operations.verdicts import OLD_DATA, open_commands
+from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSubject
-from clusters.presenters.lists.summary import shown_roles
+from clusters.presenters.lists.summary import contact_of, shown_roles
 from clusters.presenters.past_records import happened
+from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
-REACHED = frozenset({AccessState.DIRECT, AccessState.FILE_SYSTEM_REDIRECTED, AccessState.BLOCK_REDIRECTED})
+LABELS = {
+    Limit.DATA: lazy("Current data"),
+    Limit.QUORUM: lazy("Quorum"),
+    Limit.STORAGE: lazy("Storage"),
+    Limit.OTHER_MACHINES: lazy("Other machines"),
+}
 MAX_MOVED_DISKS = 20
 
 
@@ -31,13 +43,10 @@ class Check:
 
 def checks(subject: TabSubject, node: Node, drained: Operation | None = None) -> tuple[Check, ...]:
     """Return all checks of a node. `drained` is the operation that drained it."""
-    return (
-        *_node(node),
-        *_roles(subject, node),
-        *_disks(subject, node, drained),
-        *_quorum(subject, node),
-        *_storage(subject),
-    )
+    own = (*_node(node), *_roles(subject, node), *_disks(subject, node, drained))
+    # The result is not shown before, and takes a while in a large cluster.
+    is_shown = is_safe(own) or node.drain in (DrainState.DRAINED, DrainState.FAILED)
+    return (*own, *_outage(subject, node)) if is_shown else own
 
 
 def is_safe(results: tuple[Check, ...]) -> bool:
@@ -100,51 +109,47 @@ def _moved_disks(subject: TabSubject, node: Node, drained: Operation | None) -> 
             yield f"{disk.name} → {subject.names.get(disk.owner, disk.owner)}"
 
 
-def _quorum(subject: TabSubject, node: Node) -> Iterator[Check]:
-    if subject.state.cluster.has_quorum is not True:
-        yield _check(False, _("Quorum"), _("The cluster does not report that it has quorum."), "unk")
-        return
+def _outage(subject: TabSubject, node: Node) -> Iterator[Check]:
+    """Yield what the judge says about a restart. The check of the roles has said enough about these."""
+    state = subject.state
+    is_present = moment_of(subject.cluster) is None
+    others = [one for one in open_commands(subject.cluster) if one.subject.id != node.id] if is_present else []
+    verdict = verdict_on(state, [ShutDownNode(node.id, restart=True)], others)
+    if contact_of(subject.cluster).old:
+        verdict = join((OLD_DATA, verdict))
+    good = {Limit.QUORUM: _spare_votes(subject, node)}
+    if any(disk.use is DiskUse.SHARED_VOLUME for disk in state.all(Disk)) and not _has_lost_quorum(verdict):
+        good[Limit.STORAGE] = _volumes(subject)
+    for limit, label in LABELS.items():
+        reasons, missing = (_texts(found, limit, subject) for found in (verdict.reasons, verdict.missing))
+        if reasons or missing:
+            yield _check(False, str(label), reasons or missing, "crit" if reasons else "unk")
+        elif limit in good:
+            yield _check(True, str(label), *good[limit])
+
+
+def _has_lost_quorum(verdict: Verdict) -> bool:
+    return any(reason.limit is Limit.QUORUM for reason in (*verdict.reasons, *verdict.missing))
+
+
+def _texts(reasons: Iterable[Reason], limit: Limit, subject: TabSubject) -> str:
+    return " ".join(sentence(reason.message, subject.names) for reason in reasons if reason.limit is limit)
+
+
+def _spare_votes(subject: TabSubject, node: Node) -> tuple[str, str]:
     left = survives_without(subject.state, node.id)
-    if left is None:
-        yield _check(False, _("Quorum"), _("The cluster stops without this node."), "crit")
-        return
+    if not left:
+        return _("While this node is away, the failure of another node stops the cluster."), "warn"
     text = ngettext(
-        "While this node is away, the cluster can lose %(count)s more node.",
-        "While this node is away, the cluster can lose %(count)s more nodes.",
+        "While this node is away, the quorum survives %(count)s more failure.",
+        "While this node is away, the quorum survives %(count)s more failures.",
         left,
     )
-    last_node = _("While this node is away, the failure of another node stops the cluster.")
-    yield _check(True, _("Quorum"), text % {"count": left} if left else last_node, "" if left else "warn")
+    return text % {"count": left}, ""
 
 
-def _storage(subject: TabSubject) -> Iterator[Check]:
-    """Check whether the other nodes can access all shared volumes."""
-    shared = [disk for disk in subject.state.all(Disk) if disk.use == DiskUse.SHARED_VOLUME]
-    if not shared:
-        return
-    reached = _reached_by_others(subject)
-    paused = {access.disk for access in subject.state.all(VolumeAccess) if access.state == AccessState.PAUSED}
-    # That of a volume that a user has taken offline says nothing about its paths.
-    unreachable = [disk for disk in shared if reached.get(disk.id) is False and disk.state != DiskState.OFFLINE]
-    if unreachable:
-        named = {"disks": ", ".join(sorted(disk.name for disk in unreachable))}
-        # This lasts about two seconds while a volume gets another coordinator.
-        if all(disk.id in paused for disk in unreachable):
-            yield _check(False, _("Storage"), _("Access to %(disks)s is paused.") % named)
-        else:
-            yield _check(False, _("Storage"), _("No other node can access %(disks)s.") % named, "crit")
-        return
-    abnormal = sorted(disk.name for disk in shared if disk.state != DiskState.ONLINE)
-    text = _("The other nodes can access all shared volumes.")
-    if abnormal:
-        text = _("Not in the normal state: %(disks)s.") % {"disks": ", ".join(abnormal)}
-    yield _check(True, _("Storage"), text, "warn" if abnormal else "")
-
-
-def _reached_by_others(subject: TabSubject) -> dict[str, bool]:
-    """Return by shared volume whether another node in service can access it, if that is known."""
-    up = {node.id for node in subject.state.nodes() if node.state in IN_SERVICE and node.id != subject.id}
-    reached: dict[str, bool] = {}
-    for access in subject.state.all(VolumeAccess):
-        reached[access.disk] = reached.get(access.disk, False) or (access.node in up and access.state in REACHED)
-    return reached
+def _volumes(subject: TabSubject) -> tuple[str, str]:
+    shared = (disk for disk in subject.state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME)
+    if abnormal := sorted(disk.name for disk in shared if disk.state is not DiskState.ONLINE):
+        return _("Not in the normal state: %(disks)s.") % {"disks": ", ".join(abnormal)}, "warn"
+    return _("The other nodes have a path to each shared volume in use."), ""

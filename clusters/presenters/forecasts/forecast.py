@@ -47,6 +47,7 @@ EFFECTS: dict[str, tuple[str, str, Promise]] = {
 }
 TONES = {
     "forecast-quorum-lost": "crit",
+    "forecast-not-safe": "crit",
     "forecast-nothing": "",
     "forecast-survives": "",
     "forecast-in-progress": "",

@@ -11,9 +11,11 @@ from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
+from clusters.domain.verdicts.forecasts import joined
+from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.outage import drain
 from clusters.domain.versions.profiles import number
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
@@ -23,18 +25,21 @@ from clusters.presenters.lists.summary import shown_roles
 def estimate(cluster: Cluster, node: str) -> Forecast:
     """Return where each role of the node would move, the most important first."""
     state = state_of(cluster)
-    capacity = Capacity(state)
-    method = _method_of(state)
+    judge = Judge(state, counts_votes=False)
+    verdict = judge.suffer(drain(node))
+    after = judge.state_afterwards()
     roles = [role for role in shown_roles(state) if role.owner == node]
-    moved = []
-    for role in sorted(roles, key=lambda role: (-role.priority, role.name)):
-        if target := placement.best(role, capacity, {node}):
-            if role.state not in INACTIVE:
-                capacity.remove_role(role, node)
-                capacity.add_role(role, target)
-            moved.append((key_of(role), replace(role, owner=target, target="")))
-    methods = {role.id: method(role) for role in roles}
-    return compare(state, state.with_changes(moved), methods, {node})
+    # Roles that do not run only get another owner.
+    idle = (
+        (role, placement.best(replace(role, memory_mb=0), judge.failover.capacity))
+        for role in roles
+        if role.state in INACTIVE
+    )
+    after = after.with_changes(
+        (key_of(role), replace(role, owner=target, target="")) for role, target in idle if target
+    )
+    method = _method_of(state)
+    return joined(compare(state, after, {role.id: method(role) for role in roles}, {node}), verdict)
 
 
 def _method_of(state: State) -> Callable[[Role], Method]:

@@ -135,7 +135,9 @@ def _quorum_issues(cluster: Cluster, quorum: QuorumWords, failure: str) -> Itera
     overview = page_address("cluster", cluster.slug)
     if quorum.severity >= NEEDS_ATTENTION:
         mark = states.mark(states.CLUSTER, quorum.severity)
-        text = " ".join(part for part in (f"{quorum.sentence}.", failure) if part)
+        text = " ".join(
+            part for part in (f"{quorum.sentence}.", quorum.margin and quorum.margin.detail, failure) if part
+        )
         yield Issue(quorum.severity, "cluster", "self", cluster.name, mark, text, overview)
     if quorum.witness_severity >= NEEDS_ATTENTION:
         mark = StateMark("warn", "warn", quorum.witness)

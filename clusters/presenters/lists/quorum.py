@@ -6,7 +6,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.items import ClusterInfo, Witness
+from clusters.domain.state import State
 from clusters.domain.states import WitnessState
+from clusters.presenters.lists.margins import MarginWords, margin_now, margin_words
 from clusters.presenters.words import values
 
 
@@ -19,6 +21,7 @@ class QuorumWords:
     witness: str
     witness_severity: int
     votes: str
+    margin: MarginWords | None = None  # of a cluster that runs normally
 
 
 def quorum_words(
@@ -44,6 +47,14 @@ def quorum_words(
     return QuorumWords(sentence, severity, witness_text, witness_severity, votes)
 
 
+def with_margin(words: QuorumWords, cluster_id: int | None, state: State) -> QuorumWords:
+    """Return the texts with what the cluster can lose by all limits, unless the votes are the problem."""
+    if words.severity:
+        return words
+    found = margin_words(margin_now(cluster_id, state), state)
+    return replace(words, sentence=found.sentence, severity=found.severity, margin=found)
+
+
 def _sentence(info: ClusterInfo | None) -> tuple[str, int]:
     if info is None or info.has_quorum is None:
         return _("Quorum unknown"), 3
@@ -55,7 +66,9 @@ def _sentence(info: ClusterInfo | None) -> tuple[str, int]:
         return _("Forced quorum: only this part of the cluster is running"), 2
     if info.survives <= 0:
         return _("The next node failure stops the cluster"), 2
-    text = ngettext("Can lose %(count)s more node", "Can lose %(count)s more nodes", info.survives)
+    text = ngettext(
+        "The quorum survives %(count)s more failure", "The quorum survives %(count)s more failures", info.survives
+    )
     return text % {"count": info.survives}, 0
 
 

@@ -13,9 +13,9 @@ from clusters.domain.storage_pools import StoragePool
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
 from clusters.models.lookups import rows
-from clusters.presenters.current_state import cached_until_change, moment_of, snapshot_of, state_of
+from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, snapshot_of, state_of
 from clusters.presenters.lists.issues import Issue, find_issues, severity
-from clusters.presenters.lists.quorum import QuorumWords, quorum_words
+from clusters.presenters.lists.quorum import QuorumWords, quorum_words, with_margin
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.past_records import sources_then
 from clusters.presenters.words import states
@@ -111,7 +111,7 @@ def summarize(cluster: Cluster) -> ClusterSummary:
     witness = state.find(Witness, "witness")
     contact = contact_of(cluster)
     roles = role_counts(cluster)
-    quorum = quorum_words(info, witness, contact.old, contact.without_quorum)
+    quorum = with_margin(quorum_words(info, witness, contact.old, contact.without_quorum), cache_id(cluster), state)
     worst_severity = {
         "role": roles.worst,
         "disk": max((severity(states.DISK, disk.state) for disk in state.all(Disk)), default=0),

@@ -4,21 +4,19 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 
 from clusters.domain.items import Node
 from clusters.domain.states import DrainState
-from clusters.domain.verdicts.margin import NodeFailure
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
-from clusters.presenters.current_state import cache_id, cached_until_change, state_of
+from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.patching_link import patching_link
-from clusters.presenters.pages.spare_capacity import memory_after_loss, unplaced
-from clusters.presenters.words import states, values
+from clusters.presenters.pages.spare_capacity import memory_after_loss
+from clusters.presenters.words import states
 from clusters.presenters.words.states import StateMark
 
 LONG_INTERVAL_SECONDS = 2
@@ -56,7 +54,7 @@ class Strip:
 @cached_until_change
 def present_strip(cluster: Cluster) -> Strip:
     summary = summarize(cluster)
-    capacity, capacity_tone = _capacity(cluster, summary.nodes)
+    capacity, capacity_tone = _capacity(summary)
     worst = summary.issues[0] if summary.issues else None
     return Strip(
         slug=cluster.slug,
@@ -104,28 +102,13 @@ def _drain(node: Node, summary: ClusterSummary) -> StateMark:
     return StateMark(mark.shape, "calm" if summary.contact.old else mark.tone, text)
 
 
-def _capacity(cluster: Cluster, nodes: tuple[Node, ...]) -> tuple[str, str]:
-    """Return whether the roles of any node that fails fit on the others; "" if memory is unknown."""
-    worst = memory_after_loss(nodes)
-    if worst is None:
+def _capacity(summary: ClusterSummary) -> tuple[str, str]:
+    """Return what the failure of a node would cost, what is unknown about it, or how full the memory would be."""
+    margin = summary.quorum.margin
+    if margin and margin.detail:
+        return margin.detail, states.TONES[margin.severity]
+    worst = memory_after_loss(summary.nodes)
+    if worst is None or margin is None:
         return "", "calm"
-    if loss := unplaced(cache_id(cluster), state_of(cluster)):
-        return _capacity_warning(loss), "warn"
     figures = {"node": worst[0].name, "percent": worst[1]}
     return _("Enough memory if any 1 node fails (without %(node)s: %(percent)s %% in use)") % figures, "calm"
-
-
-def _capacity_warning(loss: NodeFailure) -> str:
-    """Return the most important role without a node, and the number of the others."""
-    first = loss.stranded[0]
-    more = len(loss.stranded) - 1
-    role = f"{first.name} ({values.memory(first.memory_mb)})" if first.memory_mb else first.name
-    figures = {"role": role, "node": loss.node.name, "count": more}
-    if not more:
-        return _("No room for %(role)s if %(node)s fails") % figures
-    text = ngettext(
-        "No room for %(role)s and %(count)s more role if %(node)s fails",
-        "No room for %(role)s and %(count)s more roles if %(node)s fails",
-        more,
-    )
-    return text % figures

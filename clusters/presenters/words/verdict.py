@@ -13,6 +13,7 @@ from clusters.domain.commands import Command
 from clusters.domain.forecast import Forecast, RoleEffect
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.requests.claims import drained_node, switched_off_node
+from clusters.domain.verdicts.forecasts import NOT_SAFE, QUORUM_LOST, SAFETY_UNKNOWN
 from clusters.presenters.words.durations import duration
 
 METHODS: dict[str, tuple[str, Promise]] = {
@@ -59,16 +60,23 @@ def verdict(forecast: Forecast, subject: ForecastSubject) -> tuple[str, str]:
 
 
 def _drain_answer(forecast: Forecast, node: str) -> str:
-    if not forecast.counts:
-        return _("No roles are on this node.")
+    codes = {finding.code for finding in forecast.findings}
+    if QUORUM_LOST.code in codes:
+        return _("No: the cluster would stop.")
     stopped = [role.name for role in forecast.outcomes if role.effect is RoleEffect.STOPS and role.source == node]
     if len(stopped) > MAX_NAMES:
         return _("No: this would stop %(count)s roles.") % {"count": len(stopped)}
     if stopped:
         return _("No: this would stop %(roles)s.") % {"roles": ", ".join(stopped)}
     stuck = forecast.count(RoleEffect.STAYS)
+    if not stuck and NOT_SAFE in codes:
+        return _("No: this is not safe.")
     if not stuck and _depends_on_unknown_memory(forecast):
         return _("Unknown whether all roles fit on the other nodes.")
+    if not stuck and SAFETY_UNKNOWN in codes:
+        return _("Unknown whether this is safe.")
+    if not forecast.counts:
+        return _("No roles are on this node.")
     if not stuck:
         return (
             _("Yes, but the drain will take a long time.")
@@ -94,6 +102,11 @@ def _failure_answer(forecast: Forecast) -> str:
             down,
         )
         return text % {"count": down}
+    codes = {finding.code for finding in forecast.findings}
+    if NOT_SAFE in codes:
+        return _("Some roles would stop.")
+    if SAFETY_UNKNOWN in codes:
+        return _("Unknown whether all roles would continue.")
     if forecast.counts:
         return _("The cluster continues to run.")
     return _("The cluster continues to run. No roles are affected.")

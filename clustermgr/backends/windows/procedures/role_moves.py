@@ -21,6 +21,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.placement import choice as placement
+from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 
@@ -75,13 +76,14 @@ async def plan_move(run: Run, group: str, choose: Callable[[Role], str], name: s
     return MovePlan(*await run.step(f"{name}: plan", plan))
 
 
-def choose_target(run: Run, role: Role, wanted: str) -> str:
+def choose_target(run: Run, role: Role, wanted: str, way: Way = Way.STARTS) -> str:
     """Return the wanted node, or else the best one. Roles that are on their way count there. Raises Failed."""
     capacity = run.own_moves.capacity(run.state)
     if wanted:
         refuse(say("already-owner") if wanted == role.owner else placement.refusal(role, wanted, capacity))
         return wanted
-    if best := placement.best(role, capacity, {role.owner}):
+    # If no node seems fit for a live migration, the caller says why the best of the others is not.
+    if best := placement.best(role, capacity, {role.owner}, way) or placement.best(role, capacity, {role.owner}):
         return best
     raise Failed(placement.rank(run.state, role.id, {role.owner}, capacity).reason)
 

@@ -13,7 +13,6 @@ from clustermgr.maintenance.domain.patching.lateness import held_for_delay, is_l
 from clustermgr.maintenance.domain.patching.other_updating import held_back
 from clustermgr.maintenance.domain.patching.run import ENDED, IN_WORK, NodeWork, PatchingStage, Run
 from clustermgr.maintenance.domain.patching.updates import separated
-from clusters.domain.bookings import Bookings
 from clusters.domain.commands import Command, Failback, PatchNode, PauseNode, ResumeNode, ShutDownNode
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say
@@ -21,6 +20,7 @@ from clusters.domain.requests.out_of_service import against_restart, is_emptied,
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.loses import Judge
 
 LEAVES_WITHIN = timedelta(minutes=3)
 """A node that a person or the patch command has patched and that is still in service after this time needs no
@@ -262,14 +262,14 @@ def _failed(run: Run, work: NodeWork, message: Message, now: datetime) -> NodeWo
 
 def _begin_next(run: Run, state: State, now: datetime) -> Run:
     in_work = sum(work.stage in IN_WORK for work in run.nodes)
-    bookings = None
+    judge = None
     for work in run.nodes:
         if work.stage is not PatchingStage.WAITING:
             continue
         if in_work >= run.at_once:
             break
-        bookings = bookings or Bookings.of(state)
-        if reason := refusal(state, work.node, _others_in_work(run, work.node), bookings):
+        judge = judge or Judge(state)
+        if reason := refusal(state, work.node, _others_in_work(run, work.node), judge):
             run = run.with_node(replace(work, message=reason))
             continue
         if held := held_back(run, work, state, now):

@@ -14,13 +14,13 @@ from clustermgr.maintenance.presenters.patching.earlier_runs import earlier_patc
 from clustermgr.maintenance.services.patching import run_of
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.bookings import Bookings
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
-from clusters.domain.requests.out_of_service import against_command, against_start, refusal
+from clusters.domain.requests.out_of_service import against_command, against_start, patching_verdict, refusal
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.loses import Judge
 from clusters.models import Cluster
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names, names_of
@@ -83,11 +83,11 @@ def present_plan(cluster: Cluster, state: State, selected: Collection[str]) -> P
     nodes = usual_order(state)
     if selected:
         nodes.sort(key=lambda node: node.id not in selected)
-    bookings = Bookings.of(state)
+    judge = Judge(state)
     why_no_command = against_command(state, [node.id for node in nodes])
     rows = PatchingRun.objects.filter(cluster=cluster)[:MAX_EARLIER]
     before = earlier_patching(cluster)
-    planned = tuple(_planned(state, node, names, bookings, selected, before.patched_at.get(node.id)) for node in nodes)
+    planned = tuple(_planned(state, node, names, judge, selected, before.patched_at.get(node.id)) for node in nodes)
     return Plan(
         planned,
         can_restart=can_restart(state),
@@ -140,7 +140,7 @@ def _answer(nodes: tuple[PlannedNode, ...]) -> str:
 
 
 def _planned(
-    state: State, node: Node, names: Names, bookings: Bookings, selected: Collection[str], patched_at: datetime | None
+    state: State, node: Node, names: Names, judge: Judge, selected: Collection[str], patched_at: datetime | None
 ) -> PlannedNode:
     is_selected = node.id in selected if selected else not against_start(state, [node.id])
     roles = state.roles_on(node.id)
@@ -148,5 +148,7 @@ def _planned(
     text = ngettext("%(count)s role", "%(count)s roles", count) % {"count": count}
     if not node.is_memory_unknown and (used := sum(role.known_memory_mb for role in roles)):
         text = _("%(roles)s, %(memory)s") % {"roles": text, "memory": memory(used)}
-    problem = refusal(state, node.id, bookings=bookings)
+    problem = refusal(state, node.id, judge=judge)
+    if not problem and (missing := patching_verdict(state, node.id, judge=judge).missing):
+        problem = missing[0].message
     return PlannedNode(node.id, node.name, node_mark(node), text, sentence(problem, names), is_selected, patched_at)

@@ -13,6 +13,8 @@ NEEDS = {
     "access-redirected-there": lazy("%(node)s has no path to the storage. Its access is redirected, and slower."),
 }
 OUTAGES = {
+    "forecast-not-safe": lazy("Not safe: %(why)s"),
+    "forecast-safety-unknown": lazy("Not certain: %(why)s"),
     "verdict-cluster-stops": lazy("The cluster would stop with all its roles."),
     "verdict-never-observed": lazy("The cluster has not responded yet."),
     "verdict-quorum-unknown": lazy("The cluster does not report whether it has quorum."),

@@ -26,6 +26,7 @@ from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.editing.networks import migration_refusal
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from vms.domain.commands import LiveMigrate
@@ -124,6 +125,6 @@ def _choose(run: Run, role: Role, wanted: str) -> str:
         return choose_target(run, role, wanted)
     if machine.power is not Power.RUNNING:
         refuse(say("state-unknown") if machine.power is Power.UNKNOWN else say("invalid-state", power=machine.power))
-    target = choose_target(run, role, wanted)
+    target = choose_target(run, role, wanted, Way.LIVE)
     refuse(migration_refusal(run.state, role.owner, target))
     return target

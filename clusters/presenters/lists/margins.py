@@ -1,0 +1,78 @@
+"""What a cluster can still lose, in words. The strip, the start page, walls and alerts all take it from here."""
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from clusters.domain.state import State
+from clusters.domain.verdicts.margin import Margin, margin
+from clusters.domain.verdicts.relevance import may_change_margin
+from clusters.presenters.words.names import names_of
+from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.verdicts import LIMITS
+
+_known: dict[int, tuple[State, Margin]] = {}
+
+
+@dataclass(frozen=True, slots=True)
+class MarginWords:
+    """`short` has no limit and no full stop, and `sentence` no final one. Only `detail` has names."""
+
+    short: str
+    sentence: str
+    detail: str
+    severity: int
+
+
+def margin_now(cluster_id: int | None, state: State) -> Margin:
+    """Return the margin. With an id, it is kept until a change can affect it."""
+    if cluster_id is None:
+        return margin(state)
+    known = _known.get(cluster_id)
+    found = known[1] if known and not may_change_margin(known[0], state) else margin(state)
+    _known[cluster_id] = state, found
+    return found
+
+
+def forget(cluster_id: int) -> None:
+    """Forget a cluster that was removed."""
+    _known.pop(cluster_id, None)
+
+
+def margin_words(found: Margin, state: State) -> MarginWords:
+    """Return the words for a cluster that has quorum."""
+    short = _count(found)
+    # With dynamic quorum, more nodes can fail in turn than at the same moment.
+    in_turn = _("%(count)s, one after the other") % {"count": short} if found.nodes > state.cluster.survives else short
+    if found.missing:
+        limits = ", ".join(dict.fromkeys(str(LIMITS[reason.limit]) for reason in found.missing))
+        text = _("%(count)s. Unknown: %(limits)s") % {"count": in_turn, "limits": limits}
+        return MarginWords(short, text, sentence(found.missing[0].message, names_of(state)), found.severity)
+    text = (
+        _("%(count)s. Limit: %(limit)s") % {"count": in_turn, "limit": LIMITS[found.limit]} if found.limit else in_turn
+    )
+    return MarginWords(short, text, _first_loss(found, state), found.severity)
+
+
+def _count(found: Margin) -> str:
+    if not found.nodes:
+        text = _("Cannot lose a node")
+    elif found.missing and not found.is_exact:
+        text = ngettext("May be able to lose %(count)s node", "May be able to lose %(count)s nodes", found.nodes)
+    elif found.missing:
+        text = ngettext("Can lose at most %(count)s node", "Can lose at most %(count)s nodes", found.nodes)
+    elif not found.is_exact:
+        text = ngettext("Can lose at least %(count)s node", "Can lose at least %(count)s nodes", found.nodes)
+    else:
+        text = ngettext("Can lose %(count)s node", "Can lose %(count)s nodes", found.nodes)
+    return text % {"count": found.nodes}
+
+
+def _first_loss(found: Margin, state: State) -> str:
+    """Return what the worst failure of one node costs; "" if that is nothing."""
+    if found.nodes or not (found.failing and found.verdict.reasons):
+        return ""
+    names = names_of(state)
+    loss = sentence(found.verdict.reasons[0].message, names)
+    return _("If %(node)s fails: %(loss)s") % {"node": names.get(found.failing[0], found.failing[0]), "loss": loss}

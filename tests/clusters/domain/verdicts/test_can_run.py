@@ -1,0 +1,107 @@
+"""Each fact that decides whether a role can run on a node, with the answer that Hyper-V or libvirt would give."""
+
+from dataclasses import replace
+
+import pytest
+
+from clusters.domain.items import Interface, Network, Resource, Role
+from clusters.domain.messages import say
+from clusters.domain.placement.choice import rank
+from clusters.domain.placement.needs import Way
+from clusters.domain.states import AccessState, NetworkState, RoleState, RoleType
+from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.can_run import can_run
+from tests.clusters.domain.verdicts.small_cluster import (
+    GB,
+    MACHINE,
+    PACEMAKER,
+    WEB,
+    WINDOWS,
+    access,
+    cluster,
+    node,
+    offer,
+    outside,
+)
+from vms.domain.hardware import Firmware, VirtualDisk
+from vms.domain.items import Power
+
+REAL = replace(WINDOWS, traits=(Trait.WINDOWS,))
+ALL_OWNERS = Resource("web.vm", "web", "web", possible_owners=("N1", "N2", "N3"))
+
+
+def with_disk(path):
+    return replace(MACHINE, disks=(VirtualDisk("data", "Data", path=path),))
+
+
+def answer(state, way=Way.STARTS, role="web"):
+    verdict = can_run(state, state.find(Role, role), "N2", way)
+    return " ".join([verdict.answer, *(reason.message.code for reason in (*verdict.reasons, *verdict.missing))])
+
+
+CASES = {
+    "nothing is wrong": (cluster(), "yes"),
+    "the switch is missing": (cluster(offer("N2", switches=("DMZ",))), "no switch-missing-there"),
+    "the switch is internal there": (
+        cluster(offer("N2", local_switches=("LAN",))),
+        "unknown switch-not-external-there",
+    ),
+    "the host was not read": (cluster(PACEMAKER, without=[offer("N2")]), "unknown host-unread"),
+    "Hyper-V has too few processors": (cluster(node("N2", cpus=2)), "no too-few-processors-there"),
+    "libvirt shares processors": (cluster(PACEMAKER, node("N2", cpus=2)), "yes"),
+    "the processors were not read": (cluster(node("N2", cpus=None)), "unknown processors-unread"),
+    "the firmware is missing": (cluster(offer("N2", firmware=(Firmware.BIOS,))), "no firmware-missing-there"),
+    "a disk is on a local drive": (cluster(with_disk("D:\\web.vhdx")), "no disk-is-local"),
+    "a disk is on a file share": (cluster(with_disk("\\\\files\\vms\\web.vhdx")), "yes"),
+    "a disk is on a volume that is not listed": (cluster(with_disk("c:\\clusterstorage\\New\\web.vhdx")), "yes"),
+    "a folder may be mounted by hand": (cluster(PACEMAKER, with_disk("/srv/web.qcow2")), "unknown file-may-be-local"),
+    "a DVD is on a local drive": (cluster(replace(MACHINE, dvd="C:\\setup.iso")), "unknown file-may-be-local"),
+    "libvirt leaves a DVD out": (cluster(PACEMAKER, replace(MACHINE, dvd="/srv/setup.iso")), "yes"),
+    "the hardware was not read": (
+        cluster(replace(MACHINE, is_hardware_known=False)),
+        "unknown machine-hardware-unread",
+    ),
+    "the volume is not reached": (cluster(access("N2", state=AccessState.UNAVAILABLE)), "no volume-not-reached-there"),
+    "the access was not read": (cluster(without=[access("N2")]), "unknown volume-access-unknown"),
+    "another machine uses the memory": (cluster(outside("dc", "N2", memory_mb=60 * GB)), "no not-enough-memory"),
+    "that machine is off": (cluster(outside("dc", "N2", memory_mb=60 * GB, power=Power.OFF)), "yes"),
+    "its memory was not read": (cluster(outside("dc", "N2", memory_mb=None)), "unknown memory-may-not-suffice"),
+    "the owners were not read": (cluster(REAL), "unknown windows-owners-not-read"),
+    "the owners were read": (cluster(REAL, ALL_OWNERS), "yes"),
+    "fencing has no device": (cluster(replace(PACEMAKER, hint=say("no-fencing-device"))), "no no-fencing-device"),
+}
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_a_fact_gives_its_answer(case):
+    state, expected = CASES[case]
+    assert answer(state) == expected
+
+
+def test_only_a_live_migration_needs_its_network():
+    adapters = [Interface(name, name, name, "fast") for name in ("N1", "N3")]
+    state = cluster(Network("fast", "fast", migration_rank=1), *adapters)
+    assert (answer(state), answer(state, Way.LIVE)) == ("yes", "no no-migration-network-between")
+    assert rank(state, "web", {"N1"}, way=Way.LIVE).best == "N3"
+
+
+def test_an_address_needs_a_connection_to_its_network():
+    role = Role("files", "files", RoleType.FILE_SERVER, RoleState.ONLINE, owner="N1")
+    address = Resource("files.ip", "IP", "files", "ip-address", setting="10.1.0.50")
+    adapter = Interface("N2@lan", "lan", "N2", "lan", NetworkState.FAILED)
+    state = cluster(role, address, Network("lan", "lan", subnet="10.1.0.0/24"), adapter)
+    assert answer(state, role="files") == "no network-not-connected-there"
+
+
+def test_redirected_access_is_a_remark():
+    state = cluster(access("N2", state=AccessState.BLOCK_REDIRECTED, reason="NoDiskConnectivity"))
+    verdict = can_run(state, WEB, "N2")
+    assert (verdict.is_yes, [remark.code for remark in verdict.remarks]) == (True, ["access-redirected-there"])
+
+
+def test_a_certain_node_is_better_than_a_doubtful_one_with_more_memory():
+    state = cluster(node("N2", cpus=None, memory_mb=256 * GB))
+    assert [(found.node, found.is_certain) for found in rank(state, "web", {"N1"}).candidates] == [
+        ("N3", True),
+        ("N2", False),
+    ]
