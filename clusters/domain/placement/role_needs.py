@@ -92,7 +92,7 @@ def _volume_lacks(disk: Disk, accesses: dict[str, AccessState], nodes: frozenset
     cut = frozenset(node for node, access in accesses.items() if access is AccessState.UNAVAILABLE)
     if cut & nodes and len(cut) < len(accesses):
         yield Lack(cut, say("volume-not-reached-there", disk=disk.id))
-    if (unread := nodes - accesses.keys()) and disk.state is not DiskState.OFFLINE:
+    if (unread := nodes.difference(accesses)) and disk.state is not DiskState.OFFLINE:
         yield Lack(unread, say("volume-access-unknown", disk=disk.id), is_certain=False)
 
 

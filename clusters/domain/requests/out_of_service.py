@@ -9,7 +9,7 @@ from clusters.domain.commands import PatchNode
 from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
-from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.quorum import MEMBER_STATES
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
@@ -72,8 +72,7 @@ def _first_reason(state: State, node: str, verdict: Verdict) -> Message:
     if role and first.cause == recovery.why_unmanaged():
         return say("patching-roles-held", node=node, role=role.name, count=len(first.roles))
     if role:
-        count, why = len(verdict.lost_roles), to_parameter([first.cause])
-        return say("patching-roles-without-target", node=node, role=role.name, count=count, why=why)
+        return say("patching-roles-without-target", node=node, role=role.name, count=len(verdict.lost_roles))
     return first.message
 
 

@@ -18,6 +18,8 @@ from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, remark, un
 
 NOT_WORKING = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENANCE})
 WITHOUT_ACCESS = frozenset({AccessState.UNAVAILABLE, AccessState.MAINTENANCE})
+NEW_COORDINATOR = "CoordinatorChange"
+"""The reason of a pause that lasts two seconds."""
 SERVE_ANY_VOLUME = frozenset({RoleType.SCALE_OUT_FILE_SERVER, RoleType.INFRASTRUCTURE_FILE_SERVER})
 
 
@@ -30,6 +32,8 @@ class Storage:
         self.has_pool = bool(state.all(StoragePool)) or dict(state.cluster.properties).get("S2DEnabled") == "1"
         read, direct = defaultdict[str, set[str]](set), defaultdict[str, set[str]](set)
         for access in state.all(VolumeAccess):
+            if access.state is AccessState.PAUSED and access.reason not in (NO_PATH, NEW_COORDINATOR):
+                continue  # it says nothing about the paths
             read[access.disk].add(access.node)
             if access.state not in WITHOUT_ACCESS and access.reason != NO_PATH:
                 direct[access.disk].add(access.node)

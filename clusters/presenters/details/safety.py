@@ -119,7 +119,10 @@ def _outage(subject: TabSubject, node: Node) -> Iterator[Check]:
         verdict = join((OLD_DATA, verdict))
     good = {Limit.QUORUM: _spare_votes(subject, node)}
     if any(disk.use is DiskUse.SHARED_VOLUME for disk in state.all(Disk)) and not _has_lost_quorum(verdict):
-        good[Limit.STORAGE] = _volumes(subject)
+        remarks = " ".join(
+            sentence(remark, subject.names) for remark in verdict.remarks if "disk" in dict(remark.params)
+        )
+        good[Limit.STORAGE] = (remarks, "warn") if remarks else _volumes(subject)
     for limit, label in LABELS.items():
         reasons, missing = (_texts(found, limit, subject) for found in (verdict.reasons, verdict.missing))
         if reasons or missing:

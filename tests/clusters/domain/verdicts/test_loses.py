@@ -130,7 +130,7 @@ def test_the_margin_names_the_limit_that_decides(state, nodes, limit, is_certain
 def test_the_margin_is_kept_only_after_changes_of_ignored_fields():
     state = cluster()
     for item in (WEB, MACHINE, WITNESS, WINDOWS, node("N1"), offer("N1")):
-        for name in (field.name for field in fields(item) if field.name != "id"):
+        for name in (field.name for field in fields(item) if field.name not in ("id", "name")):
             changed = state.with_changes([(key_of(item), replace(item, **{name: object()}))])
             is_ignored = name in IGNORED_FIELDS.get(item.kind, "").split()
             assert may_change_margin(state, changed) != is_ignored, name

@@ -29,7 +29,7 @@ def test_a_node_that_is_safe_to_reboot_shows_each_condition(drained: Cluster, al
     page = alice.get(f"/clusters/ams/nodes/{NODE}").content.decode()
     assert "Why a reboot is safe" in page
     assert set(_conditions(drained)) >= {"Node", "Roles", "Disks", "Quorum", "Storage"}
-    assert "While this node is away, the cluster can lose 2 more nodes." in page
+    assert "While this node is away, the quorum survives 2 more failures." in page
 
 
 def test_a_node_that_owns_a_disk_is_not_safe_to_reboot(drained: Cluster) -> None:
@@ -43,21 +43,21 @@ def test_a_node_that_the_quorum_needs_is_not_safe_to_reboot(drained: Cluster, al
     _replace_items(drained, replace(info, traits=(), votes_present=2, votes_needed=2))
     page = alice.get(f"/clusters/ams/nodes/{NODE}").content.decode()
     assert "SAFE TO REBOOT" not in page
-    assert "The cluster stops without this node." in page
+    assert "The cluster would stop: only " in page
 
 
 def test_a_node_is_not_safe_to_reboot_with_an_unknown_quorum(drained: Cluster) -> None:
     info = snapshots.current(drained.pk).state.cluster
     _replace_items(drained, replace(info, has_quorum=None))
-    assert _conditions(drained)["Quorum"] == "The cluster does not report that it has quorum."
+    assert _conditions(drained)["Quorum"] == "The cluster does not report whether it has quorum."
 
 
 def test_the_only_node_that_reaches_a_volume_is_not_safe_to_reboot(drained: Cluster, alice: Client) -> None:
     state = snapshots.current(drained.pk).state
-    volume = state.all(VolumeAccess)[0].disk
+    volume = "csv-02"  # which the machines use
     others = [access for access in state.all(VolumeAccess) if access.disk == volume and access.node != NODE]
     _replace_items(drained, *(replace(other, state=AccessState.UNAVAILABLE) for other in others))
-    assert _conditions(drained)["Storage"].startswith("No other node can access ")
+    assert _conditions(drained)["Storage"].startswith("No remaining node has a path to CSV-02. ")
     assert "SAFE TO REBOOT" not in alice.get(f"/clusters/ams/nodes/{NODE}").content.decode()
 
 
@@ -70,12 +70,12 @@ def test_a_volume_that_a_user_took_offline_does_not_prevent_a_reboot(drained: Cl
     assert _conditions(drained)["Storage"].startswith(f"Not in the normal state: {volume.name}")
 
 
-def test_a_volume_that_changes_its_coordinator_is_reachable(drained: Cluster) -> None:
+def test_a_volume_whose_access_is_paused_has_unknown_paths(drained: Cluster) -> None:
     state = snapshots.current(drained.pk).state
     volume = state.all(Disk)[0]
     accesses = [access for access in state.all(VolumeAccess) if access.disk == volume.id]
     _replace_items(drained, *(replace(access, state=AccessState.PAUSED) for access in accesses))
-    assert _conditions(drained)["Storage"] == f"Access to {volume.name} is paused."
+    assert _conditions(drained)["Storage"] == f"It is unknown which nodes reach {volume.name}."
 
 
 def _drained_items(state: State) -> list[Item]:

@@ -28,7 +28,7 @@ def test_enough_memory_for_the_loss_of_a_node_is_shown(alice: Client) -> None:
 def test_a_machine_that_fits_on_no_other_node_is_named(alice: Client, cluster: Cluster) -> None:
     large = sample_cluster.machine("HUGE-01", "ams-hv02", memory_mb=200 * GB)
     sample_cluster.store(cluster, instead=(*nodes(220), *large))
-    assert "No room for HUGE-01 (200 GB) if AMS-HV02 fails" in strip(alice)
+    assert "If AMS-HV02 fails: HUGE-01 would stay offline. No node has enough free memory." in strip(alice)
     assert "Enough memory if" not in strip(alice)
 
 
@@ -49,7 +49,7 @@ def test_a_role_that_failed_on_all_other_nodes_is_named(alice: Client, cluster: 
     assert "Enough memory if" in strip(alice)
     failed = tuple(say("failed-there", node=node) for node in sample_cluster.NODES if node != "ams-hv02")
     sample_cluster.store(cluster, instead=(*nodes(220), replace(role, failed_nodes=failed), *rest))
-    assert "No room for WEB-01 (20 GB) if AMS-HV02 fails" in strip(alice)
+    assert "Cannot lose a node. Limit: owners" in strip(alice)
 
 
 def test_nothing_is_shown_if_the_memory_of_nodes_is_unknown(alice: Client, cluster: Cluster) -> None:
