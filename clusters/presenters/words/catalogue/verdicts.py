@@ -25,9 +25,7 @@ OUTAGES = {
     "verdict-roles-stay-offline": lazy("%(roles)s would stay offline. %(why)s"),
     "verdict-roles-cannot-leave": lazy("%(roles)s cannot leave the node. %(why)s"),
     "verdict-roles-in-doubt": lazy("It is unknown whether another node can run %(roles)s. %(why)s"),
-    "verdict-roles-preempted": lazy(
-        "%(roles)s would restart on another node, to free memory for more important roles."
-    ),
+    "verdict-roles-preempted": lazy("%(roles)s would restart on another node, to make room for other roles."),
     "verdict-roles-not-started": lazy("%(roles)s would stay offline, because the priority is No Auto Start."),
     "verdict-volume-without-path": lazy("No remaining node has a path to %(disk)s. %(roles)s would stop."),
     "verdict-volume-lost": lazy("%(roles)s would stop without %(disk)s."),
