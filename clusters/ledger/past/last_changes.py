@@ -37,6 +37,9 @@ PARTS_OF_CLUSTER = frozenset({"witness", "rule", "set", "node", "network"})
 NOT_MANUAL = ("state", "pending")
 """Fields among the settings that also change by themselves: each start of a machine applies its pending settings."""
 
+ROWS_AT_A_TIME = 100
+"""Thousands of decoded values would take tens of megabytes, which the process then keeps."""
+
 
 @dataclass(frozen=True, slots=True)
 class Span:
@@ -81,7 +84,7 @@ def origins(span: Span, differences: Sequence[FieldDifference]) -> dict[FieldDif
 def _in_batches(rows: QuerySet[Any, Any], field: str, values: Iterable[Any]) -> Iterator[Any]:
     listed = sorted(values)
     for start in range(0, len(listed), KEYS_PER_STATEMENT):
-        yield from rows.filter(**{f"{field}__in": listed[start : start + KEYS_PER_STATEMENT]})
+        yield from rows.filter(**{f"{field}__in": listed[start : start + KEYS_PER_STATEMENT]}).iterator(ROWS_AT_A_TIME)
 
 
 def _from_transitions(

@@ -1,6 +1,6 @@
 """Counts what changed between two moments and changed back, so that it is not a difference."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 
@@ -12,7 +12,7 @@ from clusters.domain.observing.changes import ItemChange
 from clusters.domain.state import State
 from clusters.domain.times.comparison.differences import FieldDifference, of_change
 from clusters.domain.times.comparison.fields import COMPARED, EXISTENCE, PARENTS, Topic
-from clusters.ledger.past.last_changes import Span
+from clusters.ledger.past.last_changes import ROWS_AT_A_TIME, Span
 from clusters.models import Change, Transition
 
 MAX_CHANGES = 4_000
@@ -43,15 +43,16 @@ def reversals(span: Span, old: State, new: State, differences: Collection[FieldD
     moved = {key for key, what in back if what == "owner"}
     # The status of a role changes with each move.
     states = {key for key, _what in back if (key, "owner") not in changed}
-    newest = Change.objects.filter(span.condition, kind__in=COMPARED).order_by("-seq")[: MAX_CHANGES + 1]
-    stored = list(newest.values_list("kind", "key", "after"))
-    values = [(Key(kind, key), after) for kind, key, after in stored[:MAX_CHANGES]]
-    temporary = {key for key, _after in values if key.kind not in PARENTS and key not in old and key not in new}
+    newest = Change.objects.filter(span.condition, kind__in=COMPARED).order_by("-seq")
+    keys = [Key(*row) for row in newest.values_list("kind", "key")[: MAX_CHANGES + 1]]
+    temporary = {key for key in keys[:MAX_CHANGES] if key.kind not in PARENTS and key not in old and key not in new}
+    stored = newest.values_list("kind", "key", "after")[:MAX_CHANGES].iterator(ROWS_AT_A_TIME)
+    values = ((Key(kind, key), after) for kind, key, after in stored)
     settings = {(found.subject, found.field) for found in _former_settings(values, old, new)} - differing
-    return Reversals(len(moved), len(states), len(settings), len(temporary), len(stored) <= MAX_CHANGES)
+    return Reversals(len(moved), len(states), len(settings), len(temporary), len(keys) <= MAX_CHANGES)
 
 
-def _former_settings(values: list[tuple[Key, codec.Json]], old: State, new: State) -> Iterator[FieldDifference]:
+def _former_settings(values: Iterable[tuple[Key, codec.Json]], old: State, new: State) -> Iterator[FieldDifference]:
     """Yield how the stored values differ from the later state, in settings and hardware."""
     fields = {
         kind: [field for field, topic in topics.items() if field not in BY_ITSELF and topic is not Topic.OWNERS]
