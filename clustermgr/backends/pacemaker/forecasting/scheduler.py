@@ -13,6 +13,7 @@ from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, par
 from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode, Unit, read_nodes, read_units
 from clustermgr.backends.pacemaker.parsing.node_bans import read_node_bans
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
+from clustermgr.backends.pacemaker.state.exclusions import SPREAD
 from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
@@ -83,7 +84,10 @@ def predicted_transitions(plan: Plan, view: View, at: datetime) -> Iterator[Tran
     fenced = {node for node, _ in plan.fencings}
     lost = {unit.id for unit in view.monitor.units if any(names.get(node) in fenced for node in unit.nodes)}
     migrating = {role_ids.get(resource, resource) for resource, task in plan.operations if task.startswith("migrate")}
-    for role in dict.fromkeys(role_ids.get(resource, resource) for resource, _ in plan.operations):
+    # A clone continues on the other nodes. Its clients notice only if another instance is promoted.
+    clones = {unit.id for unit in view.monitor.units if unit.kind in SPREAD}
+    tasks = ((role_ids.get(name) or role_ids.get(name.partition(":")[0], name), task) for name, task in plan.operations)
+    for role in dict.fromkeys(role for role, task in tasks if role not in clones or task in ("promote", "demote")):
         word = "live-migrating" if role in migrating else "starting" if role in lost else "moving"
         yield Transition(at, Key("role", role), "status", "running", word)
 

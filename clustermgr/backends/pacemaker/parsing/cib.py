@@ -23,6 +23,7 @@ from clustermgr.backends.pacemaker.parsing.document import (
     parse_seconds,
     parse_xml,
 )
+from clustermgr.backends.pacemaker.parsing.fencing_levels import FencingLevel, read_fencing_levels
 from clustermgr.backends.pacemaker.parsing.locations import RESOURCE_TAGS, Location, read_locations
 from clustermgr.backends.pacemaker.parsing.node_bans import NodeBan, read_node_bans
 
@@ -114,6 +115,7 @@ class Cib:
     capacity: dict[str, dict[str, int | None]] = field(default_factory=dict)  # utilization attributes by node id
     node_bans: tuple[NodeBan, ...] = ()  # not among the locations
     temporary: frozenset[str] = frozenset()  # ids of the console's temporary attribute sets, operations and options
+    fencing_levels: tuple[FencingLevel, ...] = ()
 
     def meta(self, resource: str, name: str) -> str:
         """Return a meta attribute: from the resource, its template, its group or clone, or the defaults; "" if not
@@ -229,6 +231,7 @@ def read_cib(text: str) -> Cib:
         capacity={node.get("id", ""): read_numbers(node, "utilization") for node in _nodes(top)},
         node_bans=tuple(read_node_bans(configuration.find("constraints"))),
         temporary=frozenset(_temporary(top)),
+        fencing_levels=tuple(read_fencing_levels(configuration)),
     )
 
 

@@ -23,6 +23,7 @@ class Colocation:
     score: int
     follower_role: str = ""
     leader_role: str = ""
+    attribute: str = ""  # nodes with the same value of this attribute count as one
 
     @property
     def resources(self) -> tuple[str, ...]:
@@ -164,9 +165,10 @@ def read_colocations(constraints: Element | None, aliases: Aliases) -> Iterator[
         pairs += [pair for inner in sets for pair in _pairs_in_set(inner, score, aliases)]
         neighbours = pairwise(sets)
         pairs += [(*pair, score) for one, other in neighbours for pair in _pairs_between_sets(one, other, aliases)]
+        attribute = constraint.get("node-attribute", "").removeprefix("#uname")
         for (one, role), (other, its), points in pairs:
             if points:
-                yield Colocation(constraint.get("id", ""), one, other, points, role, its)
+                yield Colocation(constraint.get("id", ""), one, other, points, role, its, attribute)
 
 
 def _resources_with_role(constraint: Element, which: str, aliases: Aliases) -> list[ResourceRole]:

@@ -40,6 +40,8 @@ class View:
     health: Mapping[str, int] = field(init=False, compare=False, repr=False)  # scores by node id
     # Nodes that cannot run a role, by role. `state.exclusions` keeps its results here.
     excluded: dict[str, frozenset[str]] = field(init=False, compare=False, repr=False, default_factory=dict)
+    # Names of the nodes that accept roles and have no instance, by clone. `state.doubts` keeps its results here.
+    without_instance: dict[str, tuple[str, ...]] = field(init=False, compare=False, repr=False, default_factory=dict)
 
     def __post_init__(self) -> None:
         """Add what crm_mon does not report: some roles, and which nodes a console keeps free. Drop constraints that

@@ -4,12 +4,14 @@ Pacemaker does not measure them: administrators or agents set the values. The pl
 With any other, a node without enough capacity gets no further resources.
 """
 
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 
 from clustermgr.backends.pacemaker.parsing.cib import Cib
 from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode, Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.values.scores import INFINITY
 
 STRATEGY_OPTION = "placement-strategy"
 DEFAULT_STRATEGY = "default"
@@ -58,6 +60,22 @@ def of_node(node: ReportedNode, view: View) -> Iterator[Message]:
             yield say("capacity-unknown", name=name)
         else:
             yield say("capacity-over" if amount > value else "capacity", name=name, used=amount, all=value)
+
+
+def lack_of_room(node: ReportedNode, view: View) -> Iterator[Message]:
+    """Return a message if the node may be too full for the roles of as many nodes as can fail."""
+    if not is_considered(view) or node.online is not True:
+        return
+    by_name = defaultdict[str, Counter[str]](Counter)
+    for member in (member for unit in view.monitor.units for member in unit.members):
+        for name, amount in requirements(member.id, view.cib).items():
+            by_name[name].update(dict.fromkeys(member.nodes, INFINITY if amount is None else amount))
+    failing = max(view.votes.tolerated_failures() if view.votes else len(view.monitor.nodes) // 2, 1)
+    for name, by_node in sorted(by_name.items()):
+        own = by_node.pop(node.id, 0)
+        arriving = sum(amount for _node, amount in by_node.most_common(failing))
+        if own + arriving > (view.cib.capacity.get(node.id, {}).get(name) or 0):
+            yield say("capacity-may-not-suffice", node=node.name, name=name)
 
 
 def of_role(unit: Unit, view: View) -> Iterator[Message]:

@@ -16,6 +16,7 @@ from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import agent_errors, allowed_nodes, capacity, failure_policy
 from clustermgr.backends.pacemaker.state.clones import configured_id
 from clustermgr.backends.pacemaker.state.moves import is_console_move
+from clustermgr.backends.pacemaker.state.promotions import PROMOTED
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.scores import INFINITY
 
@@ -78,6 +79,7 @@ def _own_reasons(unit: Unit, view: View, ignores: Test) -> Reasons:
     names = names_of(unit)
     yield from _forbidden(names, view, ignores)
     yield from _locked(unit, view)
+    yield from _never_promoted(names, view)
     yield from failure_policy.nodes_with_too_many_failures(unit, view)
     yield from agent_errors.excluded_nodes(unit, view)
     yield from _unhealthy(names, view)
@@ -96,6 +98,16 @@ def _forbidden(names: frozenset[str], view: View, ignores: Test) -> Reasons:
     for node, constraint in (*configured, *((ban.node, ban.id) for ban in bans(names, view))):
         if not ignores(constraint):
             yield node, say("why-node-forbidden", node=node, constraint=constraint)
+
+
+def _never_promoted(names: frozenset[str], view: View) -> Reasons:
+    """Return the nodes on which the clone that the role follows may run, but may not be promoted."""
+    for colocation in constraints_of(names, view.cib.constraints.colocations):
+        if colocation.score >= INFINITY and colocation.leader_role in PROMOTED and colocation.follower in names:
+            for ban in view.monitor.bans:
+                is_forbidden = ban.promoted and (ban.weight is None or ban.weight <= -INFINITY)
+                if is_forbidden and ban.resource == colocation.leader:
+                    yield ban.node, say("why-partner-excluded", node=ban.node, role=colocation.leader)
 
 
 def _locked(unit: Unit, view: View) -> Reasons:
@@ -147,9 +159,9 @@ def _partners(unit: Unit, view: View, *, with_stopped_followers: bool) -> Iterat
         present = waiting.pop()
         names = names_of(present)
         for colocation in constraints_of(names, view.cib.constraints.colocations):
-            if colocation.score < INFINITY or colocation.follower_role or colocation.leader_role:
-                continue
             is_follower = colocation.follower in names
+            if colocation.score < INFINITY or colocation.follower_role or colocation.attribute:
+                continue
             other = view.unit_of(colocation.leader if is_follower else colocation.follower)
             if other is None or other.id in seen or (not is_follower and {present.kind, other.kind} & SPREAD):
                 continue

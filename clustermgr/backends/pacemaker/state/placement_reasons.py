@@ -15,7 +15,7 @@ from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode, Unit
 from clustermgr.backends.pacemaker.parsing.node_attributes import add_scores
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
-from clustermgr.backends.pacemaker.state import capacity, fencing, promotions
+from clustermgr.backends.pacemaker.state import capacity, doubts, fencing, promotions
 from clustermgr.backends.pacemaker.state.allowed_nodes import scores
 from clustermgr.backends.pacemaker.state.exclusions import against_node, bans, exclusions, names_of
 from clustermgr.backends.pacemaker.state.moves import is_console_move
@@ -38,6 +38,7 @@ def explain_placement(unit: Unit, view: View, wanted: bool) -> tuple[Message, ..
     reasons += promotions.promoted_nodes(unit, view)
     reasons += [*_constraint_reasons(names, view), *_location_reasons(names, view)]
     reasons += [*promotions.promotion_constraints(names, view), *capacity.of_role(unit, view)]
+    reasons += doubts.of_role(unit, names, view) if unit.nodes else ()
     return tuple(dict.fromkeys(reasons))
 
 

@@ -10,6 +10,7 @@ from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Attribute, Mo
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
 from clustermgr.backends.pacemaker.state import capacity, fencing, quorum_device
+from clustermgr.backends.pacemaker.state.fencing_reach import against_fencing
 from clusters.domain.messages import Message, say
 
 CHANGING_STATES = frozenset({"Starting", "Stopping", "Migrating", "Promoting", "Demoting"})
@@ -34,7 +35,10 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
     if node.feature_set and view.monitor.mixed_versions:
         yield say("node-feature-set", version=node.feature_set)
     yield from failed_fencing(node, view)
+    if node.online is True and (reach := against_fencing(node, view)):
+        yield reach
     yield from capacity.of_node(node, view)
+    yield from capacity.lack_of_room(node, view)
     for attribute in _attributes(node, view):
         value = parse_number(attribute.value)
         expected = parse_number(attribute.expected)

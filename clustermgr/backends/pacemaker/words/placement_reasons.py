@@ -121,6 +121,9 @@ CONSTRAINTS = {
     "why-promotion": lazy("Promotion on %(node)s: score %(score)s (%(constraint)s)."),
     "why-console-move": lazy("This console is moving the role: %(node)s has score %(score)s (%(constraint)s)."),
     "why-rule": lazy("The placement also depends on a rule (%(constraint)s)."),
+    "why-not-understood": lazy("Only Pacemaker can tell which other nodes %(constraint)s allows."),
+    "why-clone-absent": lazy("%(role)s, which this role needs, does not run on %(node)s."),
+    "why-health-lowers-score": lazy("The health of %(node)s adds the score %(score)s. Below 0, no role starts there."),
     "why-stays": lazy("Prefers to stay on its current node (score %(score)s, resource-stickiness)."),
 }
 
@@ -130,6 +133,11 @@ NODES = {
     "node-kind-unknown": lazy("Unknown type of node: %(kind)s."),
     "node-guest-off": lazy("%(node)s is down, because the role %(role)s that contains this guest node is not running."),
     "node-health": lazy("Node health: %(health)s. The cluster may therefore move roles away from this node."),
+    "node-not-fenceable": lazy("No fencing device can turn off %(node)s. If it fails, its roles start nowhere else."),
+    "node-fencing-unknown": lazy(
+        "The configuration does not say whether a fencing device can turn off %(node)s. Set pcmk_host_list."
+    ),
+    "capacity-may-not-suffice": lazy("The capacity %(name)s of %(node)s may not suffice for the roles of other nodes."),
     "node-feature-set": lazy("Pacemaker feature set: %(version)s."),
     "node-attribute": lazy("Attribute %(name)s: %(value)s."),
     "node-attribute-low": lazy("Attribute %(name)s is %(value)s, below the expected value of %(expected)s."),

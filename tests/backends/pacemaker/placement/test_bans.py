@@ -72,7 +72,8 @@ def test_a_rule_with_a_finite_negative_score_does_not_exclude_a_node(tmp_path: P
     weak = f'<rsc_location id="weak" rsc="a">{rule}</rsc_location>'
     role = cluster_state(build_cib(dummy("a"), weak, running=[("a", "node1")]), tmp_path).find(Role, "a")
     assert role
-    assert [message.code for message in role.placement_reasons] == ["why-rule"]
+    assert [message.code for message in role.placement_reasons] == ["why-rule", "why-avoids", "why-avoids"]
+    assert role.failed_nodes == ()
 
 
 def cluster_after_move(folder: Path, key: str = "first") -> tuple[Pacemaker, list[SchedulerNode], str]:

@@ -55,7 +55,7 @@ def find_role(state: State, name: str) -> Role:
 def test_a_node_shows_its_used_capacity(tmp_path: Path) -> None:
     state, _ = build_cluster(tmp_path)
     assert [lines(node.remarks, "capacity") for node in state.all(Node)] == [
-        ["capacity cpu 2 4"], ["capacity cpu 0 2"], ["capacity cpu 0 1"],
+        ["capacity cpu 2 4"], ["capacity cpu 0 2"], ["capacity cpu 0 1", "capacity-may-not-suffice node3 cpu"],
     ]  # fmt: skip
 
 
@@ -104,5 +104,5 @@ def test_capacity_that_depends_on_a_rule_is_unknown(tmp_path: Path) -> None:
     state, _ = build_cluster(tmp_path, resources=ruled)
     node = state.find(Node, "1")
     assert node
-    assert lines(node.remarks, "capacity") == ["capacity-unknown cpu"]
+    assert lines(node.remarks, "capacity") == ["capacity-unknown cpu", "capacity-may-not-suffice node1 cpu"]
     assert lines(find_role(state, "here").placement_reasons, "role-capacity") == ["role-capacity cpu ?"]

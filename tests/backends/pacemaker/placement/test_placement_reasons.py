@@ -115,7 +115,10 @@ def test_tickets_and_node_attributes_are_shown() -> None:
     assert list(summaries(recorded.cluster.remarks)) == ["ticket-revoked berlin", "ticket-granted paris"]
     node = recorded.find(Node, "2")
     assert node
-    assert [dict(remark.params)["name"] for remark in node.remarks] == ["pingd", "rack"]
+    assert [dict(remark.params)["name"] for remark in node.remarks if remark.code == "node-attribute"] == [
+        "pingd",
+        "rack",
+    ]
 
 
 def test_fencing_and_other_work_in_progress_are_shown() -> None:
@@ -131,7 +134,7 @@ def test_fencing_and_other_work_in_progress_are_shown() -> None:
 
 def test_remote_nodes_and_guest_nodes_are_marked_and_containers_are_no_nodes() -> None:
     nodes = {node.name: (list(summaries(node.remarks)), node.assigned_vote) for node in state(CONTAINERS).nodes()}
-    assert nodes["far-away"] == (["node-is-remote"], 0)
+    assert nodes["far-away"] == (["node-is-remote", "node-fencing-unknown far-away"], 0)
     assert nodes["guest1"] == (["node-is-guest guest-vm"], 0)
     assert sorted(nodes) == ["far-away", "guest1", "node1", "node2", "node3"]
 

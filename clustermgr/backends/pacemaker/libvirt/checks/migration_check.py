@@ -6,12 +6,12 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 
 from clustermgr.backends.pacemaker.state.failure_causes import find_cause
-from clustermgr.maintenance.domain.validation.machines import NOT_ALLOWED
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import say
 from clusters.domain.values.migration_transport import MigrationTransport
+from vms.domain.needs import NOT_ALLOWED
 
 MIGRATION_CHECK = "check-migration"
 DEADLINE_SECONDS = 15.0
