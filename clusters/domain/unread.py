@@ -7,10 +7,14 @@ from clusters.domain.values.traits import Trait
 
 
 def has_unread_owners(state: State, role: str) -> bool:
-    """Return whether the possible owners of the role's resources are not read.
+    """Return whether the possible owners of the role's resources have not been read yet.
 
-    Windows needs a call for each resource, and a cluster may have thousands of virtual machines.
+    Windows needs a call for each resource, so those of virtual machines arrive later. Then a resource lists them.
     """
+    return is_windows_machine(state, role) and all(one.possible_owners is None for one in state.resources_of(role))
+
+
+def is_windows_machine(state: State, role: str) -> bool:
     found = state.find(Role, role)
     return Trait.WINDOWS in state.cluster.traits and found is not None and found.type is RoleType.VIRTUAL_MACHINE
 
@@ -18,7 +22,7 @@ def has_unread_owners(state: State, role: str) -> bool:
 def has_unread_dependencies(state: State, resource: Resource) -> bool:
     """Return whether the item lacks dependencies of the resource: those of virtual machines are not read, and it has
     room for only one group of alternatives."""
-    return has_unread_owners(state, resource.role) or resource.information.code == "windows-dependencies"
+    return is_windows_machine(state, resource.role) or resource.information.code == "windows-dependencies"
 
 
 def has_unread_maintenance(state: State, disk: str) -> bool:

@@ -15,13 +15,14 @@ if TYPE_CHECKING:
     from tests.winlab.node import LabNode
 
 Tables = dict[str, Rows]
+MAX_GROUPS_WITH_OWNERS = 5
 
 PARTS = {
     "Cluster": (
         "cluster", "nodes", "networks", "interfaces", "groups", "resources", "parameters", "quorum", "migration",
         "sites", "sets", "rules",
     ),
-    "Roles": ("preferred", "types", "dependencies"),
+    "Roles": ("preferred", "types", "dependencies", "owners"),
     "Storage": ("disks", "volumes", "access", "available"),
     "Machines": ("machines",),
     "LocalMachines": ("machines",),
@@ -59,7 +60,11 @@ def part_tables(node: "LabNode", part: str, names: Sequence[str]) -> Tables:
 def tables_of_groups(node: "LabNode", names: Sequence[str]) -> Tables:
     groups = node.lab.database.named(names)
     found = [machine for role, _ in groups if (machine := node.lab.view.state.find(VirtualMachine, role))]
-    return group_tables(group for _, group in groups) | {"machines": _of_whole_cluster(node, found) if found else []}
+    few = [machine.role for machine in found] if len(groups) <= MAX_GROUPS_WITH_OWNERS else []
+    return group_tables(group for _, group in groups) | {
+        "machines": _of_whole_cluster(node, found) if found else [],
+        "owners": roles.owners(node.lab.view, few),
+    }
 
 
 def tables_of_host(node: "LabNode") -> Tables:

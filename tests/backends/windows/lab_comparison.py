@@ -113,6 +113,8 @@ def _plain(state, value, field=""):
         values["checkpoints"] = [point | {"parent": names[point["parent"]]} for point in values["checkpoints"]]
     if len(values.get("depends_on_any", ())) == 1:  # a single alternative is needed, too
         values |= {"depends_on": sorted(values["depends_on"] + values["depends_on_any"]), "depends_on_any": []}
+    if len(values.get("possible_owners") or ()) == len(state.nodes()):  # all are listed for a machine
+        values["possible_owners"] = None
     if field == "machine":
         del values["role"]  # it has none
     if "LowerQuorumPriorityNodeId" in values.get("properties", ()):

@@ -125,7 +125,7 @@ Test 'error in another table: it is missing, and "problems" names it' "$needed q
 Test 'problems' '{"table":"problems","columns":["Table","ErrorId","Message"],"rows":[["machines","HRESULT 0x80010108,Get-CimInstance","HRESULT 0x80010108"]]}' {
     Get-WsfcSnapshot | Where-Object { $_ -like '*"problems"*' }
 }
-Test 'error in the machines of some roles' 'begin groups resources parameters problems end' { @(Get-WsfcSnapshot -Group (@('web 1') * 51) | ForEach-Object { $_.Split('"')[3] }) -join ' ' }
+Test 'error in the machines of some roles' 'begin groups resources parameters owners problems end' { @(Get-WsfcSnapshot -Group (@('web 1') * 51) | ForEach-Object { $_.Split('"')[3] }) -join ' ' }
 $global:FailClass = ''
 Import-Cluster $small 'Msvm_SummaryInformation'
 Test 'machines of some roles, where the class is missing' 'True' { $null -eq (Get-Machine 'web 1').rows }

@@ -44,6 +44,7 @@ COLUMNS = {
     "preferred": "Group Node",
     "types": "Name DisplayName DllName LooksAlivePollInterval IsAlivePollInterval",
     "dependencies": "ResourceId Expression PossibleOwners",
+    "owners": "ResourceId GroupId PossibleOwners",
     "disks": "ResourceId Number Size Path FileSystem TotalSize FreeSpace",
     "volumes": "Id Name State OwnerNode Path FaultState MaintenanceMode RedirectedAccess FileSystem Size FreeSpace",
     "access": "Name Node StateInfo FileSystemRedirectedIOReason BlockRedirectedIOReason",

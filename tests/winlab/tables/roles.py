@@ -1,4 +1,4 @@
-"""The tables of the part Roles: preferred owners, resource types and dependencies."""
+"""The tables of the part Roles: preferred owners, resource types, dependencies and possible owners."""
 
 from collections.abc import Sequence
 
@@ -49,6 +49,21 @@ def dependencies(view: View) -> Rows:
         )
         for resources in groups
         for resource in resources
+    ]
+
+
+def owners(view: View, only: Sequence[str] | None = None) -> Rows:
+    """The possible owners of machines; null for all nodes."""
+    state, everywhere = view.state, {node.id for node in view.state.nodes()}
+    machines = [role.id for role in state.all(Role) if role.type is RoleType.VIRTUAL_MACHINE] if only is None else only
+
+    def names(listed):
+        return None if everywhere <= set(listed or everywhere) else [*map(view.node_name, listed)]
+
+    return [
+        ROW["owners"](ids.resource_id(resource.id), ids.group_id(role), names(resource.possible_owners))
+        for role in machines
+        for resource in state.resources_of(role)
     ]
 
 

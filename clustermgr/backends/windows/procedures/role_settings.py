@@ -17,7 +17,7 @@ from clusters.domain.items import Node, Resource, Role
 from clusters.domain.messages import say, to_parameter
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import split_names
-from clusters.domain.unread import has_unread_owners
+from clusters.domain.unread import is_windows_machine
 
 Plan = tuple[Mapping[str, Any], tuple[str, ...] | None]
 """The properties that change, and the ids of the new owners if the command has any."""
@@ -83,6 +83,9 @@ async def _set_owners(run: Run, item: Role | Resource, owners: Collection[str]) 
     await run.send(step, Call(pipeline(_kind_of(item), item.id, "Set-ClusterOwnerNode", Owners=names or "")))
     if _are_owners_read(run.state, item):
         await confirm(run, step, Check(has_owners, reads=[ROLES]))
+    else:
+        with suppress(Unread):  # verdicts must not rest on the former owners
+            await run.read(roles=(_group_of(item),))
 
 
 async def _set_properties(run: Run, item: Role | Resource, changed: Mapping[str, Any], *, has_others: bool) -> None:
@@ -110,7 +113,8 @@ def _owners_of(state: State, item: Role | Resource) -> set[str]:
 
 
 def _are_owners_read(state: State, item: Role | Resource) -> bool:
-    return isinstance(item, Role) or not has_unread_owners(state, item.role)
+    """A read of all roles may leave out some machines."""
+    return isinstance(item, Role) or not is_windows_machine(state, item.role)
 
 
 def _group_of(item: Role | Resource) -> str:

@@ -106,7 +106,7 @@ def _judge(state: State, loss: AnnouncedLoss, answers: Mapping[str, Inventory], 
 
 
 async def _with_possible_owners(run: Run, command: Command, announced: Collection[str]) -> State:
-    """Return the state with the possible owners of the machines that are to fail over, which no regular read has."""
+    """Return the state with the possible owners of the machines that are to fail over, as they are now."""
     state = run.state
     if not isinstance(command, LEAVING) or not is_serving(state, command.node) or stops_cluster(state, command.node):
         return state

@@ -6,6 +6,7 @@ from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.answers import Rows, TableAnswer, node_id
 from clustermgr.backends.windows.state.draft import Draft
 from clustermgr.backends.windows.state.groups import Groups
+from clustermgr.backends.windows.state.machine_owners import MachineOwners
 from clustermgr.backends.windows.state.plans import Plans
 from clustermgr.backends.windows.state.records import NO_RECORD, Record, host_name
 from clusters.domain.items import Node
@@ -28,6 +29,7 @@ class Facts:
         self.plans = Plans()
         self.groups = Groups(self.plans)
         self.tables: dict[str, Rows] = {}
+        self.owners = MachineOwners()
         self.hosts: dict[str, dict[str, Rows]] = {}  # the tables that each node has about itself, by its name
         self.nodes: dict[str, Record] = {}  # by id
         self.nodes_named = 0  # the order of the read since which the cluster has these nodes

@@ -59,8 +59,10 @@ class ClusterMirror:
         facts.take(answer)
         differences = self._take_groups(answer)
         of_machines = self.take_machines(answer)
+        with_new_owners = facts.owners.take(answer)
         if facts.has_cluster:
             outdated = {*differences, *self._update_others(answer, differences, is_first=is_first)}
+            outdated |= with_new_owners & facts.groups.by_id.keys()
             if self._context() != context:
                 outdated |= facts.groups.by_id.keys()
             elif answer.read.part is Part.ROLES:
@@ -218,6 +220,7 @@ class ClusterMirror:
             draft.keep_only(Resource, present)
         for identity in former - present:
             draft.remove(Resource, identity)
+            facts.owners.forget(identity)
 
     def _update_guests(self, roles: set[str]) -> None:
         """Update roles whose resources have not changed."""

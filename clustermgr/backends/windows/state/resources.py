@@ -108,6 +108,11 @@ def _with_dependencies(
     if facts.is_read_since("dependencies", max(group.named, facts.nodes_named)):
         for row in facts.rows_with("dependencies", "ResourceId", resource.id)[:1]:
             resource = updated(_with_expression(resource, row, members), possible_owners=_possible_owners(facts, row))
+    if (row_of_machine := facts.owners.row_of(resource.id)) is not None:
+        # The machine's own resource lists all nodes, too. Without a list, its owners count as not read.
+        everywhere = tuple(facts.nodes) if member.type == MACHINE else None
+        owners = _possible_owners(facts, row_of_machine)
+        resource = updated(resource, possible_owners=everywhere if owners is None else owners)
     if resource.depends_on or resource.depends_on_any or resource.possible_owners:
         return _without_departed(facts, resource, {other.id for other in members})
     return resource

@@ -31,8 +31,7 @@ ROLES = {
     "windows-role-network-failure": lazy("A protected network of this role has failed."),
     "windows-role-failure-inside": lazy("A monitored application in this role has failed."),
     "windows-resource-error": lazy("The resource failed with Windows error %(error)s."),
-    "windows-owners-not-read": lazy("The possible owners of virtual machines are not read from Windows."),
-    "windows-owner-not-read": lazy("possible owners not read"),
+    "windows-owners-not-read": lazy("The possible owners of some virtual machines have not been read from Windows."),
     "windows-dependencies": lazy("Depends on %(expression)s"),
 }
 

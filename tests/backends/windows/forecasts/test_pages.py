@@ -47,7 +47,7 @@ def test_a_read_only_cluster_has_a_forecast_that_names_its_source(admin_client, 
     shown = answered(admin_client, stored(reader.state), f"/clusters/lab/lost/{id_of(reader.state, 'N1')}")
     assert "1 role will restart" in shown
     assert "simulator from the observed state" in shown
-    assert "assumes that each may run on every node" in shown
+    assert "assumes that each may run on every node" not in shown
 
 
 def test_a_drain_has_neither_forecast_nor_estimate_while_memory_is_unknown(admin_client, reader):

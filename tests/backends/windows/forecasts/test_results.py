@@ -98,12 +98,12 @@ def test_other_commands_end_as_predicted(make, name, kind):
     assert predicted == actual
 
 
-def test_a_drain_names_each_method_and_what_it_assumes():
+def test_a_drain_names_each_method_and_need_not_assume_possible_owners():
     lab, state = followed()
     forecast = forecast_of(state, PauseNode(id_of(state, "N1")), lab.engine.moment())
     methods = {outcome.name: outcome.method for outcome in forecast.outcomes}
     assert (methods["db"], methods["test"], methods["files"], methods["off"]) == ("live", "quick", "move", "owner")
-    assert codes(forecast)[-1] == "forecast-assumes-owners"
+    assert "forecast-assumes-owners" not in codes(forecast)
 
 
 @pytest.mark.simulation

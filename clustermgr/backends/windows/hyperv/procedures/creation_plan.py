@@ -18,7 +18,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.versions.features import not_in_version
-from vms.domain import admission, sizing
+from vms.domain import admission
 from vms.domain import windows_paths as paths
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.items import HostOffer, UnclusteredMachine, VirtualMachine
@@ -66,7 +66,7 @@ async def plan_creation(run: Run, command: CreateMachine) -> Plan:
 
 def _node(state: State, command: CreateMachine) -> str:
     """Return the requested node, or the best one that has the virtual switch."""
-    fit = sizing.fit(state, admission.role_of(command), command.node)
+    fit = admission.fit(state, command)
     if command.node and existing(state, Node, command.node).state not in IN_SERVICE:
         raise Failed(say("node-down"))
     rooms = sorted(fit.rooms, key=lambda room: (room.node != fit.node, bool(room.refusal), room.before_mb))

@@ -23,9 +23,9 @@ from clustermgr.backends.windows.procedures.role_moves import (
 )
 from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node
 from clustermgr.backends.windows.reads import Part, Read
-from clusters.domain.editing.networks import migration_refusal
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.migration_networks import migration_refusal
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
