@@ -2,19 +2,27 @@
 
 from clustermgr.rehearsals import admin, live, words
 from clustermgr.rehearsals.domain.results import Report
+from clustermgr.rehearsals.models import DrillRun
+from clustermgr.rehearsals.presenters.last_result import rehearsal_fact
 from clustermgr.rehearsals.presenters.recordings import recorder_panel
+from clustermgr.rehearsals.services import incidents
 from clusters.domain import codec
 from clusters.extending import Extension
+from clusters.incidents.reported import REPORTERS
+from clusters.ledger.changes_since import CHANGING_ROWS
 from clusters.live.page_views import BREAK_REGIONS, LIVE_PAGES
 from clusters.live.regions import REGIONS
 from clusters.presenters.pages.added_panels import BREAK_PANELS
+from clusters.presenters.pages.overview import FURTHER_FACTS
 
 EXTENSION = Extension(
-    stored=codec.classes_plus(Report),
+    stored=(CHANGING_ROWS.plus_new({incidents.KIND: DrillRun}), *codec.classes_plus(Report)),
+    rules=(REPORTERS.plus_new({incidents.KIND: incidents.worse_results}),),
     texts=(*words.TEXTS, *admin.TEXTS),
     pages=(
         LIVE_PAGES.plus_new(live.PAGES),
         REGIONS.plus_new(live.REGIONS),
+        FURTHER_FACTS.plus(rehearsal_fact),
         BREAK_PANELS.plus(recorder_panel),
         BREAK_REGIONS.plus("recorder", at=1),
     ),

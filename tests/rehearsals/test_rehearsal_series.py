@@ -91,7 +91,8 @@ def test_settings_that_keep_a_role_offline_are_found(obstacle, change):
     rule = AffinityRule("Apart", "Apart", strength=Strength.ENFORCED, members=("VM-0001", "VM-0002", "VM-0003"))
     role = replace(state.find(Role, "VM-0001"), priority=Priority.NO_AUTO_START)
     cure = only(run(changed(state, [rule if obstacle is Obstacle.RULES else role])), obstacle).cure
-    assert (cure.change, cure.before.lost, cure.after.lost) == (change, 1, 0)
+    assert (cure.change, cure.before.lost, cure.after.lost) == (change, int(obstacle is Obstacle.RULES), 0)
+    assert cure.after.restarted == cure.before.restarted + 1
 
 
 def test_site_with_the_disk_witness_stops_the_cluster_until_the_witness_is_elsewhere():
@@ -123,10 +124,12 @@ def test_disks_are_not_moved_to_a_full_volume():
     assert [finding.cure for finding in report.findings] == [None] * 5
 
 
-def test_unknown_memory_is_never_survived():
+def test_unknown_memory_gives_no_result_where_it_decides():
     state = cluster()
-    report = run(changed(state, [replace(state.nodes()[0], memory_mb=None)]))
-    assert Verdict.SURVIVES not in {outcome.verdict for outcome in report.outcomes}
+    report = run(changed(state, [replace(node, memory_mb=None) for node in state.nodes()[1:]]))
+    outcomes = by_key(report.outcomes)
+    assert outcomes[f"node:{state.nodes()[0].id}"].verdict is outcomes["patching:"].verdict is Verdict.UNKNOWN
+    assert Verdict.SURVIVES in {outcome.verdict for outcome in report.outcomes}
 
 
 def test_rehearsals_without_time_have_no_result():

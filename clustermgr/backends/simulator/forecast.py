@@ -4,34 +4,25 @@ The copy has its own random numbers, no random events and no regular load balanc
 what follows from the commands.
 """
 
-import asyncio
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
-from functools import partial
 
 from clustermgr.backends.simulator.engine import checkpoint, rest
 from clustermgr.backends.simulator.engine.engine import Engine
 from clusters.contract.backend import Answer
-from clusters.domain.commands import Command, InjectFault, PauseNode
-from clusters.domain.faults import Fault, FaultType
-from clusters.domain.items import Node
+from clusters.domain.commands import Command, PauseNode
 from clusters.domain.log import Transition
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import Message, say
 from clusters.domain.operations import Phase
-from clusters.domain.requests.next_loss import remaining_nodes, worst_next_loss
 from clusters.domain.state import State
 
 MAX_FORECAST_MS = 1_800_000
 MAX_TIMERS = 60_000  # about 20 s of work, more than the loss of half of a cluster with 8,000 machines needs
 SEED = 1
-MAX_NODES_TRIED = 8
-"""Nodes whose loss is tried, starting with those that use most memory. In a large cluster each takes a while."""
 FORECAST_THREADS = ThreadPoolExecutor(max_workers=2, thread_name_prefix="forecast")
 """Separate threads for forecasts, so that they never delay observations."""
-NEXT_LOSS_THREAD = ThreadPoolExecutor(max_workers=1, thread_name_prefix="next-loss")
-"""A separate thread, so that other forecasts do not wait for these calculations."""
 
 
 def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
@@ -53,8 +44,7 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     takes = say("forecast-takes", seconds=seconds) if settled else say("forecast-takes-longer", seconds=seconds)
     after = engine.state()
     messages = (*_failures(engine, commands), *([takes] if seconds else []))
-    nodes = _fullest(engine, remaining_nodes(after, commands)) if settled else []
-    return Answer(messages, after, transitions, baseline, partial(_next_loss, engine, after, nodes) if nodes else None)
+    return Answer(messages, after, transitions, baseline)
 
 
 def _without_commands(engine: Engine, copying: Collection[str]) -> tuple[State | None, Sequence[Transition]]:
@@ -80,32 +70,6 @@ def _last_effect(began: datetime, transitions: Iterable[Transition], expected: I
         else:
             ended = transition.at
     return ended
-
-
-def _fullest(engine: Engine, nodes: Iterable[Node]) -> list[str]:
-    """Return the nodes whose loss is tried."""
-    used = engine.facts.bookings.memory_mb
-    return sorted((node.id for node in nodes), key=lambda node: (-used[node], node))[:MAX_NODES_TRIED]
-
-
-async def _next_loss(engine: Engine, after: State, nodes: Sequence[str]) -> Message:
-    """Return the effect of the worst loss of one of these nodes; NOTHING if one of them takes too long."""
-    losses = {}
-    for node in nodes:
-        # One task for each node, so that a cancelled calculation soon ends.
-        later = await asyncio.get_running_loop().run_in_executor(NEXT_LOSS_THREAD, _state_without, engine, node)
-        if later is None:
-            return NOTHING
-        losses[node] = later
-    return await asyncio.to_thread(worst_next_loss, after, losses)
-
-
-def _state_without(engine: Engine, node: str) -> State | None:
-    """Return the state after the loss of a node; None if it takes too long."""
-    copy = checkpoint.fork(engine)
-    copying = frozenset(job.task for job in copy.jobs.values())
-    copy.submit("one-more", InjectFault(Fault(FaultType.POWER, node)))
-    return copy.state() if rest.settle(copy, MAX_FORECAST_MS, MAX_TIMERS, copying) else None
 
 
 def _failures(engine: Engine, commands: Sequence[Command]) -> list[Message]:

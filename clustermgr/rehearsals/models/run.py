@@ -22,6 +22,7 @@ class DrillRun(models.Model):
     error = models.JSONField(default=dict)  # a message
     earlier = models.JSONField(default=list)  # the outcomes that the report is compared with
     earlier_at = models.DateTimeField(null=True)  # the end of their run
+    seq = models.BigIntegerField(default=0, db_default=0)  # of its result, or of the last decision about that
 
     class Meta:
         app_label = "clusters"

@@ -14,7 +14,15 @@ from clustermgr.alerts.services.announcements import Words, tell_receivers
 from clustermgr.rehearsals.domain.comparison import is_worse, last_known
 from clustermgr.rehearsals.domain.results import Outcome, Report
 from clustermgr.rehearsals.models import DrillRun, NightlyDrill
-from clustermgr.rehearsals.services.runs import CANCELLED, accepted_of, earlier_of, error_of, report_of, with_reports
+from clustermgr.rehearsals.services.runs import (
+    CANCELLED,
+    accepted_of,
+    announce_change,
+    earlier_of,
+    error_of,
+    report_of,
+    with_reports,
+)
 from clustermgr.rehearsals.words.outcomes import outcome_sentence
 from clusters.audit import entries
 from clusters.domain import codec
@@ -30,6 +38,9 @@ MAX_SENTENCES = 5  # in an alert
 def end(row: DrillRun, own: QuerySet[DrillRun], result: Report | Message, now: datetime) -> None:
     """Store the result, unless the run has left `own`: it was cancelled, or another process has taken it over."""
     with transaction.atomic():
+        if not own.exists():  # the cluster may be gone
+            return
+        announce_change(row)
         if not own.update(ended_at=now):
             return
         if isinstance(result, Report):

@@ -1,6 +1,7 @@
 """Requests, cancels and reads the runs of the ready-made rehearsals, and accepts their losses."""
 
 from datetime import datetime
+from functools import partial
 from typing import cast
 
 from django.db import transaction
@@ -15,6 +16,7 @@ from clusters.audit.recording import record
 from clusters.domain import codec
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.ledger import ledger, notify
 from clusters.models import Cluster
 from clusters.operations.services import Refused
 
@@ -50,6 +52,7 @@ def accept(row: DrillRun, key: str, reason: str, user: User, now: datetime) -> N
     reason = " ".join(reason.replace("\0", "").split())[:MAX_REASON]
     values = {"outcome": codec.encode(outcome), "accepted_by_name": user.get_username(), "accepted_at": now}
     with transaction.atomic():
+        announce_change(row)
         AcceptedLoss.objects.update_or_create(cluster=row.cluster, key=key, defaults={**values, "reason": reason})
         record(AuditEvent.RUN_DECIDED, user, f"rehearsal {key}", row.cluster, decision="accept", reason=reason)
 
@@ -58,8 +61,16 @@ def withdraw(row: DrillRun, key: str, user: User) -> None:
     """Stop accepting the loss in one row of a report. Raises Denied or Refused."""
     permissions.require_operator(user, row.cluster)
     with transaction.atomic():
+        announce_change(row)
         if AcceptedLoss.objects.filter(cluster=row.cluster, key=loss_in(row, key).case.key).delete()[0]:
             record(AuditEvent.RUN_DECIDED, user, f"rehearsal {key}", row.cluster, decision="withdraw")
+
+
+def announce_change(row: DrillRun) -> None:
+    """Let pages and incidents follow a new result, or a decision about one. Call it first in the transaction."""
+    number = ledger.next_seq(row.cluster_id)
+    DrillRun.objects.filter(pk=row.pk).update(seq=number)
+    transaction.on_commit(partial(notify.position_changed_from_thread, row.cluster_id, number))
 
 
 def loss_in(row: DrillRun, key: str) -> Outcome:

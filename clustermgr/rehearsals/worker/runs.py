@@ -14,6 +14,7 @@ from clustermgr.rehearsals.domain.results import Report
 from clustermgr.rehearsals.models import DrillRun
 from clustermgr.rehearsals.services import endings, nights
 from clustermgr.rehearsals.services.low_priority import call_with_low_priority
+from clustermgr.rehearsals.worker.plans import plans_of
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.times import pauses
@@ -72,8 +73,9 @@ class RehearsalWorker:
             return say("drill-interrupted")
         try:
             state, at = await in_database_thread(_present_state, row.cluster)
+            plans = await plans_of(row.cluster, state)
             report: Report = await call_with_low_priority(
-                import_string(settings.BACKEND_DRILLS), state, at, row.cluster.time_zone,
+                import_string(settings.BACKEND_DRILLS), state, at, row.cluster.time_zone, *([plans] if plans else []),
                 timeout_s=TIMEOUT_SECONDS, on_progress=self._note_progress,
             )  # fmt: skip
         except Refused as refused:

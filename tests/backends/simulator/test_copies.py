@@ -133,7 +133,6 @@ def test_unknown_memory_stops_only_the_forecasts_that_depend_on_it():
     assert (refused.state, refused.messages[0].code) == (None, "forecast-needs-memory-of-nodes")
     for command in (MoveRole("web", "N2"), MoveRole("off"), MoveRole("files"), StopRole("web")):
         assert list(effects(state, command)) == [command.role]
-    assert answer_of(state, PauseNode("N3"), ORIGIN).next_loss is None
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,4 @@
-"""A forecast that takes a node out of service can also calculate the effect of another node failure."""
-
-import asyncio
+"""A forecast that takes a node out of service also says the effect of another node failure."""
 
 import pytest
 
@@ -13,15 +11,14 @@ from clusters.domain.commands import Command, InjectFault, PauseNode, StopRole
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say
+from clusters.domain.requests.judged_forecasts import next_loss_after
 from clusters.domain.states import INTERNAL_ROLES
 from tests.backends.simulator.random_commands import ORIGIN
 
 
 def loss_messages(engine: Engine, command: Command) -> list[Message]:
-    """Return the message about one more loss, which is not part of the answer itself."""
     answer = forecast(checkpoint.fork(engine), [command])
-    assert not any(message.code.startswith("forecast-next-failure") for message in answer.messages)
-    return [asyncio.run(answer.next_loss())] if answer.next_loss else []
+    return list(filter(None, [next_loss_after(engine.state(), answer.state, [command])]))
 
 
 @pytest.mark.parametrize(

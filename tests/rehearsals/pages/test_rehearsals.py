@@ -13,16 +13,17 @@ from django.utils import timezone
 
 from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.rehearsals.domain.nights import is_due
-from clustermgr.rehearsals.models import DrillRun, NightlyDrill
+from clustermgr.rehearsals.models import AcceptedLoss, DrillRun, NightlyDrill
 from clustermgr.rehearsals.services import nights
 from clustermgr.rehearsals.services import runs as rehearsal_runs
 from clustermgr.rehearsals.services.copies import create_copy
 from clustermgr.rehearsals.worker import runs as rehearsal_worker
 from clusters.contract.backend import Observation, Source
 from clusters.domain.items import Node, Role
+from clusters.incidents.evaluator import Evaluator
 from clusters.ledger import lease, ledger
 from clusters.ledger.pace import Pace
-from clusters.models import AuditEntry, Grant
+from clusters.models import AuditEntry, Grant, Incident, Ledger
 from clusters.models import Source as StoredSource
 from clusters.workers import claims, run_claims
 from tests.clusters.pages.test_hostile_names import HOSTILE, dangerous_markup
@@ -151,7 +152,7 @@ def test_new_machines_on_a_volume_send_no_alert(cluster, nightly):
 def test_night_without_a_result_does_not_hide_the_next_loss(cluster, nightly):
     night()
     state = states.cluster()
-    observe(cluster, states.changed(state, [replace(state.nodes()[0], memory_mb=None)]))
+    observe(cluster, states.changed(state, [replace(node, memory_mb=None) for node in state.nodes()]))
     assert night() == []
     observe(cluster, states.pinned(state))
     assert len(night()) == 1
@@ -241,3 +242,28 @@ def test_buttons_of_a_copy_stay_on_the_copy(cluster, alice):
     assert 'href="/clusters/copy/roles/?sel=VM-0001"' in html
     assert set(re.findall('"(/clusters/ams/[^"]*)', html)) == {"/clusters/ams/", PAGE}
     assert alice.post(f"{page}nights/", {"hour": "2"}).status_code == 409
+
+
+def test_worse_night_is_an_incident_until_it_is_better_or_accepted(cluster, alice, nightly):
+    def open_incidents():
+        term = lease.acquire(cluster.pk, "a-test", timezone.now())
+        Evaluator(cluster.pk, term).evaluate(Ledger.objects.get(), {}, timezone.now())
+        lease.release(cluster.pk, term)
+        return list(Incident.objects.filter(ended_at=None, kind="rehearsals").values_list("rule", flat=True))
+
+    night()
+    assert "Survives" in text(alice.get("/clusters/ams/"))
+    observe(cluster, states.pinned(states.cluster()))
+    for _same_result in range(2):
+        night()
+        assert open_incidents() == ["rehearsal-worse"]
+    assert "survives less than before" in text(alice.get("/handover/"))
+    assert "cases are not survived" in text(alice.get("/clusters/ams/"))
+    row = DrillRun.objects.first()
+    for outcome in rehearsal_runs.report_of(row).outcomes:
+        alice.post(f"{PAGE}{row.pk}/accept/?row={outcome.case.key}", {"reason": "Licence"})
+    assert open_incidents() == []
+    AcceptedLoss.objects.all().delete()
+    observe(cluster, states.cluster())
+    run(alice)
+    assert open_incidents() == []

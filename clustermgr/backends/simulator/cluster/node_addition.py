@@ -26,6 +26,7 @@ def add_node(engine: Engine, key: str, command: AddNode) -> None:
     with engine.caused_by(ChangeReason(Cause.USER, say("node-added", node=name), key)):
         node = Node(name, name, NodeState.DOWN, current_vote=0, cpus=command.cpus, memory_mb=command.memory_mb,
                     hardware=command.hardware, site=command.site)  # fmt: skip
+        _allow_new_node(engine, name)
         engine.put(node)
         engine.services[name] = Service.TRYING
         engine.world.powered.add(name)
@@ -39,6 +40,14 @@ def add_node(engine: Engine, key: str, command: AddNode) -> None:
         # As a fault, so that it can be repaired later.
         faults.inject(engine, "", InjectFault(Fault(FaultType.STORAGE_PATH, name)))
     starting.check_node_start(engine, name, key)
+
+
+def _allow_new_node(engine: Engine, node: str) -> None:
+    """A resource that lists all nodes as possible owners may run on the new one, too."""
+    everywhere = {member.id for member in engine.facts.nodes()}
+    for resource in list(engine.facts.limited_resources()):
+        if everywhere.issubset(owners := resource.possible_owners or ()):
+            engine.change(resource, possible_owners=(*owners, node))
 
 
 def _connect(engine: Engine, node: str, network: Network) -> None:

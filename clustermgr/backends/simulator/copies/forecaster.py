@@ -16,7 +16,6 @@ from clusters.domain.items import Node, Role, key_of
 from clusters.domain.messages import Message, say
 from clusters.domain.requests.claims import drained_node
 from clusters.domain.state import State
-from clusters.domain.values.node_states import IN_SERVICE
 
 log = logging.getLogger(__name__)
 
@@ -58,9 +57,7 @@ class Forecaster:
         if missing := missing_memory(comparison):
             return Answer((missing,))
         messages = (*answer.messages, *assumptions(comparison), *self.assumed(comparison))
-        is_known = not any(node.is_memory_unknown for node in state.all(Node) if node.state in IN_SERVICE)
-        next_loss = answer.next_loss if is_known else None
-        return replace(answer, messages=messages, state=after, baseline=baseline, next_loss=next_loss)
+        return replace(answer, messages=messages, state=after, baseline=baseline)
 
 
 def _with_observed_owners(predicted: State, observed: State) -> State:

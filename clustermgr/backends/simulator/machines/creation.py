@@ -141,7 +141,7 @@ def role_ended(engine: Engine, role: str, failure: Message) -> None:
 
 def _node_for(engine: Engine, command: CreateMachine) -> str:
     """Return the node for a machine that is refused nowhere. One that stays off needs no free memory."""
-    fit = sizing.fit(engine.facts, admission.role_of(command), command.node)
+    fit = admission.fit(engine.facts, command)
     accepting = () if command.start else free_capacity(engine).accepting_nodes
     return command.node or fit.node or next((node.id for node in accepting), "")
 

@@ -113,7 +113,7 @@ class Investigation:
 
 
 def _is_better(after: Trial, before: Trial) -> bool:
-    return badness(after.outcome)[:3] < badness(before.outcome)[:3]
+    return (*badness(after.outcome)[:3], len(after.obstacles)) < (*badness(before.outcome)[:3], len(before.obstacles))
 
 
 def _is_patching(trial: Trial) -> bool:

@@ -16,13 +16,11 @@ Group = tuple[str, Sequence[str]]
 
 @dataclass(frozen=True, slots=True)
 class Machines:
-    """`move_storage` returns the command for a role and a volume. `has_unread_disks`: the volumes of a running machine
-    are unknown."""
+    """`move_storage` returns the command for a role and a volume."""
 
     tables: Tables
     guest_clusters: Callable[[State], Iterable[Group]]
     move_storage: Callable[[str, str], Command]
-    has_unread_disks: Callable[[State], bool]
 
 
 def groups_of(state: State, machines: Machines, running: frozenset[str]) -> dict[frozenset[str], str]:

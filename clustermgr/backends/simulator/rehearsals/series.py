@@ -12,16 +12,19 @@ from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.rehearsals.changes import set_property
 from clustermgr.backends.simulator.rehearsals.findings import MAX_CHANGE_MS, Investigation
 from clustermgr.backends.simulator.rehearsals.interruptions import is_serving
+from clustermgr.backends.simulator.rehearsals.joining import joined_trial
 from clustermgr.backends.simulator.rehearsals.machines import Machines, groups_of
 from clustermgr.backends.simulator.rehearsals.trial import MAX_TIMERS, Subjects, Trial, rehearse
-from clustermgr.rehearsals.domain.cases import Case, RehearsalKind, cases_of, serving_nodes, witness_kind
+from clustermgr.rehearsals.domain.cases import Case, cases_of, serving_nodes, witness_kind
+from clustermgr.rehearsals.domain.judged import Plans, plan_of, verdict_on_case
 from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict, badness
 from clusters.domain.items import Role
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import say
 from clusters.domain.placement.balancing import Mode
 from clusters.domain.state import State
 from clusters.domain.states import WitnessKind
 from clusters.domain.unread import has_unread_owners
+from clusters.domain.verdicts.loses import Judge
 from clusters.domain.versions.windows_versions import windows_version
 
 MAX_SECONDS = 540.0
@@ -29,6 +32,7 @@ MAX_SECONDS = 540.0
 # Percent of the progress.
 FAILURES_END = 45
 PATCHING_END = 85
+NO_PLANS: Plans = {}
 
 log = logging.getLogger(__name__)
 
@@ -40,6 +44,7 @@ def run_all(
     machines: Machines,
     progress: Callable[[int], None],
     max_seconds: float = MAX_SECONDS,
+    plans: Plans = NO_PLANS,
 ) -> Report:
     """Return the report for a running cluster. `progress` receives percentages."""
     began = time.monotonic()
@@ -53,12 +58,12 @@ def run_all(
     running = frozenset(role.id for role in start.facts.all(Role) if is_serving(role))
     subjects = Subjects(running, groups_of(start.facts, machines, running))
     cases = cases_of(start.facts)
+    judge = Judge(state)
     trials = []
     for number, case in enumerate(cases):
         first = FAILURES_END * (number + 1) / len(cases)
         trial = _rehearse(start, case, subjects, partial(may_continue, first, PATCHING_END - FAILURES_END))
-        doubt = _doubt(state, machines, trial.outcome)
-        trials.append(Trial(Outcome(case, Verdict.UNKNOWN, reason=doubt)) if doubt else trial)
+        trials.append(joined_trial(trial, verdict_on_case(judge, case, plans), plan_of(case, plans), len(running)))
     findings = Investigation(start, subjects, machines, partial(may_continue, PATCHING_END, 0)).findings(trials)
     return Report(
         outcomes=tuple(_rows([trial.outcome for trial in trials])),
@@ -89,16 +94,6 @@ def _rehearse(start: Engine, case: Case, subjects: Subjects, may_continue: Calla
         # A real cluster can be in a state that the simulator never reaches by itself.
         log.exception("cluster %r: the rehearsal %r has failed", start.facts.cluster.name, case.key)
         return Trial(Outcome(case, Verdict.UNKNOWN, reason=say("drill-simulator-failed")))
-
-
-def _doubt(observed: State, machines: Machines, outcome: Outcome) -> Message:
-    """Return what the copy does not know and the outcome depends on, or NOTHING."""
-    if outcome.case.drill is RehearsalKind.VOLUME:
-        return say("drill-disks-unread") if machines.has_unread_disks(observed) else NOTHING
-    if outcome.verdict is Verdict.STOPS and outcome.case.drill is RehearsalKind.NODE and observed.cluster.survives:
-        return say("drill-votes-differ")
-    is_unread = any(node.is_memory_unknown for node in serving_nodes(observed))
-    return say("drill-memory-unread") if is_unread and outcome.verdict is Verdict.SURVIVES else NOTHING
 
 
 def _rows(outcomes: Sequence[Outcome]) -> Iterator[Outcome]:

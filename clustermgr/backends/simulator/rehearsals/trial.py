@@ -1,20 +1,23 @@
 """Runs one rehearsal on a copy of a copy, and reads what was lost and why."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from clustermgr.backends.simulator.engine import checkpoint, rest
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.rehearsals.interruptions import Interruptions
 from clustermgr.backends.simulator.rehearsals.machines import needs_volume
-from clustermgr.backends.simulator.rehearsals.obstacles import obstacles_of, obstacles_to_leaving
 from clustermgr.backends.simulator.rehearsals.patching import patch_all
 from clustermgr.maintenance.domain.patching.run import NodeWork
 from clustermgr.rehearsals.domain.cases import Case, RehearsalKind, failing_nodes, faults_of
+from clustermgr.rehearsals.domain.judged import obstacles_in, verdict_on_case
 from clustermgr.rehearsals.domain.results import Obstacle, Outcome, Verdict
 from clusters.domain.commands import InjectFault
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.requests.out_of_service import stranded_roles
+from clusters.domain.requests.out_of_service import patching_verdict
+from clusters.domain.states import Priority
+from clusters.domain.text.name_lists import listed
+from clusters.domain.verdicts.loses import Judge
 
 WAIT_MS = 65_000
 """Longer than the timers that `rest` does not wait for: the failure of a volume, and the start of preempted roles."""
@@ -32,6 +35,7 @@ class Trial:
     groups: tuple[frozenset[str], ...] = ()
     lacks_quorum: bool = False
     other_reason: Message = NOTHING  # what the cluster says about a role with the obstacle OTHER
+    is_planned: bool = False  # by the cluster's own scheduler
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +60,7 @@ def rehearse(start: Engine, case: Case, subjects: Subjects, may_continue: Callab
         return Trial(Outcome(case, Verdict.UNKNOWN, reason=TOO_LONG))
     if not engine.facts.cluster.has_quorum:
         return Trial(Outcome(case, Verdict.STOPS, lost=len(subjects.running)), lacks_quorum=True)
-    trial = _losses(engine, case, interruptions, subjects)
+    trial = _losses(start, engine, case, interruptions, subjects)
     trial = replace(trial, outcome=replace(trial.outcome, duration_s=duration_s))
     return _blocked(engine, trial, blocked) if blocked else trial
 
@@ -78,25 +82,39 @@ def _fail(engine: Engine, case: Case, interruptions: Interruptions, subjects: Su
         settle(engine)
 
 
-def _losses(engine: Engine, case: Case, interruptions: Interruptions, subjects: Subjects) -> Trial:
+def _losses(start: Engine, engine: Engine, case: Case, interruptions: Interruptions, subjects: Subjects) -> Trial:
     lost = set(interruptions.stopped)
     if case.drill is RehearsalKind.VOLUME:
         # The simulator stops only the machines whose first disk is there.
         lost |= {role for role in subjects.running if needs_volume(engine.facts, role, case.target)}
     returned = [ms for role, ms in interruptions.returned.items() if role not in lost]
-    verdict = Verdict.LOSES if lost else Verdict.SURVIVES
-    outcome = Outcome(case, verdict, len(returned), len(lost), -(-max(returned, default=0) // 1000))
+    # As in the verdict, a role with No Auto Start is no loss. It still has its finding.
+    failing = {node.id for node in failing_nodes(case, start.facts)}
+    stopped = (start.facts.role(role) for role in sorted(lost))
+    as_set = [role for role in stopped if role.owner in failing and role.priority <= Priority.NO_AUTO_START]
+    count = len(lost) - len(as_set)
+    seconds = -(-max(returned, default=0) // 1000)
+    note = say("verdict-roles-not-started", roles=listed(as_set)) if as_set else NOTHING
+    outcome = Outcome(case, Verdict.LOSES if count else Verdict.SURVIVES, len(returned), count, seconds, reason=note)
     if case.drill is not RehearsalKind.VOLUME:
-        obstacles = obstacles_of(engine, sorted(lost))
+        obstacles = _obstacles(start, engine, case, sorted(lost))
         others = (engine.facts.role(role).information for role, found in obstacles.items() if found is Obstacle.OTHER)
         return Trial(outcome, obstacles, other_reason=next(others, NOTHING))
     groups = tuple(members for members in subjects.groups if members <= lost)
     return Trial(replace(outcome, lost_groups=len(groups)), groups=groups)
 
 
+def _obstacles(start: Engine, engine: Engine, case: Case, lost: Sequence[str]) -> dict[str, Obstacle]:
+    """Return why each of these roles has not started again. If memory is short, the judge may have picked others."""
+    judged = obstacles_in(verdict_on_case(Judge(start.facts), case, {})) if lost else {}
+    otherwise = Obstacle.MEMORY if Obstacle.MEMORY in judged.values() else Obstacle.OTHER
+    not_started = (role for role in lost if engine.facts.role(role).priority <= Priority.NO_AUTO_START)
+    return {role: judged.get(role, otherwise) for role in lost} | dict.fromkeys(not_started, Obstacle.NO_AUTO_START)
+
+
 def _blocked(engine: Engine, trial: Trial, work: NodeWork) -> Trial:
     """Return the trial of a patching run that has stopped at this node."""
     outcome = replace(trial.outcome, verdict=Verdict.BLOCKED, reason=work.message)
-    stranded = obstacles_to_leaving(engine, stranded_roles(engine.facts, work.node), work.node)
+    stranded = obstacles_in(patching_verdict(engine.facts, work.node))
     lacks_quorum = work.message.code == "patching-costs-quorum"
     return Trial(outcome, {**trial.obstacles, **stranded}, lacks_quorum=lacks_quorum, other_reason=work.message)

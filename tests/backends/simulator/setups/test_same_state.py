@@ -115,8 +115,8 @@ def test_a_quorum_device_becomes_a_file_share():
 
 def test_the_differences_are_those_of_this_cluster():
     assert not [found for found in differences(ORIGINALS["amsterdam"]()) if found.matters]
-    assert {"copy-without-programs", "copy-without-possible-owners"} <= codes(windows())
-    assert not {"copy-follows-windows", "copy-has-routed-network"} & codes(windows())
+    assert "copy-without-programs" in codes(windows())
+    assert not {"copy-follows-windows", "copy-has-routed-network", "copy-without-possible-owners"} & codes(windows())
     assert {"copy-follows-windows", "copy-repeats-changes"} <= codes(recordings.state("migrating"))
     assert all(found.effect for found in differences(windows()) if found.matters)
 

@@ -1,0 +1,36 @@
+"""A nightly result that has become worse is an incident, until a later run is better or somebody accepts the loss."""
+
+from collections.abc import Iterator
+
+from clustermgr.rehearsals.domain.comparison import is_worse, last_known
+from clustermgr.rehearsals.models import DrillRun
+from clustermgr.rehearsals.services.runs import accepted_of, earlier_of, report_of
+from clusters.domain.incidents.incident import ObjectProblem
+from clusters.domain.incidents.rules import RULES, RuleCode
+from clusters.domain.keys import Key
+from clusters.domain.messages import say
+
+KIND = "rehearsals"
+"""Of the change after which incidents are looked for, and of their subject."""
+
+
+def worse_results(cluster_id: int) -> Iterator[ObjectProblem]:
+    """Yield the problem of a cluster that still survives less than before one of its nights."""
+    rows = list(DrillRun.objects.filter(cluster_id=cluster_id, report__isnull=False).select_related("cluster"))
+    if not any(row.is_nightly for row in rows):
+        return
+    cluster = rows[0].cluster
+    accepted = accepted_of(cluster)
+    reports = [(row, report) for row in rows if (report := report_of(row))]
+    latest = last_known(reports[0][1].outcomes, earlier_of(reports[0][0])) if reports else {}
+    worse = {
+        outcome.case.key
+        for row, report in reports
+        if row.is_nightly and (earlier := earlier_of(row))
+        for outcome in report.outcomes
+        if is_worse(outcome, earlier, accepted) and is_worse(latest.get(outcome.case.key, outcome), earlier, accepted)
+    }
+    if worse:
+        rule = RULES[RuleCode.REHEARSAL_WORSE]
+        summary = say("incident-rehearsal-worse", count=len(worse))
+        yield ObjectProblem(rule.code.value, Key(KIND, "nightly"), cluster.name, rule.level, summary)
