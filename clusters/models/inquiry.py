@@ -15,7 +15,8 @@ class Inquiry(models.Model):
     key = models.CharField(max_length=43, unique=True)  # cannot be guessed
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="inquiries")
     commands = models.JSONField()
-    asked_by = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
+    # None: the console asks for its rehearsals.
+    asked_by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.CASCADE, related_name="+")
     asked_at = models.DateTimeField()  # wall time
     answered_at = models.DateTimeField(null=True)  # wall time
     epoch = models.CharField(max_length=32, blank=True)

@@ -23,6 +23,8 @@ class Operation(models.Model):
     # The risk at the request, with and without what a stored setting does later. It is not sent with a higher one.
     accepted_risk = models.SmallIntegerField(null=True)
     accepted_immediate_risk = models.SmallIntegerField(null=True)
+    # It is only sent while the verdict on its request is yes.
+    only_if_safe = models.BooleanField(default=False, db_default=False)
     reason = models.CharField(max_length=500, blank=True)
     status = models.CharField(max_length=20, choices=[(s.value, s.value) for s in Status], default=Status.QUEUED)
     progress = models.SmallIntegerField(null=True)

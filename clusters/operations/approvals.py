@@ -99,7 +99,12 @@ def require(cluster: Cluster, user: User, proposal: Proposal, reason: str = "") 
 
 
 def of_commands(
-    by_token: Mapping[str, Command], batch: str, state: State, left_out: Collection[Operation] = ()
+    by_token: Mapping[str, Command],
+    batch: str,
+    state: State,
+    left_out: Collection[Operation] = (),
+    *,
+    only_if_safe: bool = False,
 ) -> Proposal:
     """Return the proposal to request these commands together. `left_out` were selected, too, but refused."""
     commands = list(by_token.values())
@@ -113,11 +118,12 @@ def of_commands(
             "tokens": list(by_token),
             "batch": batch,
             "left_out": refusals(left_out),
+            **({"only_if_safe": True} if only_if_safe else {}),
             "risk_for_tokens": int(max(risk_for_tokens(command, state) for command in commands)),
         },
         [item.name if (item := state.get(key)) else key.id for key in subjects],
         effects_of(commands, state),
-        identity=encoded,
+        identity=[*encoded, "only_if_safe"] if only_if_safe else encoded,
     )
 
 

@@ -32,6 +32,7 @@ class CommandRequest:
     token: str
     command: Command
     refusal: Message = NOTHING
+    only_if_safe: bool = False
 
 
 def request_each(
@@ -58,9 +59,18 @@ def request_cleared(
         try:
             if request.refusal:
                 raise services.Refused(request.refusal)
-            services.request(cluster, request.command, user, reason, request.token, batch, is_cleared=True)
+            services.request(
+                cluster,
+                request.command,
+                user,
+                reason,
+                request.token,
+                batch,
+                is_cleared=True,
+                only_if_safe=request.only_if_safe,
+            )
         except services.Refused as refusal:
-            refused.append(CommandRequest(request.token, request.command, refusal.message))
+            refused.append(replace(request, refusal=refusal.message))
     return _refused_by_token(cluster, refused, user, reason, batch)
 
 
@@ -101,7 +111,8 @@ def _without_approval(
     if not approvals.is_needed_for(cluster, possible.values()):
         return checked
     refused = _refused_by_token(cluster, [request for request in checked if request.refusal], user, reason, batch)
-    proposal = approvals.of_commands(possible, batch, state, refused.values())
+    only_if_safe = any(request.only_if_safe for request in checked)
+    proposal = approvals.of_commands(possible, batch, state, refused.values(), only_if_safe=only_if_safe)
     raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason), refused)
 
 
@@ -180,7 +191,9 @@ def repeat(operations: Sequence[Operation], user: User, reason: str = "") -> lis
     cluster = operations[0].cluster
     repeatable = repeating.find_repeatable(operations)
     repeated = (operation for operation in operations if operation.key in repeatable)
-    requests = [CommandRequest(f"again-{operation.key}", codec.decode(operation.command)) for operation in repeated]
+    requests = [
+        CommandRequest(f"again-{one.key}", codec.decode(one.command), only_if_safe=one.only_if_safe) for one in repeated
+    ]
     if len(operations) == 1 and not requests:
         services.repeat(operations[0], user)
     batch = uuid4().hex if len(requests) > 1 else ""
@@ -206,6 +219,7 @@ def _refusals(
             subject_name=services.name_of(state, request.command.subject),
             action=request.command.name,
             command=codec.encode(request.command),
+            only_if_safe=request.only_if_safe,
             reason=reason[:500],
             status=Status.REFUSED,
             message=codec.encode(request.refusal),

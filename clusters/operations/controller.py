@@ -30,6 +30,7 @@ from clusters.ledger.readings.recorder import Recorder
 from clusters.operations.decisions import Decision, advance_all, advance_without_time, is_progress_only
 from clusters.operations.replaced_roles import without_replaced
 from clusters.operations.risen_risks import without_risen
+from clusters.operations.unsafe_starts import without_unsafe
 
 OBSERVE_SECONDS = 30  # reading a large real cluster takes seconds
 SEND_SECONDS = 20  # to send a command, not to carry it out
@@ -239,7 +240,9 @@ class Controller:
         decision = self._decide(open_operations, attempt, now)
         if observation and open_operations:
             decision = without_replaced(self.cluster_id, observation.state, open_operations, decision)
-        decision = without_risen(self.cluster_id, observation.state if observation else None, open_operations, decision)
+        observed = observation.state if observation else None
+        decision = without_risen(self.cluster_id, observed, open_operations, decision)
+        decision = without_unsafe(self.cluster_id, observed, open_operations, decision, now)
         to_store = observation or (self._last_known(attempt.error, now) if attempt else None)
         changed = decision.changed
         number = ledger.commit(self.cluster_id, self._term, to_store, changed, now, self._pace, open_operations)

@@ -49,13 +49,18 @@ def request_forecast(cluster: Cluster, commands: Sequence[Command], user: User, 
         return same
     if recent.filter(answered_at__isnull=True).count() >= MAX_OPEN:
         raise Refused(say("too-many-inquiries", count=MAX_OPEN))
+    return store(cluster, commands, user.pk, now)
+
+
+def store(cluster: Cluster, commands: Sequence[Command], user_id: int | None, now: datetime) -> Inquiry:
+    """Store an inquiry without any check, and wake the controller. Without a user, it is the console's own."""
     with transaction.atomic():
         inquiry = Inquiry.objects.create(
             # A random key, because other users must not find out what somebody plans.
             key=token_urlsafe(32),
             cluster=cluster,
-            commands=encoded,
-            asked_by_id=int(user.pk or 0),  # operators are always signed in
+            commands=[codec.encode(command) for command in commands],
+            asked_by_id=user_id,
             asked_at=now,
         )
         transaction.on_commit(partial(notify.wake_controller_from_thread, cluster.pk))
@@ -136,6 +141,13 @@ def is_forecast_outdated(cluster: Cluster, key: str) -> bool:
         return True
     forecast = forecast_of(inquiry) if inquiry else None
     return forecast is not None and not is_valid(forecast, snapshots.current(cluster.pk).state)
+
+
+def valid_forecast(cluster_id: int, commands: Sequence[Command], now: datetime) -> Forecast | None:
+    """Return a recent forecast of exactly these commands, if nothing has changed that it depends on."""
+    recent = Inquiry.objects.filter(cluster_id=cluster_id, asked_at__range=pauses.begun(ANSWER_TIMEOUT, now))
+    same = _find_same(recent, [codec.encode(command) for command in commands])
+    return forecast_of(same) if same else None
 
 
 def _find_same(recent: QuerySet[Inquiry], wanted: list[codec.Json]) -> Inquiry | None:

@@ -1,6 +1,6 @@
 """Answers the inquiries about one cluster: asks its backend for forecasts, without delaying the controller.
 
-A forecast is stored as soon as it is known. What the loss of one more node would mean takes longer, and is added later.
+A forecast is stored as soon as it is known. What a scheduler says about the loss of one more node is added later.
 
 The deadline of an inquiry counts from its creation. If the process stops, the next one answers the open inquiries, or
 ends them with a reason.
@@ -21,9 +21,8 @@ from clusters.domain.forecast import Forecast, compare
 from clusters.domain.messages import Message, say
 from clusters.domain.observing.move_methods import methods_of, seconds_of
 from clusters.domain.requests.claims import drained_node
-from clusters.domain.requests.next_loss import PENDING, UNKNOWN
-from clusters.domain.verdicts.forecasts import joined
-from clusters.domain.verdicts.of_commands import verdict_on
+from clusters.domain.requests.judged_forecasts import judged, next_loss_after
+from clusters.domain.requests.next_loss import FITS, PENDING, UNKNOWN, worse_next_loss
 from clusters.ledger import snapshots
 from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.snapshots import Snapshot
@@ -96,14 +95,16 @@ class Planner:
     async def _answer(self, inquiry: Inquiry) -> None:
         try:
             async with asyncio.timeout(self._seconds_left(inquiry)), self._slots:
-                known, answer, forecast = await self._forecast(inquiries.commands_of(inquiry))
+                known, answer, forecast, next_loss = await self._forecast(inquiries.commands_of(inquiry))
             is_stored = await in_database_thread(inquiries.record_forecast, inquiry, forecast, known, self._clock())
         except Exception as error:
             await in_database_thread(inquiries.record_failure, inquiry, self._reason(error), self._clock())
         else:
-            if is_stored and answer.next_loss:
+            if is_stored and answer.next_loss and inquiry.asked_by_id:  # rehearsals do not need it
                 finding = await self._next_loss(inquiry, answer.next_loss)
-                await in_database_thread(inquiries.record_next_loss, inquiry, finding)
+                await in_database_thread(
+                    inquiries.record_next_loss, inquiry, worse_next_loss(next_loss or FITS, finding)
+                )
 
     async def _next_loss(self, inquiry: Inquiry, calculate: Callable[[], Awaitable[Message]]) -> Message:
         """Return the finding, or UNKNOWN after an error: the forecast itself is stored already."""
@@ -126,8 +127,9 @@ class Planner:
         left = inquiry.asked_at + timedelta(seconds=inquiries.FORECAST_SECONDS) - self._clock()
         return max(left.total_seconds(), 0)
 
-    async def _forecast(self, commands: tuple[Command, ...]) -> tuple[Snapshot, Answer, Forecast]:
-        """Return the observed state, the answer of the backend, and the forecast that starts from that state."""
+    async def _forecast(self, commands: tuple[Command, ...]) -> tuple[Snapshot, Answer, Forecast, Message]:
+        """Return the observed state, the answer of the backend, the forecast that starts from that state, and what the
+        judge says about the loss of one more node."""
         # Read before the forecast, so that a change during the calculation is not taken for a part of it.
         snapshot = await in_database_thread(snapshots.current, self.cluster_id)
         answer = await self._backend.ask(Question("forecast", commands[0], also=commands[1:]))
@@ -136,12 +138,12 @@ class Planner:
         methods = methods_of(answer.transitions)
         seconds = seconds_of(answer.transitions)
         away = {node for command in commands if (node := drained_node(command))}
-        findings = (*([PENDING] if answer.next_loss else []), *answer.messages)
         # In a thread: comparing thousands of roles takes a while, and the event loop also serves browsers.
         states = snapshot.state, answer.state
+        next_loss = await asyncio.to_thread(next_loss_after, *states, commands)
+        findings = tuple(filter(None, (PENDING if answer.next_loss else next_loss, *answer.messages)))
         forecast = await asyncio.to_thread(compare, *states, methods, away, findings, seconds, answer.baseline)
-        verdict = await asyncio.to_thread(verdict_on, snapshot.state, commands)
-        return snapshot, answer, joined(forecast, verdict)
+        return snapshot, answer, await asyncio.to_thread(judged, forecast, snapshot.state, commands), next_loss
 
     def _reason(self, error: Exception) -> Message:
         match error:

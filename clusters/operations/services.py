@@ -76,11 +76,12 @@ def request(
     *,
     is_cleared: bool = False,
     accepted: Risk = Risk.HARMLESS,
+    only_if_safe: bool = False,
 ) -> Operation:
     """Store the command as an operation. The same token returns the same operation.
 
     `is_cleared`: its batch or run was approved, or needs no approval. `accepted`: the risk of its run as a whole.
-    Raises Denied, Refused, Busy, AwaitsApproval.
+    `only_if_safe`: it fails at its start unless the verdict is yes. Raises Denied, Refused, Busy, AwaitsApproval.
     """
     permissions.require_any_action(user, cluster)
     token = token or uuid4().hex
@@ -92,11 +93,11 @@ def request(
         permissions.require_command(user, cluster, command, state)
         if refusal := expected_refusal(cluster, command, state):
             raise Refused(refusal)
-        proposal = approvals.of_commands({token: command}, batch, state)
+        proposal = approvals.of_commands({token: command}, batch, state, only_if_safe=only_if_safe)
         raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason))
     try:
         with transaction.atomic():
-            return _store(cluster, command, user, reason, token, batch, accepted)
+            return _store(cluster, command, user, reason, token, batch, accepted, only_if_safe)
     except (IntegrityError, Busy):
         # The same click may have arrived twice at the same time.
         existing = _find_request(cluster, token)
@@ -197,7 +198,8 @@ def repeat(operation: Operation, user: User) -> Operation:
         return existing
     if refusal := repeating.refusal(operation):
         raise Refused(refusal)
-    return request(operation.cluster, codec.decode(operation.command), user, operation.reason, token)
+    command = codec.decode(operation.command)
+    return request(operation.cluster, command, user, operation.reason, token, only_if_safe=operation.only_if_safe)
 
 
 def add_cluster(slug: str, name: str, backend: str, options: dict[str, object] | None = None, **fields: str) -> Cluster:
@@ -251,7 +253,14 @@ def _find_request(cluster: Cluster, token: str) -> Operation | None:
 
 
 def _store(
-    cluster: Cluster, command: Command, user: User, reason: str, token: str, batch: str, accepted: Risk
+    cluster: Cluster,
+    command: Command,
+    user: User,
+    reason: str,
+    token: str,
+    batch: str,
+    accepted: Risk,
+    only_if_safe: bool,
 ) -> Operation:
     # Before a new number is taken: if this transaction is rolled back, another commit gets the same number, and a
     # snapshot cached under it would lack that commit.
@@ -287,6 +296,7 @@ def _store(
         undo=codec.encode(undo.undo_command(command, state)),
         accepted_risk=max(accepted, risk_of(command, state)),
         accepted_immediate_risk=max(accepted, immediate_risk(command, state)),
+        only_if_safe=only_if_safe,
         reason=reason[:500],
         message={},
         requested_by_id=user.pk,

@@ -1,38 +1,57 @@
-"""Adds to a verdict what the state does not say: its age, and the operations that have not ended."""
+"""Adds to a verdict what the state does not say: its age, open operations, and a recent plan of the cluster."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
+
+from django.db.models import QuerySet
 
 from clusters.domain import codec
 from clusters.domain.commands import Command
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN
 from clusters.domain.state import State
+from clusters.domain.verdicts.forecasts import with_plan
 from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, unknown
 from clusters.ledger.sources import MAIN, has_current_data
-from clusters.models import Cluster, Operation, Source
+from clusters.models import Operation, Source
+from clusters.operations import inquiries
 
 OLD_DATA = unknown(Limit.DATA, say("state-is-outdated"))
 
 
-def verdict_now(
-    cluster: Cluster, state: State, requested: Sequence[Command], now: datetime, but: Collection[int] = ()
+def verdict_now(cluster_id: int, state: State, requested: Sequence[Command], now: datetime) -> Verdict:
+    """Return whether it is safe to carry out these commands now. All open operations count as done."""
+    done = commands_of(open_operations(cluster_id))
+    return join((age_verdict(cluster_id, now), verdict_after(cluster_id, state, requested, done, now)))
+
+
+def verdict_after(
+    cluster_id: int, state: State, requested: Sequence[Command], done: Sequence[Command], now: datetime
 ) -> Verdict:
-    """Return whether it is safe to carry out these commands now. The open operations in `but` are left out."""
-    return join((age_verdict(cluster, now), verdict_on(state, requested, open_commands(cluster, but))))
+    """Return the verdict on a current state, after the commands in `done`."""
+    verdict = verdict_on(state, requested, done)
+    forecast = inquiries.valid_forecast(cluster_id, requested, now)
+    if forecast is None:
+        return verdict
+    planned = with_plan(verdict, forecast, state, requested)
+    # The planner knows nothing of queued operations, so it removes no doubt while there are any.
+    return join((verdict, planned)) if done else planned
 
 
-def age_verdict(cluster: Cluster, now: datetime) -> Verdict:
+def age_verdict(cluster_id: int, now: datetime) -> Verdict:
     """Return unknown unless the cluster has responded lately."""
-    source = Source.objects.filter(cluster=cluster, name=MAIN).first()
+    source = Source.objects.filter(cluster_id=cluster_id, name=MAIN).first()
     return YES if source is not None and has_current_data(source, now) else OLD_DATA
 
 
-def open_commands(cluster: Cluster, but: Collection[int] = ()) -> list[Command]:
-    """Return the commands of the operations that wait or run, in their order."""
-    operations = Operation.objects.filter(cluster=cluster, status__in=OPEN).exclude(pk__in=but).order_by("pk")
+def open_operations(cluster_id: int) -> QuerySet[Operation]:
+    """Return the operations that wait or run, in their order."""
+    return Operation.objects.filter(cluster_id=cluster_id, status__in=OPEN).order_by("pk")
+
+
+def commands_of(operations: QuerySet[Operation]) -> list[Command]:
     found = []
     for stored in operations.values_list("command", flat=True):
         with suppress(codec.Unreadable):  # of another version; no controller starts it

@@ -7,7 +7,7 @@
 # patch_restart  restart each node through the console (simulated clusters and Windows)
 # patch_reason   for the list of operations
 # patch_force    do not make the checks of the console's patching run; the cluster may then stop
-# patch_ignore_refusals  the codes of single checks to leave out, separated by commas
+# patch_ignore_refusals  the codes of single checks to leave out, separated by commas; safety-unknown accepts an unknown verdict
 - name: Check the inventory # in a play of its own, because Ansible skips a play without hosts and reports success
   hosts: localhost
   gather_facts: false
@@ -29,6 +29,7 @@
       cluster: "{{ patch_cluster }}"
     clustermgr.console.node_drained:
       force: "{{ patch_force | default(false) }}"
+      only_if_safe: true
       ignore_refusals: "{{ patch_ignore_refusals | default([]) }}"
   vars:
     reason: "{{ patch_reason | default('Patching') }}"
@@ -66,6 +67,8 @@
       clustermgr.console.action:
         name: restart-node
         objects: ["{{ console_id }}"]
+        # The console then checks again at the start. It cannot leave out single checks.
+        only_if_safe: "{{ not patch_force | default(false) | bool and not patch_ignore_refusals | default([]) }}"
         reason: "{{ reason }}"
       delegate_to: localhost
       become: false

@@ -36,8 +36,20 @@ def change(call: Call) -> int:
     if call.values.get("json"):
         show_json(answer)
     else:
-        show(*_forecast(answer), "This was a check. Nothing has changed.")
-    return FAILED if answer.get("refused") else DONE
+        show(*_verdict(answer.get("verdict")), *_forecast(answer), "This was a check. Nothing has changed.")
+    return FAILED if answer.get("refused") or _are_all_nodes_refused(answer) else DONE
+
+
+def _are_all_nodes_refused(plan: Mapping[str, Any]) -> bool:
+    """Return whether this is the plan of a patching run that could not begin with any node."""
+    nodes = plan.get("nodes")
+    return bool(nodes) and all(isinstance(node, dict) and node.get("refusal") for node in nodes or ())
+
+
+def _verdict(verdict: Mapping[str, Any] | None) -> Iterator[str]:
+    if verdict:
+        yield f"Safe: {verdict['answer']}"
+        yield from (f"  {sentence(message)}" for message in (*verdict["reasons"], *verdict["missing"]))
 
 
 def _with_objects(call: Call, body: dict[str, Any]) -> dict[str, Any]:
@@ -77,5 +89,5 @@ def _forecast(answer: Mapping[str, Any]) -> Iterator[str]:
     if answer.get("needs_approval"):
         yield "A second person must approve the request."
     shown = {"effects", "forecast", "refused", "operations", "changed", "may_request", "is_estimate", "role_counts"}
-    shown.add("needs_approval")
+    shown |= {"needs_approval", "verdict"}
     yield from details({name: value for name, value in answer.items() if name not in shown and value not in ([], None)})

@@ -37,9 +37,9 @@ def _explained(capacity: Mapping[str, Any], wanted: int, is_safe: bool | None) -
     loss = f"the loss of {wanted} node{'' if wanted == 1 else 's'}"
     verdicts = {True: "Yes: the cluster survives", False: "No: the cluster does not survive"}
     yield f"{'Unknown whether the cluster survives' if is_safe is None else verdicts[is_safe]} {loss}."
-    for name in ("quorum", "memory"):
+    for name, words in (("quorum", "quorum"), ("memory", "memory and other limits")):
         limit = capacity["survives"][f"by_{name}"]
-        yield f"Nodes that may fail, by {name}: {'unknown' if limit is None else limit}"
+        yield f"Nodes that may fail, by {words}: {'unknown' if limit is None else limit}"
     for lost in capacity.get("losses") or []:
         yield f"Without {lost['node_name']}, these cannot restart: {', '.join(r['name'] for r in lost['stranded'])}"
     if capacity.get("unknown"):

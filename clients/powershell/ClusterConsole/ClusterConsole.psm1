@@ -27,7 +27,7 @@ $Properties = @{  # as in FailoverClusters and Hyper-V: name, conversion, field 
 }
 $Words = @{ partial = 'PartialOnline'; core = 'Cluster'; other = 'Unknown'; isolated = 'Down'; quarantined = 'Down'; none = 'NotInitiated'
     draining = 'InProgress'; drained = 'Completed'; disk = 'PhysicalDisk'; 'ip-address' = 'IPAddress' }
-$Reserved = 'kind', 'objects', 'reason', 'confirm'  # what each action asks for
+$Reserved = 'kind', 'objects', 'reason', 'confirm', 'only_if_safe'  # what each action asks for
 $Open = 'queued', 'waiting', 'running', 'cancelling'  # of an operation that has not ended
 $AsText = if ((Get-Command ConvertFrom-Json).Parameters.ContainsKey('DateKind')) { @{ DateKind = 'String' } } else { @{} }  # or a name can become a time
 $Ignored = 'AvoidPlacement', 'ChooseBestNode', 'ForceDrain', 'IgnoreAffinityRule', 'IgnoreLocked', 'RetryDrainOnFailure'
@@ -232,13 +232,15 @@ function Invoke-Action($Cmdlet, $Bound, $Piped, [string[]]$Kinds, [string[]]$Act
                 $body = @{ kind = $kind; objects = [string[]]@($items.Id); reason = $reason }
                 foreach ($name in $Answers.psbase.Keys) { $body[$name] = $Answers[$name] }
                 if ($Action[0] -eq 'new-machine') { $address = "$($items[0].Cluster.Address())/machines"; $body.Remove('kind'); $body.Remove('objects') }
+                if ($Bound['OnlyIfSafe']) { $body['only_if_safe'] = $true }
                 if ($Destroys) { $body['confirm'] = $items[0].Name }
                 $what = "$($group.Name -replace '.*/| .*') in $($items[0].Cluster): $(if ($items.Count -gt 9) { "$($items.Count) objects" } else { $items -join ', ' })"
                 if ($WhatIfPreference -or $Bound['Confirm']) {
                     $check = Invoke-Api "${address}?check=yes" $body
                     $refusals = foreach ($one in $check.refused) { "REFUSED: $($one.detail) $($one.remedy)".Trim() }
                     $changes = foreach ($one in $check.changes) { "$($one.label): $($one.text)" }
-                    $what = @($what) + $check.effects.detail + $check.forecast.detail + $changes + $refusals -ne $null -join "`n    "
+                    $safe = foreach ($one in $check.verdict) { "Safe: $($one.answer). $($one.reasons.detail) $($one.missing.detail)".Trim() }
+                    $what = @($what) + $safe + $check.effects.detail + $check.forecast.detail + $changes + $refusals -ne $null -join "`n    "
                 }
                 if (-not $Cmdlet.ShouldProcess($what, "$what`nContinue?", 'Confirm')) { continue }
                 $answer = Invoke-Api $address $body
@@ -295,7 +297,7 @@ function New-Parameter([string[]]$Names, $Action, [switch]$Acts) {  # parameters
         $parameters[$args[0]] = [RuntimeDefinedParameter]::new($args[0], $args[1], [System.Collections.ObjectModel.Collection[Attribute]]::new())
         foreach ($attribute in $args[2]) { $parameters[$args[0]].Attributes.Add($attribute) }
     }
-    foreach ($name in $Names + 'Cluster' + 'InputObject' + $(if ($Acts) { @('Reason') + $Ignored }) -ne $null) {
+    foreach ($name in $Names + 'Cluster' + 'InputObject' + $(if ($Acts) { @('Reason', 'OnlyIfSafe') + $Ignored }) -ne $null) {
         $attributes = @([Parameter]@{ ValueFromPipeline = $name -eq 'InputObject' })
         if ('Name', 'Object', 'Node', 'TargetNode' -contains $name) {
             $attributes[0].Position = [int]($name -ne 'Name')

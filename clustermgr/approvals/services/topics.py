@@ -63,8 +63,9 @@ def _against_commands(case: Case) -> Message:
 
 
 def _requests(case: Case) -> Iterator[batches.CommandRequest]:
+    only_if_safe = bool(case.approval.content.get("only_if_safe"))
     for token, command in zip(case.approval.content["tokens"], commands_of(case.approval), strict=True):
-        yield batches.CommandRequest(token, command, undoing.late_refusal(case.cluster, token))
+        yield batches.CommandRequest(token, command, undoing.late_refusal(case.cluster, token), only_if_safe)
 
 
 def _request_commands(case: Case) -> Result:

@@ -13,6 +13,7 @@ from clusters.api.reading.finding import find
 from clusters.api.reading.moments import moment_of
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
+from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
 from clusters.presenters.words.names import names_of
@@ -23,6 +24,7 @@ class PatchingCheck(Output):
     name: str
     is_ready: Annotated[bool, Field(description="A patching run would drain and restart the node now.")]
     refusals: Annotated[list[MessageOut], Field(description="Why not.")]
+    verdict: Annotated[VerdictValue, Field(description="Whether the drain and the restart of the node lose anything.")]
     ask_again: Annotated[
         bool, Field(description="The console is still reading Cluster-Aware Updating. Ask again in a second.")
     ]
@@ -46,6 +48,14 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
         reasons = checks_for_programs.refusals(found, moment.snapshot, checked.id, timezone.now())
     refusals = [message_json(reason, names) for reason in reasons]
     ask_again = any(one in ASK_AGAIN for one in reasons)
+    verdict = checks_for_programs.verdicts(found, state, [checked.id], timezone.now())[checked.id]
     return json_response(
-        PatchingCheck(id=checked.id, name=checked.name, is_ready=not reasons, refusals=refusals, ask_again=ask_again)
+        PatchingCheck(
+            id=checked.id,
+            name=checked.name,
+            is_ready=not reasons,
+            refusals=refusals,
+            verdict=verdict_json(verdict, names),
+            ask_again=ask_again,
+        )
     )

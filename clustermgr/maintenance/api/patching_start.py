@@ -15,8 +15,8 @@ from clustermgr.maintenance.presenters.patching.plan import (
     usual_order,
     usual_return_minutes,
 )
+from clustermgr.maintenance.services import checks_for_programs, requesters
 from clustermgr.maintenance.services import patching as runs
-from clustermgr.maintenance.services import requesters
 from clusters.api.acting.risk_values import RiskName, name_of_risk
 from clusters.api.caller import ApiRequest
 from clusters.api.problems import ApiProblem
@@ -24,6 +24,7 @@ from clusters.api.reading.finding import Finder
 from clusters.api.routes import route
 from clusters.api.schemas import Input, MessageOut, Output, json_response
 from clusters.api.tasks.shared_fields import message_or_null
+from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.actions.definition import Risk
 from clusters.domain.messages import say
 from clusters.domain.requests.out_of_service import against_start, refusal
@@ -72,6 +73,7 @@ class PlannedNode(Output):
     refusal: Annotated[
         MessageOut | None, Field(description="Why the node could not be drained now. The run would wait.")
     ]
+    verdict: Annotated[VerdictValue, Field(description="Whether the drain and the restart of the node lose anything.")]
 
 
 class PatchingPlan(Output):
@@ -107,7 +109,7 @@ def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, chec
     plan = PatchingPlan(
         begins_at=run.begins_at,
         method=body.method,
-        nodes=_planned(snapshot.state, run),
+        nodes=_planned(found, snapshot.state, run, now),
         risk=name_of_risk(Risk.INTERRUPTS),
         needs_approval=approvals.is_needed(found, Risk.INTERRUPTS),
         warning=message_or_null(requesters.warning(request.caller.user), {}),
@@ -148,15 +150,17 @@ def _nodes(state: State, named: list[str] | None) -> list[str]:
     return list(dict.fromkeys(finder.find("node", name, field="nodes").id for name in named))
 
 
-def _planned(state: State, run: Run) -> list[PlannedNode]:
+def _planned(cluster: Cluster, state: State, run: Run, now: datetime) -> list[PlannedNode]:
     names = names_of(state)
     judge = Judge(state)
+    verdicts = checks_for_programs.verdicts(cluster, state, (work.node for work in run.nodes), now)
     return [
         {
             "id": work.node,
             "name": names.get(work.node, work.node),
             "roles": len(state.roles_on(work.node)),
             "refusal": message_or_null(refusal(state, work.node, judge=judge), names),
+            "verdict": verdict_json(verdicts[work.node], names),
         }
         for work in run.nodes
     ]

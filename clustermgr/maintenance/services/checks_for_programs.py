@@ -1,5 +1,6 @@
 """Makes the checks of a patching run for one node that a program patches itself."""
 
+from collections.abc import Iterable
 from datetime import datetime
 
 from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN, against_node
@@ -9,10 +10,14 @@ from clustermgr.maintenance.services.patching import against_other_updates, run_
 from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
 from clusters.domain.messages import Message
 from clusters.domain.operations import OPEN
-from clusters.domain.requests.out_of_service import refusal
+from clusters.domain.requests.out_of_service import patching_verdict, refusal
+from clusters.domain.state import State
+from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.verdict import Verdict, join
 from clusters.ledger import clocks, notify
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Operation
+from clusters.operations.verdicts import age_verdict
 
 STOPPING_ACTIONS = (PatchNode.name, ShutDownNode.name, StopNode.name)
 
@@ -24,6 +29,14 @@ def refusals(cluster: Cluster, snapshot: Snapshot, node: str, now: datetime) -> 
         notify.patching_opened(cluster.pk)
     of_node = refusal(snapshot.state, node, _leaving(cluster) - {node})
     return list(dict.fromkeys(filter(None, (of_node, updating, against_other_updates(cluster, snapshot.state)))))
+
+
+def verdicts(cluster: Cluster, state: State, nodes: Iterable[str], now: datetime) -> dict[str, Verdict]:
+    """Return for each node whether it is safe to drain and restart it now. `now` is wall time."""
+    judge = Judge(state)
+    leaving = _leaving(cluster)
+    age = age_verdict(cluster.pk, now)
+    return {node: join((age, patching_verdict(state, node, leaving - {node}, judge))) for node in nodes}
 
 
 def _leaving(cluster: Cluster) -> set[str]:

@@ -39,6 +39,8 @@ CONFIGURATION = {
     "found-core-resources-down": ngettext_lazy(
         "The core resource %(resources)s is not online.", "These core resources are not online: %(resources)s.", "count"
     ),
+    "found-failure-not-survived": lazy("The cluster does not survive the failure of each node. %(why)s"),
+    "found-failure-unknown": lazy("It is unknown whether the cluster survives the failure of each node. %(why)s"),
     "found-no-fencing-device": lazy("The cluster has no fencing device."),
     "found-fencing-disabled": lazy("Fencing is disabled."),
     "found-fencing-unknown": lazy("The cluster does not report fencing while it is in maintenance mode."),

@@ -19,6 +19,7 @@ LONG_TEXTS = {"notes": 10_000, "value": 2000, "runs": 300}
 USUAL_KINDS = ("role", "node", "cluster")
 PARTIAL = frozenset({"set-failover", "set-policies", "set-balancer"})
 """Actions whose dialog sends all settings, but whose command can change any of them."""
+ONLY_IF_SAFE = "Act only if the verdict is yes, now and when the operation starts."
 
 Name = Annotated[str, Field(min_length=1, max_length=MAX_NAME)]
 
@@ -29,6 +30,7 @@ class ActionBody(Input):
     kind: str
     objects: list[str]
     reason: str
+    only_if_safe: bool
 
 
 def usual_kind(action: Action) -> str:
@@ -52,6 +54,7 @@ def body_class(action: Action) -> type[ActionBody]:
         "kind": (kinds, Field(usual_kind(action), description="The kind of the objects.")),
         "objects": (list[Name], _objects_field(action)),
         "reason": (str, Field("", max_length=500, description="Why. It is stored with the operation.")),
+        "only_if_safe": (bool, Field(False, description=ONLY_IF_SAFE)),
         **questions,
     }
     if action.wants_name:

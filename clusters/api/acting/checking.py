@@ -1,10 +1,11 @@
 """Answers `?check=yes`: what an action would do, and for which objects it would be refused."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Annotated
 
 from django.http import HttpResponseBase
+from django.utils import timezone
 from pydantic import Field
 
 from clusters.api.acting import forecasts, plans
@@ -18,10 +19,14 @@ from clusters.api.acting.risk_values import RISK, RiskName, risk_name
 from clusters.api.caller import ApiRequest
 from clusters.api.reading.moments import LatestMoment
 from clusters.api.schemas import MessageOut, Output, message_json
+from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.actions.definition import Action
+from clusters.domain.editing.weakening import weakenings
+from clusters.domain.verdicts.verdict import Limit, Verdict, join, no
 from clusters.operations import approvals, services
+from clusters.operations.verdicts import verdict_now
 from clusters.presenters.words.names import names_of
 
 
@@ -40,6 +45,10 @@ class CheckFields(Output):
 
 class ActionCheck(ForecastFields, CheckFields):
     """What would happen. Nothing was requested."""
+
+    verdict: Annotated[
+        VerdictValue, Field(description="Whether anything is lost that the request does not ask for. No, if refused.")
+    ]
 
 
 def check_action(request: ApiRequest, moment: LatestMoment, action: Action, body: ActionBody) -> HttpResponseBase:
@@ -67,9 +76,22 @@ def check_action(request: ApiRequest, moment: LatestMoment, action: Action, body
         "unchanged": unchanged_json(steps, state),
         "refused": refused_json(steps, state),
     }
-    return forecasts.answer_with_forecast(
-        request, moment, commands if action.has_forecast else [], lambda forecast: ActionCheck(**fields, **forecast)
-    )
+
+    def complete(forecast: ForecastFields) -> ActionCheck:
+        # After the forecast, so that the plan of the cluster counts.
+        verdict = verdict_now(moment.cluster.pk, state, commands, timezone.now())
+        if body.only_if_safe and not verdict.is_yes:
+            fields["changed"] = False
+            fields["refused"] = refused_json(plans.without_unsafe(steps, verdict), state)
+        whole = join((verdict, *_refusals(steps), Verdict(remarks=weakenings(commands, state))))
+        return ActionCheck(**fields, **forecast, verdict=verdict_json(whole, names))
+
+    return forecasts.answer_with_forecast(request, moment, commands if action.has_forecast else [], complete)
+
+
+def _refusals(steps: Sequence[Step]) -> Iterator[Verdict]:
+    """What is refused was not judged. A script must not take that for a yes."""
+    return (no(Limit.REQUEST, step.refusal) for step in steps if step.refusal)
 
 
 def _as_if_requested(moment: LatestMoment, steps: Sequence[Step]) -> list[Step]:

@@ -16,6 +16,7 @@ from clusters.domain.commands import Command, MaintainCluster, MaintainNode, Man
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.verdicts.verdict import Verdict
 from clusters.models import Claim
 from clusters.operations import services
 
@@ -72,6 +73,11 @@ def without_denied(steps: Sequence[Step], denied: Mapping[int, Message]) -> list
         replace(step, refusal=denied[step.position], is_reached=False) if step.position in denied else step
         for step in steps
     ]
+
+
+def without_unsafe(steps: Sequence[Step], verdict: Verdict) -> list[Step]:
+    """Return the steps, with all needed ones as refused unless the verdict on them together is yes."""
+    return [replace(step, refusal=verdict.refusal) if step.is_needed else step for step in steps]
 
 
 def are_all_denied(steps: Sequence[Step], denied: Mapping[int, Message]) -> bool:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import Annotated
 
 from django.http import HttpResponse
+from django.utils import timezone
 from pydantic import Field
 
 from clusters.api.acting import idempotency, plans
@@ -21,6 +22,7 @@ from clusters.domain.actions.definition import Action
 from clusters.domain.messages import say
 from clusters.models import Operation
 from clusters.operations import batches
+from clusters.operations.verdicts import verdict_now
 from clusters.presenters.actions.dialog import name_to_type
 from clusters.presenters.words.names import names_of
 
@@ -45,6 +47,9 @@ def request_action(request: ApiRequest, moment: LatestMoment, action: Action, bo
         raise ApiProblem(403, denied[min(denied)])
     steps = plans.without_denied(steps, denied)
     require_confirmation(moment, action, body, steps)
+    if body.only_if_safe:
+        commands = [step.command for step in steps if step.command and step.is_needed]
+        steps = plans.without_unsafe(steps, verdict_now(cluster.pk, state, commands, timezone.now()))
     tokens = [f"{beginning}-{position}" for position in range(len(body.objects))]
     if any(step.command and not step.is_reached and step.position not in denied for step in steps):
         steps = _store(request, moment, body, steps, tokens, beginning if len(tokens) > 1 else "")
@@ -84,7 +89,7 @@ def _store(
 ) -> list[Step]:
     """Request the commands. Return the steps, with the refusals that only the stored operations can decide."""
     wanted = [
-        batches.CommandRequest(tokens[step.position], step.command, step.refusal)
+        batches.CommandRequest(tokens[step.position], step.command, step.refusal, body.only_if_safe)
         for step in steps
         if step.command and not step.is_reached
     ]

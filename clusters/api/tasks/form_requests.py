@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Annotated, Any, NotRequired
 
 from django.http import HttpResponse
+from django.utils import timezone
 from pydantic import Field
 
 from clusters.access import permissions
@@ -15,15 +16,19 @@ from clusters.api.caller import ApiRequest
 from clusters.api.problems import ApiProblem
 from clusters.api.reading.moments import LatestMoment, moment_of
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
+from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.actions import admission
 from clusters.domain.actions.command_risks import content_effects
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import Command
+from clusters.domain.editing.weakening import weakenings
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.verdicts.verdict import Verdict, join
 from clusters.models import Claim, Operation
 from clusters.operations import approvals, services
+from clusters.operations.verdicts import verdict_now
 from clusters.presenters.words.names import names_of
 
 
@@ -42,6 +47,7 @@ class ChangeFields(Output):
 
 
 class OnlyWithCheck(Output):
+    verdict: NotRequired[Annotated[VerdictValue | None, Field(None, description="Only with `check`.")]]
     risk: NotRequired[Annotated[RiskName | None, Field(None, description=f"Only with `check`. {RISK}")]]
     needs_approval: NotRequired[
         Annotated[bool | None, Field(None, description="Only with `check`: the request would wait for approval.")]
@@ -122,7 +128,9 @@ def _doubt(moment: LatestMoment, key: Key) -> Message:
 
 def _checked(moment: LatestMoment, commands: Sequence[Command]) -> OnlyWithCheck:
     names = names_of(moment.state)
+    verdict = verdict_now(moment.cluster.pk, moment.state, commands, timezone.now())
     return {
+        "verdict": verdict_json(join((verdict, Verdict(remarks=weakenings(commands, moment.state)))), names),
         "risk": risk_name(commands, moment.state),
         "needs_approval": approvals.is_needed_for(moment.cluster, commands),
         "effects": [message_json(effect, names) for effect in content_effects(commands, moment.state)],

@@ -1,6 +1,8 @@
 """The playbook and `node_drained` refuse where the console's own patching run refuses."""
 
 import json
+import os
+import subprocess
 import sys
 from functools import partial
 
@@ -73,3 +75,23 @@ def test_the_module_refuses_unless_the_task_says_otherwise(ansible, three, serve
     assert drain()["code"] == "patching-costs-quorum"
     assert "failed" not in drain(force=True)
     assert drain(state="resumed")["node"]["paused"] is False
+
+
+def test_ansible_and_ccon_can_act_only_on_a_yes(ansible, three, served):
+    three.lose_node("HV03")
+    arguments = json.dumps({"cluster": three.id, "name": "restart-node", "objects": ["HV01"], "only_if_safe": True})
+    done = ansible.run("ansible", "localhost", "-m", "clustermgr.console.action", "-a", arguments)
+    assert (done.returncode != 0, "not-safe" in done.stdout) == (True, True)
+    environment = os.environ | {"CCON_URL": served.url, "CCON_TOKEN": served.token, "CCON_CLUSTER": three.id}
+
+    def ccon(line):
+        words = [sys.executable, "-m", "ccon", *line.split()]
+        return subprocess.run(words, cwd=ROOT / "clients/ccon", env=environment, capture_output=True, check=False)
+
+    lines = (
+        "restart-node HV01 --check",
+        "restart-node HV01 --check --only-if-safe",
+        "restart-node HV01 --only-if-safe",
+    )
+    assert [ccon(line).returncode for line in (*lines, "patch --check")] == [0, 1, 1, 1]
+    assert not [one for one in three.items("operations") if one["action"] == "restart-node"]

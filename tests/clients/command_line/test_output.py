@@ -76,3 +76,10 @@ def test_only_a_certain_yes_is_safe(run, scripted, by_quorum, by_memory, stale, 
     scripted.will_answer({"survives": {"by_quorum": by_quorum, "by_memory": by_memory}, "stale": stale})
     result = run("check --survives 1 --json")
     assert (result.code, json.loads(result.out)["safe"]) == (0 if safe else 1, safe)
+
+
+def test_a_check_prints_the_verdict_first_and_its_exit_code_says_whether_it_is_accepted(run, scripted):
+    verdict = {"answer": "no", "reasons": [{"detail": "web would stay offline."}], "missing": [], "remarks": []}
+    scripted.will_answer({"effects": [{"detail": "The node stops."}], "verdict": verdict, "refused": []})
+    result = run("configure A --check")
+    assert (result.code, result.out.splitlines()[:2]) == (0, ["Safe: no", "  web would stay offline."])

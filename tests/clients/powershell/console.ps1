@@ -153,6 +153,10 @@ Test 'a forecast changes nothing, and a question that nobody can answer is a no'
     $lines.Count -gt 1
     "$((Get-ClusterNode HV01).State) $((Get-ClusterVirtualMachine VM-0002).State)"
 }
+Test 'a check begins with the verdict, and -OnlyIfSafe refuses unless it is yes' 'Safe: no. The cluster would stop with all its roles. | not-safe' {
+    "$((Invoke-Shell '$null = Connect-ClusterConsole -Cluster ps-module; Invoke-ConClusterAction stop-cluster -WhatIf')[1])".Trim()
+    Get-ErrorId { Invoke-ClusterAction stop-cluster -OnlyIfSafe -Force }
+}
 Test 'with -Force, it destroys' 'turn-off VM-0002 succeeded | Off' {
     Invoke-ClusterAction turn-off VM-0002 -Force | ForEach-Object { "$($_.Action) $_ $($_.Status)" }
     (Get-ClusterVirtualMachine VM-0002).State

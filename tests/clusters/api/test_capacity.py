@@ -33,7 +33,7 @@ def test_each_combination_of_failed_nodes_is_tried(memory_gb, nodes):
 
 def test_a_large_cluster_gets_the_number_that_is_certain():
     found = margin(with_one_machine_each(64, 1), at_once=True, counts_votes=False)
-    assert (found.nodes, found.is_exact) == (62, False)
+    assert (found.nodes, found.is_exact) == (63, True)
 
 
 def test_the_smaller_number_counts_and_a_plan_says_what_would_stop(reader, cluster):

@@ -13,6 +13,7 @@ from clusters.api.reading.moments import moment_of
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response
 from clusters.api.tasks.shared_fields import message_or_null
+from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.bookings import memory_in_use
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, say
@@ -20,6 +21,9 @@ from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.margin import Margin, NodeFailure, margin, single_failures
+from clusters.domain.verdicts.verdict import YES, Verdict, join
+from clusters.domain.verdicts.votes import Votes, witness_nodes
+from clusters.operations.verdicts import OLD_DATA
 from clusters.presenters.words.names import names_of
 from vms.domain import capacity
 from vms.forms.capacity import DEFAULT_MEMORY_MB, MAX_MACHINES
@@ -40,9 +44,11 @@ class Survives(Output):
 
     nodes: Annotated[int | None, Field(description="The smaller of the two numbers.")]
     by_quorum: Annotated[int | None, Field(description="The cluster keeps its quorum.")]
-    by_memory: Annotated[int | None, Field(description="All roles can restart, by memory and the rules of placement.")]
+    by_memory: Annotated[
+        int | None, Field(description="All roles can restart for certain, by memory and all other limits.")
+    ]
     is_exact: Annotated[
-        bool, Field(description="False if there are too many combinations to try: `by_memory` may be larger.")
+        bool, Field(description="False if facts are missing, or combinations are too many: `by_memory` may be larger.")
     ]
 
 
@@ -71,6 +77,7 @@ class NodeCapacity(Output):
 
 class CapacityPlan(Output):
     keeps_running: Annotated[bool, Field(description="The new machines fit, the quorum stays, and all roles restart.")]
+    verdict: VerdictValue
     added: Annotated[int, Field(description="The number of new machines for which there is room.")]
     refusal: Annotated[MessageOut | None, Field(description="Why there is no room for the next one.")]
     has_quorum: bool
@@ -82,6 +89,7 @@ class CapacityPlan(Output):
 
 class Capacity(Age):
     survives: Survives
+    verdict: Annotated[VerdictValue, Field(description="Whether any one node can fail.")]
     unknown: Annotated[MessageOut | None, Field(description="Why a number or the plan is unknown.")]
     losses: Annotated[
         list[NodeLoss], Field(description="The nodes whose failure alone would leave roles without a node.")
@@ -105,11 +113,14 @@ def get_capacity(request: ApiRequest, cluster: str, query: Query[CapacityQuestio
     survived = None if capacity.unknown(state, 0) else margin(state, at_once=True, counts_votes=False)
     has_plan = not unknown and bool(count or lost or query.count is not None)
     used = memory_in_use(state)
+    age = OLD_DATA if moment.stale else YES
+    doubt = survived.missing[0].message if survived and survived.missing and not survived.certain else NOTHING
     return json_response(
         Capacity(
             **age_of(moment),
             survives=_survives(state, survived, moment.stale),
-            unknown=message_or_null(unknown or (say("capacity-data-old") if moment.stale else NOTHING), names),
+            unknown=message_or_null(unknown or (say("capacity-data-old") if moment.stale else doubt), names),
+            verdict=verdict_json(join((age, margin(state).for_one_node)), names),
             losses=[_loss(loss) for loss in single_failures(state) if loss.stranded] if survived else [],
             nodes=[
                 {
@@ -120,7 +131,7 @@ def get_capacity(request: ApiRequest, cluster: str, query: Query[CapacityQuestio
                 }
                 for node in state.nodes()
             ],
-            plan=_plan(state, count, query.memory_mb or DEFAULT_MEMORY_MB, lost) if has_plan else None,
+            plan=_plan(state, count, query.memory_mb or DEFAULT_MEMORY_MB, lost, age) if has_plan else None,
         )
     )
 
@@ -130,21 +141,24 @@ def _survives(state: State, survived: Margin | None, stale: bool) -> Survives:
     cluster = state.cluster
     is_known = not stale and bool(state.nodes()) and cluster.has_quorum is not None
     by_quorum = (max(0, cluster.survives) if cluster.has_quorum else 0) if is_known else None
-    by_memory = survived.nodes if survived and is_known else None
+    if by_quorum and witness_nodes(state):
+        by_quorum = min(by_quorum, Votes.of(state).spare)
+    by_memory = survived.certain if survived and is_known and (survived.certain or not survived.nodes) else None
     return {
         "nodes": 0 if by_quorum == 0 else None if by_quorum is None or by_memory is None else min(by_quorum, by_memory),
         "by_quorum": by_quorum,
         "by_memory": by_memory,
-        "is_exact": survived is None or survived.is_exact,
+        "is_exact": survived is None or (survived.is_exact and not survived.missing),
     }
 
 
-def _plan(state: State, count: int, memory_mb: int, lost: set[str]) -> CapacityPlan:
+def _plan(state: State, count: int, memory_mb: int, lost: set[str], age: Verdict) -> CapacityPlan:
     failing = [node.id for node in state.nodes() if node.id in lost and node.state in IN_SERVICE]
     plan = capacity.plan(state, count, memory_mb, failing)
     names = names_of(state)
     return {
-        "keeps_running": plan.votes.quorum and not plan.stopped and plan.added == count,
+        "keeps_running": plan.verdict.is_yes,
+        "verdict": verdict_json(join((age, plan.verdict)), names),
         "added": plan.added,
         "refusal": message_or_null(plan.refusal, names),
         "has_quorum": plan.votes.quorum,

@@ -77,6 +77,8 @@ class Task:
         for name in ("effects", "forecast", "changes"):
             if name in answer:
                 self.result[name] = [*self.result.get(name, []), *answer[name]]
+        if answer.get("verdict"):
+            self.result["verdict"] = answer["verdict"]
         if wait:
             _require_success(self.wait_for(answer.get("operations", [])))
         if refused := answer.get("refused"):

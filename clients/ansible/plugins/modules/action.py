@@ -38,6 +38,10 @@ options:
   reason:
     description: Why it is done. The list of operations shows it.
     type: str
+  only_if_safe:
+    description: Act only if the console's verdict is yes, now and when the operation starts.
+    type: bool
+    default: false
   wait:
     description: Wait until the operations have ended.
     type: bool
@@ -75,6 +79,10 @@ refused:
   type: list
   elements: dict
   returned: if an object was refused
+verdict:
+  description: Whether it is safe. C(answer) is V(yes), V(no) or V(unknown), with C(reasons), C(missing) and C(remarks).
+  type: dict
+  returned: in check mode
 effects:
   description: What the action would do, as its dialog says it.
   type: list
@@ -94,6 +102,7 @@ ARGUMENTS = {
     "answers": {"type": "dict", "default": {}},
     "confirm": {},
     "reason": {},
+    "only_if_safe": {"type": "bool", "default": False},
     "wait": {"type": "bool", "default": True},
 }
 
@@ -105,6 +114,8 @@ def carry_out(task: Task) -> Json:
     if params["objects"] == []:
         return {"unchanged": []}
     body = {**params["answers"], **task.values("objects", "kind", "confirm")}
+    if params["only_if_safe"]:  # an older console does not know the field
+        body["only_if_safe"] = True
     answer = task.change("POST", ("actions", params["name"].strip().lower()), body, params["wait"])
     return {"unchanged": answer["unchanged"]}
 

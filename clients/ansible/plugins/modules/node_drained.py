@@ -38,6 +38,11 @@ options:
     description: Drain the node without the checks of a patching run. A restart may then stop the cluster.
     type: bool
     default: false
+  only_if_safe:
+    description:
+      - Without it, the task fails if the console's verdict is no. With V(true), it also fails if that is unknown,
+        with the code V(safety-unknown). V(false) is the same as O(force=true).
+    type: bool
   ignore_refusals:
     description: The codes of single checks that must not fail the task, such as V(patching-updating-unknown).
     type: list
@@ -67,6 +72,10 @@ was_paused:
   description: Whether the node was paused before the task.
   type: bool
   returned: success
+verdict:
+  description: Whether it is safe. C(answer) is V(yes), V(no) or V(unknown), with C(reasons), C(missing) and C(remarks).
+  type: dict
+  returned: if the node was checked
 forecast:
   description: What the cluster expects as the result.
   type: list
@@ -89,6 +98,7 @@ ARGUMENTS = {
     "target": {},
     "fail_back": {"type": "bool", "default": True},
     "force": {"type": "bool", "default": False},
+    "only_if_safe": {"type": "bool"},
     "ignore_refusals": {"type": "list", "elements": "str", "default": []},
     "reason": {},
 }
@@ -123,15 +133,27 @@ def drain(task: Task, node: Json) -> Json:
 def require_ready(task: Task, node: Json) -> None:
     """Fail if the console's own patching run would not take the node out of service now."""
     ignored = {code.strip() for code in task.params["ignore_refusals"]}
-    while not task.params["force"]:
+    while not task.params["force"] and task.params["only_if_safe"] is not False:
         answer = task.get("patching-check", node["id"])
-        refusals = [refusal for refusal in answer["refusals"] if refusal["code"] not in ignored]
+        task.result["verdict"] = answer.get("verdict")
+        found = (*answer["refusals"], *against_verdict(task, answer))
+        refusals = [refusal for refusal in found if refusal["code"] not in ignored]
         if not refusals:
             return
         why = f"{node['name']} must stay in service. {' '.join(map(sentence, refusals))}"
         if not answer["ask_again"]:
             raise Failure(why, code=refusals[0]["code"])
         task.pause(why)
+
+
+def against_verdict(task: Task, answer: Json) -> list[Json]:
+    """Return what the verdict adds to the refusals. An older console has none."""
+    verdict = answer.get("verdict") or {"answer": "unknown", "missing": [{"detail": "This console gives no verdict."}]}
+    if verdict["answer"] == "no" and not answer["refusals"]:
+        return [{"code": "not-safe", "detail": " ".join(map(sentence, verdict["reasons"]))}]
+    if verdict["answer"] == "unknown" and task.params["only_if_safe"]:
+        return [{"code": "safety-unknown", "detail": " ".join(map(sentence, verdict["missing"]))}]
+    return []
 
 
 def after_drain(task: Task, node: Json) -> Json:

@@ -14,11 +14,13 @@ from clustermgr.maintenance.domain.validation.definition import (
 )
 from clustermgr.maintenance.domain.validation.subnets import spare_addresses
 from clusters.domain.items import Role
-from clusters.domain.messages import say
+from clusters.domain.messages import say, to_parameter
 from clusters.domain.state import State
 from clusters.domain.states import ResourceState, RoleType
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts import recovery
+from clusters.domain.verdicts.outage import Manner
 from clusters.domain.versions.profiles import PROFILES, number
 from clusters.domain.versions.windows_versions import windows_version
 
@@ -51,6 +53,11 @@ def fencing_works(state: State, at: datetime) -> Findings:
         yield failed(say("found-fencing-disabled"))
     elif hint == "cluster-maintenance-mode":
         yield unknown(say("found-fencing-unknown"))  # this hint replaces the others
+    for node in state.nodes():
+        if against := recovery.against_recovery_of(node):
+            yield failed(say("found-failure-not-survived", why=to_parameter([against])), [node])
+        elif doubt := recovery.doubt_about_recovery(node, Manner.FAIL):
+            yield unknown(say("found-failure-unknown", why=to_parameter([doubt])), [node])
     failures = [dict(remark.params) for remark in state.cluster.remarks if remark.code == "node-fencing-failed"]
     if failures:
         yield failed(say("found-fencing-failed", nodes=", ".join(failure.get("node", "") for failure in failures)))

@@ -1,6 +1,5 @@
 """Validation tests that only virtual machines have: they can run on every node, and have no forgotten checkpoints."""
 
-import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from datetime import datetime, timedelta
@@ -16,20 +15,20 @@ from clustermgr.maintenance.domain.validation.definition import (
     unknown,
     warning,
 )
-from clustermgr.maintenance.domain.validation.quorum import witness_server
 from clusters.domain.items import Disk, Node, Role
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.votes import witness_server
+from vms.domain.file_places import FilePlace, file_places
+from vms.domain.hosted_machines import machines_named
 from vms.domain.items import Heartbeat, HostOffer, OfflineAction, Power, UnclusteredMachine, VirtualMachine
+from vms.domain.needs import NOT_ALLOWED, MachineNeeds
 
-NOT_ALLOWED = "not-allowed"
-"""Stands for the cause of a failed connection if the console's account may not test it."""
 OLD_CHECKPOINT = timedelta(days=30)
 SHUTDOWNS = frozenset({OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED})
-ON_DRIVE = re.compile(r"[a-z]:\\", re.IGNORECASE)  # not on a file share, and no physical disk
 SILENT = frozenset({Heartbeat.LOST, Heartbeat.NO_CONTACT})
 
 
@@ -56,8 +55,8 @@ def _lacking(nodes: Iterable[Node], values_of: Callable[[Node], Iterable[str]]) 
 
 def connected_everywhere(state: State, at: datetime) -> Findings:
     """Find virtual switches that machines use and that a node does not have."""
-    switches = {offer.id: set(offer.switches) for offer in state.all(HostOffer)}
-    nodes = [node for node in in_service(full_nodes(state)) if node.id in switches]
+    needs = MachineNeeds(state)
+    nodes = [node for node in in_service(full_nodes(state)) if state.find(HostOffer, node.id)]
     if not nodes:
         yield unknown(say("found-no-switches"))
         return
@@ -66,7 +65,7 @@ def connected_everywhere(state: State, at: datetime) -> Findings:
         for switch in {adapter.switch for adapter in machine.adapters} - {""}:
             used[switch].append(machine)
     for switch, machines in sorted(used.items()):
-        if missing := [node for node in nodes if switch not in switches[node.id]]:
+        if missing := [node for node in nodes if node.id in needs.without_switch(switch)]:
             finding = say("found-switch-missing", switch=switch, nodes=listed(missing), roles=listed(machines))
             yield failed(finding, (*missing, *_roles(state, machines)))
     yield from _unread_hosts(state)
@@ -116,15 +115,10 @@ def witness_outside(state: State, at: datetime) -> Findings:
     """Find a file share witness in a virtual machine of the cluster itself."""
     server = witness_server(state)
     machines = state.all(VirtualMachine)
-    if found := [machine for machine in machines if server in _names_in_network(machine)]:
+    if found := list(machines_named(state, server)):
         yield warning(say("found-witness-inside", server=listed(found)), _roles(state, found))
     else:
         yield from _not_read(state, (machine for machine in machines if not machine.is_hardware_known))
-
-
-def _names_in_network(machine: VirtualMachine) -> set[str]:
-    name = (machine.computer_name or machine.name).partition(".")[0].casefold()
-    return {name, *(address for adapter in machine.adapters for address in adapter.addresses)}
 
 
 def migrations_connect(state: State, at: datetime) -> Findings:
@@ -187,16 +181,8 @@ def _local_files(state: State) -> Callable[[str], bool]:
     """Return the test whether a file that is on no known disk of the cluster is certainly on a disk of its node."""
     if not on_real_windows(state):
         return lambda path: True
-    root = dict(state.cluster.properties).get("SharedVolumesRoot") or "C:\\ClusterStorage"
-    shared = (root.casefold() + "\\", *(disk.path.casefold() for disk in state.all(Disk) if disk.path))
-    # Windows does not report the drive letter of a disk that is offline. It is never that of the system.
-    lacks_letter = any(disk.use is DiskUse.ROLE and not disk.path for disk in state.all(Disk))
-
-    def is_local(path: str) -> bool:
-        may_be_shared = path.casefold().startswith(shared) or (lacks_letter and path[0].upper() != root[0].upper())
-        return bool(ON_DRIVE.match(path)) and not may_be_shared
-
-    return is_local
+    place_of = file_places(state)
+    return lambda path: place_of(path) is FilePlace.LOCAL
 
 
 def no_old_checkpoints(state: State, at: datetime) -> Findings:

@@ -17,10 +17,10 @@ from clustermgr.maintenance.domain.validation.definition import (
     unknown,
     warning,
 )
-from clusters.domain.editing.networks import without_migration_network
 from clusters.domain.items import Interface, Network, Role
 from clusters.domain.messages import say
 from clusters.domain.migration_networks import migration_networks
+from clusters.domain.placement.migration_networks import without_migration_network
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState, NetworkUse, RoleType
 from clusters.domain.text.name_lists import listed

@@ -19,6 +19,7 @@ from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, QuorumModel, WitnessKind, WitnessState
 from clusters.domain.text.name_lists import listed
+from clusters.domain.verdicts.votes import witness_server
 from clusters.domain.versions.windows_versions import windows_version
 
 LEAST_WITNESS_MB = 512
@@ -78,15 +79,6 @@ def independent_witness(state: State, at: datetime) -> Findings:
     server = witness_server(state)
     if server in {name.casefold() for name in own} | {adapter.address for adapter in state.all(Interface)}:
         yield warning(say("found-witness-inside", server=server.upper()))
-
-
-def witness_server(state: State) -> str:
-    """Return the address or the short name of the server with the file share witness, in small letters; or ""."""
-    witness = _witness(state)
-    if witness is None or witness.type is not WitnessKind.SHARE or not witness.name.startswith("\\\\"):
-        return ""
-    server = witness.name[2:].partition("\\")[0].casefold()
-    return server if server.replace(".", "").isdigit() else server.partition(".")[0]
 
 
 def all_vote(state: State, at: datetime) -> Findings:

@@ -25,13 +25,14 @@ from clusters.domain.affinity import (
 )
 from clusters.domain.bookings import Bookings
 from clusters.domain.items import Role
-from clusters.domain.messages import say
+from clusters.domain.messages import say, to_parameter
 from clusters.domain.placement.capacity import without_memory
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, ResourceState, RoleState
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unread import has_unread_owners
 from clusters.domain.verdicts.margin import single_failures
+from clusters.domain.verdicts.verdict import join
 
 LEAST_OWNERS = 2
 
@@ -81,8 +82,15 @@ def room_after_loss(state: State, at: datetime) -> Findings:
     if missing := without_memory(state):
         yield unknown(say("found-value-not-reported", nodes=listed(missing)), missing)
         return
-    stranded = {loss.node: loss.stranded for loss in single_failures(state) if loss.stranded}
+    failures = list(single_failures(state))
+    stranded = {loss.node: loss.stranded for loss in failures if loss.stranded}
     if not stranded:
+        rest = join(loss.verdict for loss in failures)
+        why = to_parameter([reason.message for reason in (rest.reasons or rest.missing)[:1]])
+        if rest.reasons:
+            yield failed(say("found-failure-not-survived", why=why))
+        elif rest.missing:
+            yield unknown(say("found-failure-unknown", why=why))
         return
     worst, roles = max(stranded.items(), key=lambda loss: (len(loss[1]), loss[0].name))
     yield failed(say("found-roles-stranded", node=worst.name, roles=listed(roles), count=len(roles)), (worst, *roles))

@@ -71,6 +71,11 @@ CONFIGURATION: dict[str, Advice] = {
         lazy("Bring the resource online on the page of the cluster."),
         page="cluster",
     ),
+    "found-failure-not-survived": Advice(
+        lazy("After that failure, roles stay offline until the cause is corrected."),
+        lazy("Correct the cause. The page of the cluster shows what it can lose."),
+        page="cluster",
+    ),
     "found-no-fencing-device": Advice(
         lazy("No role starts, because the cluster cannot make sure that a failed node is off."),
         lazy("Configure a fencing device for each node."),

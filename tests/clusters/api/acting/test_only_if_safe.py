@@ -1,0 +1,116 @@
+"""Programs get the verdict, and can act only if it is yes: when they ask, and again when the operation starts."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from asgiref.sync import async_to_sync
+from django.utils import timezone
+
+from clusters.contract.backend import Observation
+from clusters.domain import codec
+from clusters.domain.commands import StopNode
+from clusters.domain.items import Resource
+from clusters.domain.states import NodeState
+from clusters.ledger import lease
+from clusters.models import ApprovalRule, Grant, Operation, Source
+from clusters.operations import services
+from clusters.operations.controller import Controller
+from tests.clusters.domain.verdicts import small_cluster
+from tests.clusters.domain.verdicts.small_cluster import WITNESS, node
+from tests.clusters.ledger.test_identities import Showing
+from tests.fixtures.api import user_with
+from tests.rehearsals.pages.test_rehearsals import observe
+from tests.support.api_client import ApiClient
+
+STOP = "clusters/ams/actions/stop-node"
+PINNED = Resource("vm", "vm", "web", possible_owners=("N1",))
+with_controller = pytest.mark.django_db(transaction=True)
+
+
+def three_votes(*instead):
+    """Return a cluster that can do without one node, and not without two."""
+    info = replace(small_cluster.WINDOWS, dynamic_quorum=False, survives=1)
+    return small_cluster.cluster(info, *instead, without=[WITNESS])
+
+
+class Observing(Showing):
+    async def observe(self, cursor):
+        return Observation(timezone.now(), self.items)
+
+
+def started(cluster, state):
+    """Let a controller find this state. Return the nodes of the operations that it has sent."""
+    backend = Observing(state)
+    term = lease.acquire(cluster.pk, "test", timezone.now())
+    async_to_sync(Controller(cluster.pk, backend, term).step)()
+    lease.release(cluster.pk, term)
+    return list(Operation.objects.filter(key__in=backend.engine.received).values_list("subject", flat=True))
+
+
+def stop(client, *nodes, **query):
+    return client.post(STOP, {"objects": nodes, "only_if_safe": True}, **query)
+
+
+def test_a_reader_gets_the_verdict_with_its_reasons(reader, cluster):
+    observe(cluster, three_votes(PINNED))
+    safe, unsafe = (reader.post(STOP, {"objects": [name]}, check="yes").json() for name in ("N2", "N1"))
+    assert (safe["verdict"]["answer"], unsafe["verdict"]["answer"]) == ("yes", "no")
+    [reason] = unsafe["verdict"]["reasons"]
+    assert (reason["limit"], reason["roles"], unsafe["refused"]) == ("owners", ["web"], [])
+    assert stop(reader, "N1", check="yes").json()["refused"][0]["code"] == "not-safe"
+
+
+def test_a_refused_request_has_no_yes(reader, cluster):
+    observe(cluster, three_votes())
+    assert reader.post(STOP, {"objects": ["nobody"]}, check="yes").json()["verdict"]["answer"] == "no"
+
+
+def test_a_bad_verdict_refuses_only_with_the_option(api, cluster):
+    observe(cluster, three_votes(PINNED))
+    refused = stop(api, "N1")
+    assert (refused.status_code, refused.json()["code"], Operation.objects.count()) == (409, "not-safe", 0)
+    assert api.post(STOP, {"objects": ["N1"]}).status_code == 202
+
+
+def test_old_data_is_not_safe(api, cluster):
+    observe(cluster, three_votes())
+    Source.objects.update(seen_at=timezone.now() - timedelta(hours=1))
+    assert stop(api, "N2").json()["code"] == "safety-unknown"
+
+
+def test_the_objects_of_a_request_and_open_operations_count_together(api, cluster):
+    observe(cluster, three_votes())
+    assert stop(api, "N2", "N3").status_code == 409
+    assert [stop(api, name).status_code for name in ("N2", "N3")] == [202, 409]
+
+
+def test_a_move_is_judged_by_its_target(reader, cluster):
+    observe(cluster, three_votes(node("N2", memory_mb=None)))
+    checks = (
+        reader.post("clusters/ams/actions/live-migrate", {"objects": ["web"], "target": name}, check="yes")
+        for name in ("N2", "N3")
+    )
+    assert [check.json()["verdict"]["answer"] for check in checks] == ["unknown", "yes"]
+
+
+@with_controller
+def test_of_two_requests_that_passed_at_the_same_moment_only_the_first_starts(api, cluster):
+    observe(cluster, three_votes())
+    for name in ("N2", "N3"):
+        services.request(cluster, StopNode(name), api.user, only_if_safe=True)
+    assert started(cluster, three_votes()) == ["N2"]
+    later = Operation.objects.get(subject="N3")
+    assert (later.status, codec.decode(later.message).code) == ("failed", "not-safe")
+    assert services.repeat(later, api.user).only_if_safe
+
+
+@with_controller
+def test_the_verdict_counts_again_after_an_approval(api, cluster):
+    observe(cluster, three_votes())
+    ApprovalRule.objects.create(cluster=cluster, level="interrupts")
+    approval = stop(api, "N2").json()["approval"]["id"]
+    second = ApiClient(user_with("carol", cluster, Grant.Tier.OPERATOR))
+    assert second.post(f"clusters/ams/approvals/{approval}/approve").status_code in (200, 202)
+    assert started(cluster, three_votes(node("N3", state=NodeState.DOWN))) == []
+    assert codec.decode(Operation.objects.get().message).code == "not-safe"
