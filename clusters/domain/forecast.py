@@ -96,6 +96,8 @@ class RemainingCluster:
     fullest_used_mb: int = 0
     fullest_memory_mb: int = 0
     gone: bool = False
+    is_upper_limit: bool = False  # facts are missing, so fewer nodes may be able to fail
+    restart_loses: Message = NOTHING
 
 
 @dataclass(frozen=True, slots=True)

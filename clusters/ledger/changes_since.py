@@ -10,12 +10,16 @@ from weakref import WeakSet
 from django.db import connection
 from django.db.models import Model
 
+from clusters.domain.values.tables import Table
 from clusters.ledger import mapping
 from clusters.models import Incident, LogEntry, Operation, Source
 from clusters.models.run import RUN_MODELS
 
 SOURCE = "source"
 """The pseudo-kind of changes in the sources of a cluster: one stopped responding, or responds again."""
+
+CHANGING_ROWS: Table[str, type[Model]] = Table()
+"""By kind: further models with `cluster` and `seq`, which other apps add."""
 
 Changed = Mapping[str, Mapping[str, bool]]
 """For each kind, the keys of the changed objects, and whether each was deleted."""
@@ -53,7 +57,7 @@ def _statement(cluster: str, seq: str) -> str:
     """Return the query, with these placeholders for its two values."""
     quote = connection.ops.quote_name
     observed = [(table.item.kind, table.model, quote("key"), quote("gone")) for table in mapping.mappings()]
-    runs = {kind: (model, "id") for kind, model in RUN_MODELS.items()}
+    runs = {kind: (model, "id") for kind, model in {**RUN_MODELS, **CHANGING_ROWS}.items()}
     permanent = [
         # PostgreSQL refuses a union of numbers and texts.
         (kind, model, f"CAST({quote(column)} AS varchar(255))", "FALSE")

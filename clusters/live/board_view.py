@@ -9,7 +9,7 @@ from clusters.live.regions import PageRegion, Region, Split, by_name
 from clusters.models import Cluster
 from clusters.presenters.board.board import NodeBoard, count_text, present_board
 
-KINDS = frozenset({"node", "role", "incident", SOURCE})
+KINDS = frozenset({"node", "role", "access", "incident", SOURCE})
 
 
 def regions_of_board(cluster_id: int, look: str) -> tuple[PageRegion, ...]:

@@ -22,7 +22,6 @@ from vms.domain import drift
 
 PATTERNS: dict[str, tuple[str, ...]] = {
     "node-{node.state}": tuple(f"node-{state}" for state in states.NodeState if state not in IN_SERVICE),
-    "{codes.pop()}-anywhere": ("anti-affinity-conflict-anywhere", "not-enough-memory-anywhere"),
     "fault-{fault.type}": tuple(f"fault-{fault}" for fault in faults.FaultType),
     "busy-{job.work}": ("busy-creating", "busy-first-start", "busy-moving-storage", "busy-evacuating", "busy-removing"),
     "creation-{step}": ("creation-copy", "creation-define", "creation-add", "creation-start"),
@@ -38,7 +37,7 @@ TABLES: dict[str, tuple[str, ...]] = {
         "check-disk-not-created", "check-disk-not-used", "check-disk-not-changed",
     ),
     "clustermgr.alerts.services.transport": (UNCONFIRMED_ALERT,),
-    "clusters.domain.placement.choice": tuple(code for code in REFUSING_STATES.values() if code),
+    "clusters.domain.placement.capacity": tuple(code for code in REFUSING_STATES.values() if code),
     "clustermgr.backends.pacemaker.state.placement_reasons": (
         "why-role-follows", "why-together-in-role-must", "why-together-in-role", "why-followed", "why-apart-must",
         "why-apart", "why-together-must", "why-together",

@@ -3,13 +3,14 @@
 from collections.abc import Iterator
 
 from clusters.domain.commands import Command
-from clusters.domain.items import Disk, Node, Role
+from clusters.domain.items import Disk, Node, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.domain.values.traits import Trait
 from vms.domain import settings, sizing, windows_machines
 from vms.domain.commands import CreateMachine, DiskSource
+from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import FileType, Power, StoredFile, VirtualMachine
 
 SOURCES = {DiskSource.TEMPLATE: (FileType.TEMPLATE,), DiskSource.EXISTING: (FileType.DISK,)}
@@ -19,6 +20,16 @@ def role_of(command: CreateMachine) -> Role:
     """Return the role that the command will create, as far as placement needs it."""
     name = command.machine
     return Role(name or "-", name, RoleType.VIRTUAL_MACHINE, memory_mb=command.memory_mb, priority=command.priority)
+
+
+def fit(state: State, command: CreateMachine) -> sizing.Fit:
+    """Return where the new machine fits, with its memory, its processors and its switch."""
+    role = role_of(command)
+    adapters = (NetworkAdapter("new", command.switch),)
+    machine = VirtualMachine(
+        role.id, role.name, role.id, cpus=command.cpus, firmware=command.firmware, adapters=adapters
+    )
+    return sizing.fit(state.with_changes([(key_of(machine), machine)]), role, command.node)
 
 
 def volume_for(state: State, command: CreateMachine) -> Disk | None:
@@ -62,7 +73,7 @@ def _refusals(state: State, command: CreateMachine) -> Iterator[Message]:
     if command.node and state.find(Node, command.node) is None:
         yield say("no-such-node", node=command.node)
     elif command.start:
-        yield sizing.fit(state, role_of(command), command.node).refusal
+        yield fit(state, command).refusal
 
 
 def _has_not_started(state: State, command: CreateMachine) -> bool:

@@ -17,6 +17,8 @@ from clusters.domain.text.name_lists import listed
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.margin import NodeFailure, single_failures
 from clusters.domain.verdicts.outage import failure
+from clusters.domain.verdicts.verdict import YES, Limit, Reason, Verdict, join, no
+from clusters.domain.verdicts.votes import Votes, at_present
 
 NEW = "\0"
 """Begins the ids of planned machines. No cluster can use it in a name."""
@@ -55,6 +57,8 @@ class CapacityOutlook:
     stopped: tuple[Stopped, ...]
     memory: tuple[NodeMemory, ...]
     next_losses: tuple[NodeFailure, ...]
+    verdict: Verdict
+    next_doubts: tuple[Reason, ...]  # why it is unknown whether all roles survive one more failure
 
 
 def unknown(state: State, count: int) -> Message:
@@ -71,9 +75,12 @@ def unknown(state: State, count: int) -> Message:
 def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> CapacityOutlook:
     """Start `count` new machines with this memory, then let the nodes in `lost` fail at the same moment."""
     added, refusal, with_new = _add_machines(state, count, memory_mb)
-    votes = quorum.votes_without(state, lost)
+    outage = failure(*lost)
+    counted = Votes.of(state).after(outage)
+    votes = counted.result() if counted.with_witness else quorum.votes_without(state, lost)
     judge = Judge(with_new, counts_votes=False)
-    reasons = judge.suffer(failure(*lost)).reasons
+    placed = judge.suffer(outage)
+    reasons = placed.reasons
     roles = ((with_new.find(Role, identity), reason) for reason in reasons for identity in reason.roles)
     stopped = tuple(Stopped(role, reason.cause) for role, reason in roles if role)
     after = judge.state_afterwards()
@@ -83,9 +90,11 @@ def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> Cap
         NodeMemory(node, now[node.id], 0 if node.id in lost else planned[node.id], node.id in lost)
         for node in state.nodes()
     )
-    next_losses = [loss for loss in single_failures(after) if loss.stranded] if votes.quorum else []
-    next_losses.sort(key=lambda loss: -len(loss.stranded))
-    return CapacityOutlook(added, refusal, votes, stopped, memory, tuple(next_losses))
+    failures = list(single_failures(after)) if votes.quorum else []
+    next_losses = sorted((loss for loss in failures if loss.stranded), key=lambda loss: -len(loss.stranded))
+    next_doubts = join(loss.verdict for loss in failures).missing
+    verdict = join((at_present(state), counted.verdict(), no(Limit.MEMORY, refusal) if refusal else YES, placed))
+    return CapacityOutlook(added, refusal, votes, stopped, memory, tuple(next_losses), verdict, next_doubts)
 
 
 def _add_machines(state: State, count: int, memory_mb: int) -> tuple[int, Message, State]:

@@ -56,12 +56,16 @@ class MachineNeeds:
             lacks.append(Lack(self._nodes - {machine.owner}, say("machine-hardware-unread"), is_certain=False))
         return lacks
 
+    def without_switch(self, name: str) -> frozenset[str]:
+        """Return the nodes that have listed their switches, and not this one."""
+        return frozenset(offer.id for offer in self._offers if name not in offer.switches)
+
     def _switch(self, name: str) -> Iterator[Lack]:
         having = {offer.id for offer in self._offers if name in offer.switches}
         if name and not having and self._is_real and self._offers:
             # For example the adapter of a host, which libvirt uses directly.
             yield Lack(self._nodes, say("switch-unknown", switch=name), is_certain=False)
-        if having and (without := self._nodes & {offer.id for offer in self._offers} - having):
+        if having and (without := self._nodes & self.without_switch(name)):
             yield Lack(without, say("switch-missing-there", switch=name))
         local = frozenset(offer.id for offer in self._offers if name in offer.local_switches)
         if local and having - local:

@@ -1,15 +1,15 @@
 """What virtual machines add to the rules of the cluster, and to the classes that can be stored."""
 
 from clusters.domain import codec
-from clusters.domain.editing import disk_changes
+from clusters.domain.editing import disk_changes, weakening
 from clusters.domain.incidents import interruptions
 from clusters.domain.placement import other_machines, role_needs
 from clusters.domain.requests import announced_stops
 from clusters.domain.verdicts import margin, relevance, votes
 from clusters.domain.versions import features
-from vms.domain import hosted_machines, needs, versions
+from vms.domain import changed_needs, hosted_machines, needs, versions
 from vms.domain.actions import machine_losses
-from vms.domain.commands import COMMANDS
+from vms.domain.commands import COMMANDS, SetMachine
 from vms.domain.items import ITEMS, GuestService, StoredFile, VirtualMachine
 from vms.domain.volumes import needed_volumes, unread_running_machines, users_of, volume_of
 
@@ -33,6 +33,7 @@ RULES = (
     relevance.IGNORED_KINDS.plus(GuestService.kind, StoredFile.kind),
     relevance.IGNORED_FIELDS.plus({VirtualMachine.kind: WITHOUT_EFFECT}),
     votes.SERVER_NODES.plus(hosted_machines.nodes_of_server),
+    weakening.CHANGED_ITEMS.plus_new({SetMachine: changed_needs.changed_items}),
     disk_changes.USERS.plus(users_of),
     announced_stops.MACHINES.plus(hosted_machines.hosted_machines),
 )

@@ -8,12 +8,14 @@ from django.utils.translation import ngettext
 
 from clusters.domain.states import NodeState
 from clusters.domain.verdicts.margin import NodeFailure
+from clusters.domain.verdicts.verdict import VerdictAnswer
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.lists.rows import href
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import NODE
+from clusters.presenters.words.verdicts import verdict_text
 from vms.domain import capacity
 from vms.domain.capacity import CapacityOutlook, NodeMemory, Stopped, is_new
 from vms.forms.capacity import CapacityForm
@@ -66,7 +68,9 @@ def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
     if reason := capacity.unknown(form.state, wanted):
         return CapacityAnswer("unknown", "unk", _("Unknown"), (sentence(reason, names),))
     plan = form.plan()
-    runs = plan.votes.quorum and not plan.stopped and plan.added == wanted
+    if plan.verdict.answer is VerdictAnswer.UNKNOWN:
+        return CapacityAnswer("unknown", "unk", _("Unknown"), verdict_text(plan.verdict, names).missing)
+    runs = plan.verdict.is_yes
     return CapacityAnswer(
         shape="ok" if runs else "crit",
         tone="ok" if runs else "crit",
@@ -78,8 +82,14 @@ def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
         more=max(0, len(plan.stopped) - MAX_LINES) if plan.votes.quorum else 0,
         meters=tuple(_meter(memory) for memory in plan.memory if memory.node.memory),
         next_losses=tuple(_next_loss(slug, next_loss) for next_loss in plan.next_losses),
-        next_answer=_("All roles can restart after the loss of any other node.") if plan.votes.quorum else "",
+        next_answer=_next_answer(plan, names),
     )
+
+
+def _next_answer(plan: CapacityOutlook, names: Mapping[str, str]) -> str:
+    if plan.next_doubts:
+        return sentence(plan.next_doubts[0].message, names)
+    return _("All roles can restart after the loss of any other node.") if plan.votes.quorum else ""
 
 
 def _details(form: CapacityForm, plan: CapacityOutlook, wanted: int, names: Mapping[str, str]) -> Iterator[str]:
@@ -100,6 +110,8 @@ def _details(form: CapacityForm, plan: CapacityOutlook, wanted: int, names: Mapp
     if plan.stopped:
         text = ngettext("%(count)s role cannot restart.", "%(count)s roles cannot restart.", len(plan.stopped))
         yield text % {"count": len(plan.stopped)}
+    elif plan.added == wanted and plan.verdict.reasons:
+        yield from verdict_text(plan.verdict, names).reasons
     elif form.cleaned_data.get("lost"):
         yield _("All roles of the failed nodes can restart on other nodes.")
 

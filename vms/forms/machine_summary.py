@@ -19,8 +19,7 @@ from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
-from vms.domain import sizing
-from vms.domain.admission import role_of
+from vms.domain import admission, sizing
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import HostOffer, OfflineAction, StoredFile
@@ -84,7 +83,7 @@ def present_new_machine(slug: str, form: NewMachineForm) -> NewMachine:
     faulty = tuple((name, str(LABELS[name])) for name in form.errors if name in LABELS)
     entered = {**defaults(state), "memory": 4096, **getattr(form, "cleaned_data", {})}
     command = form.command() if not form.errors else _draft(entered)
-    fit = sizing.fit(state, role_of(command), command.node)
+    fit = admission.fit(state, command)
     answer, detail = _answer(fit, names)
     typed = str(form.data.get("name") or "").strip()
     free = sizing.free_name(state, typed)

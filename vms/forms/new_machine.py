@@ -21,8 +21,7 @@ from clusters.forms.host_addresses import parse_name
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
-from vms.domain import sizing, windows_machines, windows_paths
-from vms.domain.admission import role_of
+from vms.domain import admission, sizing, windows_machines, windows_paths
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import FileType, HostOffer, OfflineAction, StoredFile
@@ -224,7 +223,7 @@ class NewMachineForm(forms.Form):
     def _check_room(self, command: CreateMachine) -> None:
         """Report at its field what does not fit."""
         names = names_of(self.state)
-        fit = sizing.fit(self.state, role_of(command), command.node)
+        fit = admission.fit(self.state, command)
         if command.start and fit.refusal:
             self.add_error("node" if command.node else "memory", sentence(fit.refusal, names))
         if command.source is DiskSource.EXISTING:

@@ -109,6 +109,10 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
         lazy("Patching run waits"),
         lazy("A patching run continues only when a person confirms or decides something."),
     ),
+    RuleCode.REHEARSAL_WORSE: (
+        lazy("Rehearsal is worse"),
+        lazy("A nightly rehearsal has lost more than before. Its run sends a message, also without this rule."),
+    ),
 }
 """By rule: its name, and when it applies."""
 

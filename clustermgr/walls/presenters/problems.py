@@ -58,6 +58,7 @@ WORDS: Mapping[str, Promise] = {
     RuleCode.DRIFT: lazy("Changed outside the cluster"),
     RuleCode.OPERATION_FAILED: lazy("An operation failed"),
     RuleCode.PATCHING_WAITS: lazy("The patching run is waiting for an answer"),
+    RuleCode.REHEARSAL_WORSE: lazy("Survives less than before"),
 }
 """Short texts without names, by rule, or by summary if that is more exact."""
 
@@ -159,7 +160,7 @@ def _rows(cluster: Cluster, incident: Incident, masked: bool) -> Iterator[Proble
     real_names = names_of(state_of(cluster))
     kind = incident.subject.kind
     tone = level_mark(incident.level).tone
-    is_cluster = kind in ("cluster", "witness")
+    is_cluster = kind in ("cluster", "witness", "rehearsals")
     name = names.of_cluster if is_cluster else names.of_object(kind, incident.subject.id, incident.name)
     text = _restarts(incident) or names.sentence(incident.summary, real_names) or _word(incident)
     shape = SHAPES.get(incident.rule, tone)

@@ -28,7 +28,6 @@ IN_LINE = 3  # clusters that share a line
 MAX_LINES = 4  # of strips, on a wall whose sizes have the factor 1: about half of the screen
 MAX_SHARED_LINES = 2
 SHORT_NAME = 10  # letters that fit where clusters share a line
-NOT_RUNNING = ("failed", "waiting")
 DEFAULT_INTERVAL_SECONDS = 1.0
 
 
@@ -146,7 +145,9 @@ def _quorum(info: ClusterInfo | None, summary: ClusterSummary) -> tuple[str, int
 
 
 def _work(cluster: Cluster, summary: ClusterSummary, masked: bool) -> str:
-    """Return the most important of: a failed witness, a drain, operations in progress, roles that do not run."""
+    """Return the most important of: roles that are down, a failed witness, a drain, operations in progress."""
+    if down := summary.down_roles:  # the list of problems has their names
+        return ngettext("%(count)s role down", "%(count)s roles down", down) % {"count": down}
     if summary.quorum.witness_severity >= NEEDS_ATTENTION and not summary.contact.old:
         return summary.quorum.witness
     for node in summary.nodes:
@@ -155,6 +156,4 @@ def _work(cluster: Cluster, summary: ClusterSummary, masked: bool) -> str:
             return f"{name} {states.node_mark(node).word.lower()}"
     if operations := Operation.objects.filter(cluster=cluster, status__in=OPEN).count():
         return ngettext("%(count)s operation", "%(count)s operations", operations) % {"count": operations}
-    if stopped := sum(summary.statuses.get(status, 0) for status in NOT_RUNNING):
-        return ngettext("%(count)s role not running", "%(count)s roles not running", stopped) % {"count": stopped}
     return ""

@@ -9,6 +9,7 @@ from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.field_effects import CommandEffect
 from clusters.domain.actions.origins import action_of
 from clusters.domain.commands import Command, values_in
+from clusters.domain.editing.weakening import weakenings
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
@@ -57,13 +58,14 @@ def effects_of(commands: Sequence[Command], state: State) -> tuple[Message, ...]
 
 
 def content_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
-    """Return what the commands do because of their content and the state."""
-    return _joined(effect for command in commands for effect in side_effects.effects(command, state))
+    """Return what the commands do because of their content and the state, and what the cluster then survives less."""
+    effects = (effect for command in commands for effect in side_effects.effects(command, state))
+    return (*_joined(effects), *weakenings(commands, state))
 
 
 def immediate_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
     """Return the same, without what a stored setting makes other actions do later."""
-    return _joined(_immediate(commands, state))
+    return (*_joined(_immediate(commands, state)), *weakenings(commands, state))
 
 
 def effects_beyond(command: Command, state: State, risk: int, immediate: int) -> tuple[Message, ...]:

@@ -9,11 +9,11 @@ from enum import IntEnum, StrEnum
 from functools import cached_property
 
 from clusters.domain.commands import Command, InjectFault, StartUpdating
-from clusters.domain.editing.networks import without_migration_network
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.migration_networks import without_migration_network
 from clusters.domain.state import State
 from clusters.domain.text.amounts import amount, is_between
 

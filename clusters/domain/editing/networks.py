@@ -1,14 +1,14 @@
-"""Rules for the networks of a cluster: which of them carry live migrations, and which changes would cut connections."""
+"""Rules for the networks of a cluster: their metrics, and which changes would cut connections."""
 
-from collections import Counter
 from collections.abc import Iterable, Mapping
 from itertools import combinations
 
 from clusters.domain.commands import Command, SetMigrationNetworks, SetNetwork
-from clusters.domain.items import Interface, Network, Node, Resource
+from clusters.domain.items import Network, Node, Resource
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.migration_networks import connected_nodes
 from clusters.domain.state import State
-from clusters.domain.states import NetworkState, NetworkUse
+from clusters.domain.states import NetworkUse
 from clusters.domain.text.amounts import is_between
 from clusters.domain.values.node_states import IN_SERVICE
 
@@ -19,41 +19,6 @@ FAST_MBIT = 10_000
 def migration_mb_s(speed_mbit: int) -> float:
     """Return the speed of live migrations on a network: 1,100 MB/s of 10,000 Mbit/s."""
     return speed_mbit * 0.11
-
-
-def without_migration_network(state: State) -> frozenset[str]:
-    """Return the nodes that no chosen network connects with another node in service."""
-    networks = {network.id for network in state.all(Network) if network.migration_rank}
-    if not networks:
-        return frozenset()
-    connected = _connected_nodes(state, networks)
-    members = [node.id for node in state.nodes() if node.state in IN_SERVICE]
-    available = {node: connected.get(node, set()) for node in members}
-    uses = Counter(network for available in available.values() for network in available)
-    return frozenset(node for node in members if all(uses[network] == 1 for network in available[node]))
-
-
-def migration_refusal(state: State, source: str, target: str) -> Message:
-    """Return that no chosen network connects the two nodes, or NOTHING."""
-    networks = {network.id for network in state.all(Network) if network.migration_rank}
-    connected = _connected_nodes(state, networks)
-    if not networks or not source or not target or connected.get(source, set()) & connected.get(target, set()):
-        return NOTHING
-    return say("no-migration-network-between", node=source, other=target)
-
-
-def unconnected_for_migrations(state: State) -> dict[str, set[str]]:
-    """Return for each node in service the others with which no chosen network connects it, if there are any."""
-    networks = {network.id for network in state.all(Network) if network.migration_rank}
-    connected = _connected_nodes(state, networks)
-    members = {
-        node.id: connected.get(node.id, set()) for node in state.nodes() if networks and node.state in IN_SERVICE
-    }
-    others = {
-        source: {target for target, theirs in members.items() if target != source and own.isdisjoint(theirs)}
-        for source, own in members.items()
-    }
-    return {source: targets for source, targets in others.items() if targets}
 
 
 def automatic_metrics(networks: Iterable[Network]) -> Mapping[str, int]:
@@ -130,16 +95,7 @@ def _use_refusal(state: State, network: Network, text: str) -> Message:
 def _pair_without(state: State, network: str, others: set[str]) -> tuple[str, str] | None:
     """Return two members that only this network connects, or None."""
     members = {node.id for node in state.all(Node) if node.state in IN_SERVICE}
-    here = _connected_nodes(state, {network})
-    elsewhere = _connected_nodes(state, others)
+    here = connected_nodes(state, {network})
+    elsewhere = connected_nodes(state, others)
     pairs = combinations(sorted(members & here.keys()), 2)
     return next((pair for pair in pairs if not elsewhere.get(pair[0], set()) & elsewhere.get(pair[1], set())), None)
-
-
-def _connected_nodes(state: State, networks: set[str]) -> dict[str, set[str]]:
-    """Return for each node the given networks on which its adapter is up."""
-    connected: dict[str, set[str]] = {}
-    for interface in state.all(Interface):
-        if interface.network in networks and interface.state is NetworkState.UP:
-            connected.setdefault(interface.node, set()).add(interface.network)
-    return connected

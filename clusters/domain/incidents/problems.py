@@ -33,7 +33,9 @@ Thresholds = Mapping[str, int]
 
 UNCLEAN = frozenset({"node-unclean", "node-unclean-online"})
 """Messages of nodes that Pacemaker is going to fence."""
-REPORTED = frozenset({RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.PATCHING_WAITS})
+REPORTED = frozenset(
+    {RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REHEARSAL_WORSE}
+)
 """Rules whose problems are not in the state. They are over as soon as they are no longer reported."""
 WAITS_FOR_PROVIDERS = "waits-for-providers"
 WITHOUT_PARTNER = frozenset({"why-earlier-stopped", "why-partner-stopped"})
@@ -88,6 +90,13 @@ def is_failed(role: Role) -> bool:
         return True
     is_offline = role.state is RoleState.OFFLINE and starts_by_itself(role)
     return is_offline and not is_held(role) and not waits_for_others(role)
+
+
+def is_down(role: Role) -> bool:
+    """Return whether the role does not serve although it should, also if it waits for memory or for other roles."""
+    if role.status in (MOVE_BLOCKED, RUNNING_TWICE, RUNNING_OUTSIDE, "application-critical"):
+        return False
+    return is_failed(role) or (role.state is RoleState.OFFLINE and starts_by_itself(role) and not is_held(role))
 
 
 def waits_for_others(role: Role) -> bool:

@@ -30,6 +30,7 @@ class RuleCode(StrEnum):
     DRIFT = "drift"
     OPERATION_FAILED = "operation-failed"
     PATCHING_WAITS = "patching-waits"
+    REHEARSAL_WORSE = "rehearsal-worse"
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,13 +77,15 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.OPERATION_FAILED, _W),
         # Whoever installs the updates needs some minutes until the run can continue.
         Rule(RuleCode.PATCHING_WAITS, _W, only_after_min=15),
+        # The run sends a message of its own.
+        Rule(RuleCode.REHEARSAL_WORSE, _W, alerts=False),
     )
 }
 """All rules by code, in the order of pages."""
 
 STATE_RULES = frozenset(RuleCode) - {
     RuleCode.VOLUME_FULL, RuleCode.DRIFT, RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.DRAIN_STUCK,
-    RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION,
+    RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 

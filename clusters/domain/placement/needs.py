@@ -56,7 +56,7 @@ NO_LACKS = Lacks()
 
 
 class Needs:
-    """The needs of the roles of one state. They are looked up when a role is first asked for."""
+    """The needs of the roles of one state. Those of a role are looked up at its first use."""
 
     def __init__(self, state: State, needs: Iterable[Need]) -> None:
         self._finders = [finder for need in needs if (finder := need(state))]

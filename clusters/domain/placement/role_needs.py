@@ -5,9 +5,9 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import cache
 from ipaddress import ip_address, ip_network
 
-from clusters.domain.editing.networks import unconnected_for_migrations
 from clusters.domain.items import Disk, Interface, Network, Resource, Role, VolumeAccess
 from clusters.domain.messages import say
+from clusters.domain.placement.migration_networks import unconnected_for_migrations
 from clusters.domain.placement.needs import Lack, LacksOf, Need, Way
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, NetworkState, NodeState, RoleType
@@ -23,8 +23,11 @@ MOVES_LIVE: Rows[Callable[[State, Role], bool]] = Rows()
 
 NO_PATH = "NoDiskConnectivity"
 """The reason of an access that is redirected because the node has no path of its own."""
-NOT_UNDERSTOOD = "why-not-understood"
-"""Among the placement reasons of a role: a constraint that only the cluster can evaluate."""
+NOT_UNDERSTOOD = frozenset({"why-not-understood", "why-avoids", "why-clone-absent", "why-health-lowers-score"})
+"""Placement reasons that only the cluster can evaluate. They concern the node that they name, or else all."""
+NEEDS_CAPACITY = "role-capacity"
+LACKS_CAPACITY = "capacity-may-not-suffice"
+"""A placement reason of a role, and a remark of a node. Together they leave it open whether the role fits."""
 LINK_DOWN = frozenset({NetworkState.FAILED, NetworkState.DOWN, NetworkState.UNREACHABLE})
 
 
@@ -42,16 +45,29 @@ def accepting_ids(state: State) -> frozenset[str]:
     return frozenset(node.id for node in state.nodes() if node.state is NodeState.UP and not node.paused)
 
 
+def without_paths(state: State) -> frozenset[str]:
+    """Return the nodes that have lost their own path to a shared volume."""
+    return frozenset(access.node for access in state.all(VolumeAccess) if access.reason == NO_PATH)
+
+
 def constraints(state: State) -> LacksOf:
     """A backend reports the nodes that its cluster excludes, and constraints that the console does not understand."""
     everywhere = accepting_ids(state)
+    by_name = {node.name: frozenset({node.id}) for node in state.nodes()}
+    notes = ((node, remark) for node in state.nodes() for remark in node.remarks if remark.code == LACKS_CAPACITY)
+    tight = [Lack(frozenset({node.id}), remark, is_certain=False) for node, remark in notes]
 
     def lacks_of(role: Role) -> Sequence[Lack]:
         if not (role.failed_nodes or role.placement_reasons):
             return ()
-        excluded = (Lack(frozenset({dict(why.params).get("node", "")}), why) for why in role.failed_nodes)
-        unclear = (why for why in role.placement_reasons if why.code == NOT_UNDERSTOOD)
-        return (*excluded, *(Lack(everywhere - {role.owner}, why, is_certain=False) for why in unclear))
+        lacks = [Lack(frozenset({dict(why.params).get("node", "")}), why) for why in role.failed_nodes]
+        for why in role.placement_reasons:
+            if why.code in NOT_UNDERSTOOD:
+                nodes = by_name.get(dict(why.params).get("node", ""), everywhere)
+                lacks.append(Lack(nodes - {role.owner}, why, is_certain=False))
+            elif why.code == NEEDS_CAPACITY:
+                lacks += tight
+        return lacks
 
     return lacks_of
 
@@ -99,7 +115,7 @@ def _volume_lacks(disk: Disk, accesses: dict[str, AccessState], nodes: frozenset
 def own_disks(state: State) -> LacksOf | None:
     """Only a failover shows whether a node reaches the disk of a role. That is in doubt if it has lost other paths."""
     owners = {disk.role for disk in state.all(Disk) if disk.use is DiskUse.ROLE}
-    cut = frozenset(access.node for access in state.all(VolumeAccess) if access.reason == NO_PATH) if owners else None
+    cut = without_paths(state) if owners else None
     if not cut:
         return None
     lacks = (Lack(cut, say("disk-paths-unknown"), is_certain=False),)

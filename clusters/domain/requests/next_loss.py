@@ -1,7 +1,7 @@
 """The loss of one more node while a command keeps one node out of service.
 
-Its calculation takes much longer than the forecast of the command. The forecast is therefore stored first, with PENDING
-in the place of this finding.
+The judge answers immediately. The scheduler of a cluster needs a run for each node, so a forecast that waits for it is
+stored first, with PENDING in the place of this finding.
 """
 
 from collections.abc import Mapping, Sequence
@@ -16,10 +16,14 @@ from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.outage import failure
+from clusters.domain.verdicts.verdict import Limit
 
 PENDING = say("forecast-next-failure-pending")
 UNKNOWN = say("forecast-next-failure-unknown")
-NEXT_LOSS_CODES = frozenset({"forecast-next-failure", "forecast-next-failure-fits", PENDING.code, UNKNOWN.code})
+FITS = say("forecast-next-failure-fits")
+NEXT_LOSS_CODES = frozenset({"forecast-next-failure", FITS.code, PENDING.code, UNKNOWN.code})
 """The codes of all findings about the loss of one more node."""
 
 
@@ -40,7 +44,28 @@ def worst_next_loss(after: State, losses: Mapping[str, State]) -> Message:
     if not stopped:
         return NOTHING
     count, node = max(stopped, key=lambda loss: loss[0])
-    return say("forecast-next-failure", count=count, node=node) if count else say("forecast-next-failure-fits")
+    return say("forecast-next-failure", count=count, node=node) if count else FITS
+
+
+def judged_next_loss(judge: Judge, nodes: Sequence[Node]) -> Message:
+    """Return the effect of the worst loss of one of these nodes, after the outages that the judge has suffered."""
+    verdicts = {node.id: judge.copy().suffer(failure(node.id)) for node in nodes}
+    running = sum(map(len, judge.failover.hosted.values()))
+    stopped = {
+        node: running if any(reason.limit is Limit.QUORUM for reason in verdict.reasons) else len(verdict.lost_roles)
+        for node, verdict in sorted(verdicts.items())
+    }
+    worst = max(stopped, key=stopped.__getitem__, default="")
+    if worst and stopped[worst]:
+        return say("forecast-next-failure", count=stopped[worst], node=worst)
+    return FITS if all(verdict.is_yes for verdict in verdicts.values()) else UNKNOWN
+
+
+def worse_next_loss(judged: Message, planned: Message) -> Message:
+    """Return the worse of the findings of the judge and of the scheduler."""
+    lost = [finding for finding in (judged, planned) if finding.code == "forecast-next-failure"]
+    unharmed = planned if judged == FITS else judged
+    return max(lost, key=lambda finding: int(dict(finding.params)["count"]), default=unharmed)
 
 
 def is_pending(forecast: Forecast) -> bool:

@@ -40,9 +40,9 @@ class Bounds:
 
 
 def bounds(judge: Judge, at_once: bool) -> Bounds:
-    """Return the bounds of a cluster that has suffered nothing yet, or only drains."""
+    """Return the bounds of a cluster after the outages that it has suffered."""
     roles = _RoleBounds(judge.failover)
-    found = [roles.bounds(), _of_storage(judge)]
+    found = [roles.bounds(), _of_storage(judge), _of_clones(judge)]
     if judge.counts_votes:
         found.append(_of_votes(judge, at_once, min(one.hoped for one in found)))
     found.sort(key=lambda one: one.hoped)
@@ -67,7 +67,8 @@ def _of_votes(judge: Judge, at_once: bool, enough: int) -> Bounds:
     count = votes.spare
     if count <= enough and not (at_once or votes.with_witness) and windows_version(state.cluster):
         count = max(count, quorum.survives_in_turn(quorum.ballot_of(state)))
-    count = 0 if votes.outages else count
+    if votes.outages:
+        count = max(votes.spare - len(judge.away), 0)
     return _exactly(count, tuple(node.id for node in heaviest if node.id in serving), serving)
 
 
@@ -86,8 +87,14 @@ def _of_storage(judge: Judge) -> Bounds:
     return replace(hoped, certain=max(min(certain, hoped.hoped), 0), missing=missing)
 
 
+def _of_clones(judge: Judge) -> Bounds:
+    serving = judge.storage.serving - judge.away
+    fewest = min((nodes - judge.away - judge.drained for nodes in judge.clones.values()), key=len, default=serving)
+    return _exactly(max(len(fewest) - 1, 0), tuple(sorted(fewest)), serving)
+
+
 class _RoleBounds:
-    """Roles are grouped by the number of nodes that may run them. The fullest nodes stand for those."""
+    """Roles are grouped by the number of nodes that may run them. The fullest nodes are taken to be those."""
 
     def __init__(self, failover: Failover) -> None:
         self._failover = failover

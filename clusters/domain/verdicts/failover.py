@@ -42,13 +42,13 @@ class Failover:
         self.state = state
         self.capacity = Capacity(state)
         self.moved: dict[str, str] = {}
-        self.unmanaged = recovery.unmanaged_roles(state)
+        self.unmanaged, self._blocked = recovery.held_roles(state)
         self.hosted: dict[str, list[Role]] = {node.id: [] for node in self.capacity.nodes}
         self.unmonitored = defaultdict[str, list[Role]](list)
         for role in state.all(Role):
             if role.type in INTERNAL_ROLES or role.owner not in self.hosted:
                 continue
-            if role.state not in INACTIVE:
+            if role.state not in INACTIVE or role.id in self._blocked:
                 self.hosted[role.owner].append(role)
             elif role.state is RoleState.UNKNOWN:
                 self.unmonitored[role.owner].append(role)
@@ -91,7 +91,7 @@ class Failover:
             findings.doubted[Limit.RECOVERY, doubt] += roles
         leaving = []
         for role in roles:
-            if refusal or role.id in self.unmanaged:
+            if refusal or role.id in self.unmanaged or (role.id in self._blocked and manner is not Manner.FAIL):
                 findings.lost[Limit.RECOVERY, refusal or recovery.why_unmanaged()].append(role)
                 self._leave_behind(role, node, manner)
             elif manner is Manner.FAIL and not starts_by_itself(role):

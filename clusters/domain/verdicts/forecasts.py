@@ -3,18 +3,62 @@
 The planner knows where roles go. The verdict knows the worst moment on the way, and what no planner sees.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from clusters.domain.forecast import Forecast, RoleEffect
+from clusters.domain.commands import Command
+from clusters.domain.forecast import Forecast, ForecastOutcome, RemainingCluster, RoleEffect
+from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
-from clusters.domain.verdicts.verdict import Limit, Reason, Verdict
+from clusters.domain.observing.move_methods import Method
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.needs import Way
+from clusters.domain.placement.role_needs import LACKS_CAPACITY, NOT_UNDERSTOOD
+from clusters.domain.state import State
+from clusters.domain.verdicts.can_run import limit_of
+from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.margin import margin_of
+from clusters.domain.verdicts.of_commands import outages_of
+from clusters.domain.verdicts.outage import restart
+from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join, no
 
 QUORUM_LOST = say("forecast-quorum-lost")
 NOT_SAFE = "forecast-not-safe"
 SAFETY_UNKNOWN = "forecast-safety-unknown"
 LOSSES = frozenset({RoleEffect.STOPS, RoleEffect.UNWATCHED, RoleEffect.STAYS})
 MAX_REASONS = 4
+
+
+def with_plan(verdict: Verdict, forecast: Forecast, state: State, commands: Sequence[Command]) -> Verdict:
+    """Return the verdict with what only the planner knows. It decides on the constraints of its cluster."""
+    missing = tuple(one for one in verdict.missing if one.cause.code not in (*NOT_UNDERSTOOD, LACKS_CAPACITY))
+    has_outage = any(outages_of(command, state) for command in commands)
+    known = set(verdict.lost_roles)
+    unseen = (outcome for outcome in forecast.outcomes if outcome.role not in known and outcome.effect in LOSSES)
+    is_stopped = any(reason.limit is Limit.QUORUM for reason in verdict.reasons)
+    planned = _planned_losses(forecast, unseen) if has_outage and not is_stopped else ()
+    return join((replace(verdict, missing=missing), *planned, *_wrong_targets(forecast, state)))
+
+
+def _planned_losses(forecast: Forecast, outcomes: Iterable[ForecastOutcome]) -> Iterator[Verdict]:
+    if QUORUM_LOST in forecast.findings:
+        yield no(Limit.QUORUM, QUORUM_LOST)
+    elif lost := [outcome for outcome in outcomes if outcome.priority]:  # 0 is No Auto Start
+        names = ", ".join(outcome.name for outcome in lost[:MAX_REASONS]) + (", …" if lost[MAX_REASONS:] else "")
+        yield no(Limit.OWNERS, say("verdict-plan-loses-roles", roles=names), (outcome.role for outcome in lost))
+
+
+def _wrong_targets(forecast: Forecast, state: State) -> Iterator[Verdict]:
+    """Yield the roles that the planner sends to a node which lacks something. Pacemaker knows no switches."""
+    moves = [one for one in forecast.outcomes if one.effect is RoleEffect.MOVES and one.method is not Method.OWNER]
+    capacity = Capacity(state) if moves else None
+    for move in moves:
+        if capacity and (role := state.find(Role, move.role)):
+            lacks = capacity.lacks(role, Way.LIVE if move.method is Method.LIVE else Way.STARTS)
+            why = lacks.refusal(move.target)
+            if why and why not in role.failed_nodes:  # these are the planner's own business
+                message = say("verdict-wrong-target", role=move.role, node=move.target, why=to_parameter([why]))
+                yield no(limit_of(why), message, [move.role])
 
 
 def joined(forecast: Forecast, verdict: Verdict) -> Forecast:
@@ -39,3 +83,25 @@ def _findings(forecast: Forecast, verdict: Verdict) -> Iterator[Message]:
 
 def _as_parameter(reasons: Iterable[Reason]) -> str:
     return to_parameter([reason.message for reason in reasons][:MAX_REASONS])
+
+
+def with_margins(forecast: Forecast, judge: Judge, node: str) -> Forecast:
+    """Return the forecast with what the cluster can still lose. The judge has suffered the outage of the node."""
+    if forecast.afterwards is None:
+        return forecast
+    left = margin_of(judge)
+    afterwards = replace(forecast.afterwards, survives=left.nodes, is_upper_limit=bool(left.missing))
+    return replace(forecast, afterwards=_during_restart(afterwards, judge.copy(), node))
+
+
+def _during_restart(afterwards: RemainingCluster, judge: Judge, node: str) -> RemainingCluster:
+    if afterwards.gone:
+        return replace(afterwards, away=afterwards.survives)
+    verdict = judge.suffer(restart(node))
+    if any(reason.limit is Limit.QUORUM for reason in verdict.reasons):
+        return replace(afterwards, away=None)
+    if verdict.reasons:
+        return replace(afterwards, away=0, restart_loses=verdict.reasons[0].message)
+    left = margin_of(judge)
+    is_upper_limit = afterwards.is_upper_limit or bool(verdict.missing or left.missing)
+    return replace(afterwards, away=left.nodes, is_upper_limit=is_upper_limit)

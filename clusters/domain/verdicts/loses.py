@@ -1,4 +1,4 @@
-"""What does the cluster lose in an outage, at its worst moment?"""
+"""Finds what the cluster loses in an outage, at its worst moment."""
 
 from collections.abc import Iterable, Iterator
 from copy import copy
@@ -9,7 +9,7 @@ from clusters.domain.messages import say
 from clusters.domain.placement.other_machines import UNREAD_HOSTS, OtherMachine
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
-from clusters.domain.verdicts import votes
+from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.domain.verdicts.storage import Storage
@@ -41,6 +41,7 @@ class Judge:
         self.votes = votes.Votes.of(state)
         self.storage = Storage(state)
         self.failover = Failover(state)
+        self.clones = clones.places_of_clones(state, self.failover.capacity)
         self.away = frozenset[str]()
         self.drained = frozenset[str]()
         self._at_present = votes.at_present(state)
@@ -54,6 +55,7 @@ class Judge:
     def suffer(self, outage: Outage) -> Verdict:
         """Return what this outage adds to the losses. The next one begins where it ends."""
         before = self.away
+        closed_before = before | self.drained
         self.votes = self.votes.after(outage)
         if outage.manner is Manner.DRAIN:
             self.drained = self.drained.union(outage.nodes)
@@ -70,6 +72,7 @@ class Judge:
             *(self.storage.without_nodes(self.away, before, has_witness) if self.away != before else ()),
             *map(self.storage.without_volume, outage.volumes),
             self.failover.suffer(outage),
+            *clones.without_nodes(self.clones, self.away | self.drained, closed_before),
             *(verdict for node in outage.nodes for verdict in self._rest_of_node(node, outage.manner)),
         ))  # fmt: skip
 

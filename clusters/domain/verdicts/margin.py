@@ -13,7 +13,7 @@ from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import failure
 from clusters.domain.verdicts.verdict import YES, Limit, Reason, Verdict
 
-MAX_STEPS = 2_000
+MAX_STEPS = 3_000
 """Roles that are placed in the trials with several nodes. Their number grows too fast to try all in a large cluster."""
 STEPS_FOR_A_NODE = 10
 """Preparing a trial takes about as long as placing so many roles."""
@@ -23,7 +23,7 @@ FAILED_READS = Members({"volume-access-unknown", "memory-may-not-suffice", "verd
 
 @dataclass(frozen=True, slots=True)
 class Margin:
-    """`nodes` can fail. If `missing` has facts, it may be fewer. Unless it `is_exact`, it may be more.
+    """`nodes` can fail. If `missing` has facts, it may be as few as `certain`. Unless it `is_exact`, it may be more.
 
     `failing` are the ids of one node more, and `verdict` says what the failure of the last of them costs.
     """
@@ -33,10 +33,18 @@ class Margin:
     failing: tuple[str, ...] = ()
     verdict: Verdict = YES
     missing: tuple[Reason, ...] = ()
+    certain: int = 0
+
+    @property
+    def for_one_node(self) -> Verdict:
+        """Whether any single node can fail."""
+        if self.certain:
+            return YES
+        return Verdict(missing=self.missing) if self.nodes else self.verdict
 
     @property
     def limit(self) -> Limit | None:
-        """What runs out first; None if that was not found."""
+        """The limit that is reached first; None if that was not found."""
         return self.verdict.reasons[0].limit if self.verdict.reasons else None
 
     @property
@@ -69,9 +77,10 @@ def margin_of(judge: Judge, at_once: bool = False) -> Margin:
     known = bounds(judge, at_once)
     search = _Search(judge, known, at_once)
     found = search.margin()
-    if found.nodes <= known.certain:
-        return found
-    return replace(found, missing=tuple(search.missing) if search.is_complete(found.nodes) else known.missing)
+    missing = tuple(search.missing) if search.is_complete(found.nodes) else known.missing
+    if found.nodes <= known.certain or not missing:
+        return replace(found, certain=found.nodes)
+    return replace(found, missing=missing, certain=known.certain)
 
 
 def single_failures(state: State) -> Iterator[NodeFailure]:

@@ -1,17 +1,26 @@
-"""The verdict on commands: what the cluster loses in the outages that they cause."""
+"""The verdict on commands: what the cluster loses in their outages, and whether moved roles can run."""
 
 from collections.abc import Iterable, Sequence
 from itertools import groupby
 
 from clusters.domain import commands
+from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command
 from clusters.domain.faults import FaultType
+from clusters.domain.items import Role
 from clusters.domain.messages import say
+from clusters.domain.placement import choice
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
-from clusters.domain.verdicts.loses import loses
+from clusters.domain.verdicts.can_run import can_run, limit_of
+from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import Outage, drain, failure, restart, stop
-from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no
+from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
+
+MOVES = {"move-role": Way.STARTS, "quick-migrate": Way.STARTS, "live-migrate": Way.LIVE}
+"""By the name of the command."""
 
 
 def outages_of(command: Command, state: State) -> tuple[Outage, ...]:
@@ -41,11 +50,33 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
     """Return the verdict on all commands of a request together. `open_commands` count as done."""
     if any(isinstance(command, commands.StopCluster) for command in requested):
         return no(Limit.QUORUM, say("verdict-cluster-stops"))
-    outages = _together(requested, state)
-    return loses(state, *outages, after=_together(open_commands, state)) if outages else YES
+    outages = together(requested, state)
+    moves = [command for command in requested if command.name in MOVES]
+    if not (outages or moves):
+        return YES
+    judge = Judge(state)
+    for earlier in together(open_commands, state):
+        judge.suffer(earlier)
+    return join((*map(judge.suffer, outages), *(_move(command, state, judge.failover.capacity) for command in moves)))
 
 
-def _together(requested: Iterable[Command], state: State) -> list[Outage]:
+def _move(command: Command, state: State, capacity: Capacity) -> Verdict:
+    """Return whether the role can run on its target, and book it there. One that is offline only gets another owner."""
+    role = state.find(Role, command.subject.id)
+    if role is None or role.state in INACTIVE:
+        return YES
+    way = MOVES[command.name]
+    target = commands.target_in(command) or choice.best(role, capacity, {role.owner}, way)
+    if not target:
+        why = choice.why_nowhere(role, capacity, {role.owner}, way)
+        return no(limit_of(why), why, [role.id])
+    verdict = can_run(state, role, target, way, capacity)
+    if not verdict.reasons:
+        capacity.add_role(role, target)
+    return verdict
+
+
+def together(requested: Iterable[Command], state: State) -> list[Outage]:
     """Nodes that go in the same manner go together, so that none of them takes the roles of another."""
     outages = (outage for command in requested for outage in outages_of(command, state))
     groups = ((manner, list(same)) for manner, same in groupby(outages, key=lambda outage: outage.manner))

@@ -12,6 +12,8 @@ NOT_FENCEABLE = "node-not-fenceable"
 """Among the remarks of a node: no fencing device can cut its power."""
 FENCING_UNKNOWN = "node-fencing-unknown"
 """Likewise: only a device itself can say whether it can."""
+BLOCKED = frozenset({"migration-blocked", "resource-blocked"})
+"""Information of a resource that could not be stopped or migrated. It has failed, and may still run."""
 
 
 def against_starts(state: State) -> Message:
@@ -22,7 +24,12 @@ def against_starts(state: State) -> Message:
 
 def against_recovery(state: State, node: Node, manner: Manner) -> Message:
     """Return why the roles of the node would start nowhere else, or NOTHING."""
-    return against_starts(state) or (_remark(node, NOT_FENCEABLE) if manner is Manner.FAIL else NOTHING)
+    return against_starts(state) or (against_recovery_of(node) if manner is Manner.FAIL else NOTHING)
+
+
+def against_recovery_of(node: Node) -> Message:
+    """Return why the failure of just this node would not be recovered from, or NOTHING."""
+    return _remark(node, NOT_FENCEABLE)
 
 
 def doubt_about_recovery(node: Node, manner: Manner) -> Message:
@@ -30,11 +37,13 @@ def doubt_about_recovery(node: Node, manner: Manner) -> Message:
     return _remark(node, FENCING_UNKNOWN) if manner is Manner.FAIL else NOTHING
 
 
-def unmanaged_roles(state: State) -> frozenset[str]:
-    """Return the roles that the cluster leaves alone."""
+def held_roles(state: State) -> tuple[frozenset[str], frozenset[str]]:
+    """Return the roles that the cluster leaves alone, and those that it does not touch until their node is fenced."""
     if Trait.MAINTENANCE not in state.cluster.traits:
-        return frozenset()
-    return frozenset(resource.role for resource in state.all(Resource) if resource.locked)
+        return frozenset(), frozenset()
+    locked = [resource for resource in state.all(Resource) if resource.locked]
+    blocked = frozenset(resource.role for resource in locked if resource.information.code in BLOCKED)
+    return frozenset(resource.role for resource in locked) - blocked, blocked
 
 
 def why_unmanaged() -> Message:

@@ -4,7 +4,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
-from clusters.domain.messages import Message, from_parameter
+from clusters.domain.messages import NOTHING, Message, from_parameter, say, to_parameter
+
+MAX_NAMED = 4  # reasons in one sentence
 
 
 class VerdictAnswer(StrEnum):
@@ -14,7 +16,7 @@ class VerdictAnswer(StrEnum):
 
 
 class Limit(StrEnum):
-    """What runs out, or is unknown."""
+    """The subject of a loss, or of a missing fact."""
 
     QUORUM = "quorum"
     RECOVERY = "recovery"  # the cluster does not restart roles: fencing, maintenance mode, unmanaged roles
@@ -23,6 +25,7 @@ class Limit(StrEnum):
     MEMORY = "memory"
     OTHER_MACHINES = "other-machines"  # that are no roles
     DATA = "data"  # the console's own is old
+    REQUEST = "request"  # it is refused, whatever it would cost
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +62,12 @@ class Verdict:
     @property
     def lost_roles(self) -> tuple[str, ...]:
         return tuple(dict.fromkeys(role for reason in self.reasons for role in reason.roles))
+
+    @property
+    def refusal(self) -> Message:
+        """The answer to a request that may only be carried out if it is safe; NOTHING for a yes."""
+        why = to_parameter([reason.message for reason in (self.reasons or self.missing)[:MAX_NAMED]])
+        return say("not-safe", why=why) if self.reasons else say("safety-unknown", why=why) if self.missing else NOTHING
 
 
 YES = Verdict()

@@ -4,13 +4,15 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
 from django.utils.functional import Promise
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Tier
-from clusters.domain.items import Role
+from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.observing.lifecycle import WARNING
+from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
 from clusters.domain.values.tables import Table
 from clusters.presenters.actions.links import action_title, address
@@ -65,6 +67,24 @@ TO_LEAVE: Table[str, CureText] = Table(
     }
 )
 """For a role that could not leave its node, the best first. `vms` adds those of virtual machines."""
+
+
+def other_owners(state: State, slug: str, role: Role) -> Iterator[Cure]:
+    """Yield the change of the possible owners, if no other node that accepts roles is among them."""
+    action = registry.ACTIONS["set-possible-owners"]
+    others = accepting_ids(state) - {role.owner}
+    limited = (one for one in state.resources_of(role.id) if one.possible_owners is not None)
+    keys = [key_of(one) for one in limited if others and others.isdisjoint(one.possible_owners or ())]
+    if keys and registry.check_action(action, state, keys, Tier.OPERATOR).accepts:
+        yield Cure(
+            label=action_label(action.name),
+            title=action_title(action, role.name),
+            text=gettext("Allows further nodes. Then drain the node again."),
+            cost="",
+            icon=action.icon,
+            href=address(action, slug, keys),
+            immediate=False,
+        )
 
 
 def possible_cures(state: State, slug: str, role: str, cures: Cures) -> Iterator[Cure]:

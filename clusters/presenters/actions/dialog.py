@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from hashlib import sha256
 from urllib.parse import urlencode
 
 from django.urls import reverse
@@ -13,6 +14,7 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import OfferedAction
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions import raised_risks
@@ -23,6 +25,8 @@ from clusters.presenters.words import counts
 from clusters.presenters.words.actions import ACTIONS
 from clusters.presenters.words.names import name_of, names_of
 from clusters.presenters.words.sentences import sentence
+
+NODES_SEEN = "nodes-seen"
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +64,7 @@ class Dialog:
     failure_effects: tuple[str, ...] = ()  # the effects that occur only if the action fails
     cancel_label: str = ""  # label of the button that closes the dialog, if "Cancel" could be misunderstood
     has_target: bool = False  # whether the node was selected before, so that Enter confirms
+    nodes_href: str = ""  # returns the dialog again as soon as other nodes accept roles
     effects_read: str = ""  # posted back, so that effects that the dialog has not shown are noticed
 
 
@@ -90,6 +95,7 @@ def dialog(
         href=reverse("do", args=[cluster.slug, action.name]) + "?" + urlencode({"kind": keys[0].kind}),
         command_href=command_address(action, cluster.slug, keys[0].kind),
         keys=tuple(key.id for key in keys),
+        nodes_href=_nodes_address(action, cluster.slug, keys, state),
         token=token,
         effects=tuple(sentence(effect, names) for effect in effects),
         effects_read=raised.digest,
@@ -112,6 +118,18 @@ def dialog(
         if action.has_forecast and len(keys) > MAX_FORECAST_OBJECTS
         else "",
     )
+
+
+def nodes_digest(state: State) -> str:
+    """Return a text that changes with the nodes that accept roles."""
+    return sha256(repr(sorted(accepting_ids(state))).encode()).hexdigest()[:16]
+
+
+def _nodes_address(action: Action, slug: str, keys: Sequence[Key], state: State) -> str:
+    if len(keys) > 1 or [question.name for question in action.questions] != ["target"]:
+        return ""
+    query = {"kind": keys[0].kind, "key": keys[0].id, NODES_SEEN: nodes_digest(state)}
+    return f"{reverse('do', args=[slug, action.name])}?{urlencode(query)}"
 
 
 def name_to_type(action: Action, cluster: Cluster, state: State, keys: Sequence[Key]) -> str:

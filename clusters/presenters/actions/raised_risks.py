@@ -9,6 +9,7 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import immediate_effects, immediate_risk
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.commands import Command
+from clusters.domain.editing.weakening import WEAKER
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
@@ -28,6 +29,11 @@ class RaisedRisk:
     def digest(self) -> str:
         """The value of `READ`; "" without effects."""
         return sha256(repr(self.effects).encode()).hexdigest()[:16] if self.effects else ""
+
+    @property
+    def weakens(self) -> bool:
+        """Whether the cluster would survive less. No forecast shows that."""
+        return any(effect.code.startswith(WEAKER) for effect in self.effects)
 
     def is_unread(self, posted: Mapping[str, object]) -> bool:
         """Return whether there are effects, and the form was sent without showing exactly these."""

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.observing.move_methods import MOVE_STATUSES
 from clusters.domain.placement.failover_load import failover_loads
+from clusters.domain.placement.role_needs import without_paths
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.board.board_facts import BoardFacts, Look
@@ -71,6 +72,7 @@ def _facts_of(cluster: Cluster, state: State, chosen: str) -> BoardFacts:
     return replace(
         board,
         failures=recent_failures(cluster),
+        without_paths=without_paths(state),
         arriving=_arriving(roles),
         departed=departed,
         stayed=reasons_to_stay(board, state, roles),

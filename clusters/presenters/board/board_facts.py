@@ -37,3 +37,4 @@ class BoardFacts:
     arriving: Mapping[str, Sequence[Role]] = field(default_factory=dict)
     departed: Mapping[str, int] = field(default_factory=dict)
     stayed: Mapping[str, str] = field(default_factory=dict)
+    without_paths: frozenset[str] = frozenset()  # nodes that reach a shared volume only through others

@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.items import Node, Role
+from clusters.domain.messages import say
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
@@ -31,7 +32,8 @@ def card_notes(board: BoardFacts, node: Node) -> tuple[Note, ...]:
     if node.paused and departed and node.drain != DrainState.DRAINING:
         return (Note("", moved),)
     if states.node_severity(node) == 0:
-        return ()
+        is_cut_off = node.id in board.without_paths
+        return (Note("", sentence(say("access-redirected-there", node=node.id), board.names)),) if is_cut_off else ()
     reason = sentence(node.information, board.names)
     if failure:
         return (Note(failure.text, reason, action_href=failure.href, action_label=_("Show the incident")),)

@@ -185,7 +185,17 @@ def subtitle(subject: TabSubject) -> str:
     names = ", ".join(subject.names.get(node, node) for node in subject.item.preferred_owners)
     text = _("Away from its preferred owners: %(names)s") if is_away(subject.item) else _("Preferred owners: %(names)s")
     preferred = text % {"names": names} if names else _("Preferred owners: any node")
-    return " · ".join(filter(None, (subject.names.get(subject.item.owner, subject.item.owner), preferred)))
+    possible = _("Possible owners: %(names)s") % {"names": owners} if (owners := restricted_owners(subject)) else ""
+    return " · ".join(filter(None, (subject.names.get(subject.item.owner, subject.item.owner), preferred, possible)))
+
+
+def restricted_owners(subject: TabSubject) -> str:
+    """Return the names of the nodes that may run a role; "" if all may."""
+    resources = subject.state.resources_of(subject.item.id)
+    lists = [one.possible_owners for one in resources if one.possible_owners is not None]
+    nodes = subject.state.nodes()
+    allowed = [node.name for node in nodes if all(node.id in owners for owners in lists)]
+    return "" if len(allowed) == len(nodes) else ", ".join(allowed) or _("none")
 
 
 def page_of(subject: TabSubject) -> str:

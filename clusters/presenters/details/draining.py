@@ -18,7 +18,7 @@ from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.states import DrainState, NodeState
 from clusters.models import Operation
-from clusters.presenters.actions.cures import TO_LEAVE, Cure, possible_cures
+from clusters.presenters.actions.cures import TO_LEAVE, Cure, other_owners, possible_cures
 from clusters.presenters.actions.links import address
 from clusters.presenters.details.departed_roles import (
     Departure,
@@ -160,7 +160,8 @@ def _stopped_title(roles: list[Role]) -> str:
 
 def _stayed(subject: TabSubject, role: Role) -> Stayed:
     href = reverse("role", args=[subject.slug, role.id])
-    cures = tuple(possible_cures(subject.state, subject.slug, role.id, TO_LEAVE))
+    state = subject.state
+    cures = (*other_owners(state, subject.slug, role), *possible_cures(state, subject.slug, role.id, TO_LEAVE))
     return Stayed(role.name, href, why_it_stayed(subject, role), cures)
 
 

@@ -11,14 +11,12 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.editing.share_changes import server_name
 from clusters.domain.items import Node, Resource, Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.messages import say
 from clusters.domain.placement import choice as placement
 from clusters.domain.states import RoleType
-from clusters.domain.unread import has_unread_owners
 from clusters.models import LogEntry
 from clusters.presenters.actions.critical_events import events_address
 from clusters.presenters.actions.links import properties_address
-from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, restricted_owners, tabs_plus
 from clusters.presenters.details.history import history
 from clusters.presenters.details.tables import TABLE
 from clusters.presenters.details.why import last_move
@@ -91,10 +89,12 @@ def policy_facts(subject: TabSubject) -> tuple[Fact, ...]:
     """Return priority, owners, failover and failback settings."""
     role: Role = subject.item
     preferred = ", ".join(subject.names.get(node, node) for node in role.preferred_owners) or _("any node")
+    possible = restricted_owners(subject)
     placement_href = f"{reverse('placement', args=[subject.slug])}?{urlencode({'role': role.id})}"
     return (
         Fact(_("Priority"), values.word(values.PRIORITIES, role.priority), setting="priority"),
         Fact(_("Preferred owners"), preferred, placement_href, setting="preferred_owners"),
+        *([Fact(_("Possible owners"), possible, placement_href)] if possible else []),
         _failures(subject),
         Fact(_("Failback"), _failback(role), hint=_time_zone(subject), setting="failback"),
         *([_anti_affinity(role)] if role.anti_affinity else []),
@@ -202,13 +202,11 @@ def possible_nodes(subject: TabSubject) -> FactTable:
     nodes = {node.id: node for node in subject.state.all(Node)}
     # All roles, as in the tree. The placement itself counts only those that use memory.
     role_counts = Counter(role.owner for role in shown_roles(subject.state))
-    unread = (say("windows-owner-not-read"),) if has_unread_owners(subject.state, role.id) else ()
-    notes = {fit.node: fit.notes if fit.node == role.owner else fit.notes + unread for fit in ranking.candidates}
     rows = [
         TableRow((
             Cell(subject.names.get(fit.node, fit.node), "name"),
             Cell(mark=_fit_mark(role, fit)),
-            Cell(" · ".join(sentence(note, subject.names) for note in notes[fit.node]), "info"),
+            Cell(" · ".join(sentence(note, subject.names) for note in fit.notes), "info"),
             Cell(_free(fit.free_after_mb, nodes[fit.node].memory_mb), "num"),
             Cell(str(role_counts[fit.node]), "num"),
         ))

@@ -15,7 +15,7 @@ from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 from clusters.models import Operation, Transition
-from clusters.operations.verdicts import OLD_DATA, open_commands
+from clusters.operations.verdicts import OLD_DATA, commands_of, open_operations
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.lists.summary import contact_of, shown_roles
@@ -113,7 +113,7 @@ def _outage(subject: TabSubject, node: Node) -> Iterator[Check]:
     """Yield what the judge says about a restart. The check of the roles has said enough about these."""
     state = subject.state
     is_present = moment_of(subject.cluster) is None
-    others = [one for one in open_commands(subject.cluster) if one.subject.id != node.id] if is_present else []
+    others = commands_of(open_operations(subject.cluster.pk).exclude(subject=node.id)) if is_present else []
     verdict = verdict_on(state, [ShutDownNode(node.id, restart=True)], others)
     if contact_of(subject.cluster).old:
         verdict = join((OLD_DATA, verdict))

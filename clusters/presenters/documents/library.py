@@ -15,7 +15,10 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.presenters.documents.rendering import SECTION, render
 
 GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
-    (lazy("Clusters"), ("terms", "actions", "machines", "walls", "alerts", "history", "behaviours", "parity")),
+    (
+        lazy("Clusters"),
+        ("terms", "actions", "verdicts", "machines", "walls", "alerts", "history", "behaviours", "parity"),
+    ),
     (
         lazy("Real clusters"),
         (

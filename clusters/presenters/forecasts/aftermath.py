@@ -11,6 +11,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.requests.next_loss import NEXT_LOSS_CODES, PENDING, UNKNOWN
 from clusters.presenters.lists.facts import percent
 from clusters.presenters.words import counts
+from clusters.presenters.words.sentences import sentence
 
 FULL = 90
 """Percent of memory above which a node counts as full. The bars of nodes have a mark there."""
@@ -37,11 +38,9 @@ def aftermath(forecast: Forecast, names: Mapping[str, str], node: str) -> Iterat
         return
     votes = ngettext("%(votes)s vote, %(needed)s needed", "%(votes)s votes, %(needed)s needed", after.votes)
     yield AftermathLine(_("Quorum"), votes % {"votes": after.votes, "needed": after.needed})
-    yield AftermathLine(
-        _("Can still lose"), counts.count_text("nodes", after.survives), "" if after.survives else "warn"
-    )
+    yield AftermathLine(_("Can still lose"), _nodes(after.survives, after), "" if after.survives else "warn")
     if not after.gone:
-        yield _rebooting(after)
+        yield _rebooting(after, names)
     if after.fullest:
         share = percent(after.fullest_used_mb, after.fullest_memory_mb)
         text = _("%(node)s, %(percent)s %%") % {"node": after.fullest, "percent": share}
@@ -59,10 +58,17 @@ def aftermath(forecast: Forecast, names: Mapping[str, str], node: str) -> Iterat
     yield _next_loss(forecast, names)
 
 
-def _rebooting(after: RemainingCluster) -> AftermathLine:
+def _nodes(count: int, after: RemainingCluster) -> str:
+    text = counts.count_text("nodes", count)
+    return _("at most %(nodes)s") % {"nodes": text} if count and after.is_upper_limit else text
+
+
+def _rebooting(after: RemainingCluster, names: Mapping[str, str]) -> AftermathLine:
     if after.away is None:
         return AftermathLine(_("During the reboot"), _("The cluster stops without this node."), "crit")
-    text = _("can still lose %(nodes)s") % {"nodes": counts.count_text("nodes", after.away)}
+    if after.restart_loses:
+        return AftermathLine(_("During the reboot"), sentence(after.restart_loses, names), "crit")
+    text = _("can still lose %(nodes)s") % {"nodes": _nodes(after.away, after)}
     return AftermathLine(_("During the reboot"), text, "" if after.away else "warn")
 
 

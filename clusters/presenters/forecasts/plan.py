@@ -13,7 +13,7 @@ from clusters.domain.observing.move_methods import Method
 from clusters.domain.placement import choice as placement
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
-from clusters.domain.verdicts.forecasts import joined
+from clusters.domain.verdicts.forecasts import joined, with_margins
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import drain
 from clusters.domain.versions.profiles import number
@@ -25,13 +25,15 @@ from clusters.presenters.lists.summary import shown_roles
 def estimate(cluster: Cluster, node: str) -> Forecast:
     """Return where each role of the node would move, the most important first."""
     state = state_of(cluster)
-    judge = Judge(state, counts_votes=False)
+    judge = Judge(state)
+    placing = Judge(state, counts_votes=False)  # also without quorum
+    placing.suffer(drain(node))
     verdict = judge.suffer(drain(node))
-    after = judge.state_afterwards()
+    after = placing.state_afterwards()
     roles = [role for role in shown_roles(state) if role.owner == node]
     # Roles that do not run only get another owner.
     idle = (
-        (role, placement.best(replace(role, memory_mb=0), judge.failover.capacity))
+        (role, placement.best(replace(role, memory_mb=0), placing.failover.capacity))
         for role in roles
         if role.state in INACTIVE
     )
@@ -39,7 +41,8 @@ def estimate(cluster: Cluster, node: str) -> Forecast:
         (key_of(role), replace(role, owner=target, target="")) for role, target in idle if target
     )
     method = _method_of(state)
-    return joined(compare(state, after, {role.id: method(role) for role in roles}, {node}), verdict)
+    forecast = compare(state, after, {role.id: method(role) for role in roles}, {node})
+    return with_margins(joined(forecast, verdict), judge, node)
 
 
 def _method_of(state: State) -> Callable[[Role], Method]:

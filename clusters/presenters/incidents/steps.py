@@ -74,6 +74,10 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Open the patching run"),
         lazy("Its page says what it waits for. You can also stop the run there."),
     ),
+    RuleCode.REHEARSAL_WORSE: (
+        lazy("Open the rehearsals"),
+        lazy("Correct the cause and run them again, or accept the loss."),
+    ),
 }
 """The step for the cause itself, by rule: title and text."""
 
@@ -95,6 +99,8 @@ def subject_href(cluster: Cluster, subject: Key) -> str:
         return reverse(subject.kind, args=[cluster.slug, subject.id])
     if subject.kind == "patching":
         return reverse("patching-run", args=[cluster.slug, subject.id])
+    if subject.kind == "rehearsals":
+        return reverse("rehearsals", args=[cluster.slug])
     if subject.kind in PAGES:
         return f"{reverse(PAGES[subject.kind], args=[cluster.slug])}?{urlencode({'sel': subject.id})}"
     return reverse("cluster", args=[cluster.slug])

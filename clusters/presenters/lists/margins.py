@@ -1,4 +1,4 @@
-"""What a cluster can still lose, in words. The strip, the start page, walls and alerts all take it from here."""
+"""The texts about what a cluster can still lose. The strip, the start page, walls and alerts all take it from here."""
 
 from dataclasses import dataclass
 

@@ -7,6 +7,7 @@ from datetime import datetime
 from django.utils.translation import gettext
 
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witness
+from clusters.domain.observing.lifecycle import CRITICAL, UNKNOWN
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
 from clusters.domain.storage_pools import StoragePool
@@ -14,6 +15,7 @@ from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
 from clusters.models.lookups import rows
 from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, snapshot_of, state_of
+from clusters.presenters.lists.down import down_roles, down_sentence
 from clusters.presenters.lists.issues import Issue, find_issues, severity
 from clusters.presenters.lists.quorum import QuorumWords, quorum_words, with_margin
 from clusters.presenters.lists.role_counts import role_counts
@@ -68,12 +70,21 @@ class ClusterSummary:
     are_issues_seen: bool
     hint: str
     is_copy: bool = False
+    down: str = ""  # the sentence about the roles or nodes that are down
+    down_roles: int = 0
+    last_margin: str = ""  # of a cluster that does not respond
 
     @property
     def page_mark(self) -> StateMark:
         """The mark of the cluster on pages. It has no colour if users have acknowledged everything that is wrong."""
         is_seen = self.issues and self.are_issues_seen and not self.contact.failing_since
         return replace(self.mark, tone="calm") if is_seen else self.mark
+
+    @property
+    def is_nothing_down(self) -> bool:
+        """Whether that is certain."""
+        is_running = self.info is not None and self.info.has_quorum is True and not self.contact.failing_since
+        return is_running and not self.down and max(self.worst_severity["role"], self.worst_severity["node"]) < UNKNOWN
 
     @property
     def seen_nodes(self) -> frozenset[str]:
@@ -112,8 +123,9 @@ def summarize(cluster: Cluster) -> ClusterSummary:
     contact = contact_of(cluster)
     roles = role_counts(cluster)
     quorum = with_margin(quorum_words(info, witness, contact.old, contact.without_quorum), cache_id(cluster), state)
+    down = down_roles(roles)
     worst_severity = {
-        "role": roles.worst,
+        "role": CRITICAL if down else roles.worst,
         "disk": max((severity(states.DISK, disk.state) for disk in state.all(Disk)), default=0),
         "pool": max((severity(states.RESOURCE, pool.state) for pool in state.all(StoragePool)), default=0),
         "network": max((severity(states.NETWORK, network.state) for network in state.all(Network)), default=0),
@@ -130,7 +142,16 @@ def summarize(cluster: Cluster) -> ClusterSummary:
         disks=len(state.all(Disk)), networks=len(state.all(Network)), contact=contact, issues=issues.worst,
         issue_count=issues.count, are_issues_seen=issues.are_seen,
         hint=sentence(info.hint, names_of(state)) if info else "", is_copy=cluster.is_copy,
+        down=down_sentence(down, state), down_roles=len(down),
+        last_margin=_last_margin(cluster, state) if contact.old and not contact.without_quorum else "",
     )  # fmt: skip
+
+
+def _last_margin(cluster: Cluster, state: State) -> str:
+    """Return what the cluster could lose when it last responded, if the state still says so."""
+    info = state.find(ClusterInfo, "self")
+    margin = with_margin(quorum_words(info, None), cache_id(cluster), state).margin
+    return gettext("Last verdict: %(verdict)s.") % {"verdict": margin.sentence} if margin else ""
 
 
 def _translated(text: str) -> str:

@@ -19,6 +19,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.listing import present_incident_line
 from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
+from clusters.presenters.pages.start import present_line
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -78,6 +79,7 @@ def present_handover(clusters: Sequence[Cluster]) -> tuple[HandoverSection, ...]
     no_failures = _("No role has failed, and all clusters have their quorum.")
     open_incidents = stored(_incident, incidents)
     return (
+        section("verdicts", _("What is down, and what can still fail"), _("No clusters"), current(_verdict)),
         section("incidents", _("Open incidents"), _("No open incidents"), open_incidents, _("Acknowledged by")),
         section("failed", _("Failed roles and clusters without quorum"), no_failures, current(_failures)),
         section("nodes", _("Unavailable and paused nodes"), _("All nodes are up and accept roles."), current(_nodes)),
@@ -96,6 +98,12 @@ def section(name: str, title: str, empty: str, lines: Sequence[HandoverLine], wh
     """Return a section with the first of these lines."""
     more = max(0, len(lines) - MAX_LINES)
     return HandoverSection(name, title, empty, tuple(lines[:MAX_LINES]), more, who or _("Requested by"))
+
+
+def _verdict(cluster: Cluster) -> Iterator[HandoverLine]:
+    line = present_line(cluster)
+    text = " ".join(filter(None, (line.down, line.quorum, line.margin_detail)))
+    yield HandoverLine(cluster.name, reverse("cluster", args=[cluster.slug]), cluster.name, line.mark, text)
 
 
 def _incident(cluster: Cluster, row: Incident) -> HandoverLine:

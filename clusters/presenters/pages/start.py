@@ -70,6 +70,9 @@ class ClusterLine:
     contact: ContactSummary
     speed: float
     hint: str
+    down: str = ""
+    is_nothing_down: bool = False
+    margin_detail: str = ""
 
     @property
     def without_clock(self) -> "ClusterLine":
@@ -109,6 +112,9 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
         contact=summary.contact,
         speed=summary.info.speed if summary.info else 1.0,
         hint=summary.hint,
+        down=summary.mark_if_old(summary.down),
+        is_nothing_down=summary.is_nothing_down,
+        margin_detail=summary.quorum.margin.detail if summary.quorum.margin else summary.last_margin,
     )
 
 

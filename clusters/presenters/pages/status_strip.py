@@ -66,7 +66,7 @@ def present_strip(cluster: Cluster) -> Strip:
         quorum_tone=states.TONES[summary.quorum.severity],
         witness=summary.quorum.witness,
         witness_tone=states.TONES[summary.quorum.witness_severity],
-        capacity=summary.mark_if_old(capacity),
+        capacity=summary.last_margin or summary.mark_if_old(capacity),
         capacity_tone="calm" if summary.contact.old else capacity_tone,
         drains=tuple(
             StateLink(_drain(node, summary), page_address("node", cluster.slug, node.id))
@@ -88,11 +88,13 @@ def present_strip(cluster: Cluster) -> Strip:
 
 
 def _headline(summary: ClusterSummary, worst: Issue | None) -> str:
-    """Return the object that most needs attention, with its state."""
+    """Return what is down, or else the object that most needs attention, with its state."""
     # In maintenance mode every role has a warning, so show the mode instead.
     is_in_maintenance = summary.info is not None and summary.info.hint.code == "cluster-maintenance-mode"
     if is_in_maintenance and (not worst or worst.severity <= NEEDS_ATTENTION):
         return _("The cluster is in maintenance mode")
+    if summary.down:
+        return summary.mark_if_old(summary.down)
     return f"{worst.name}: {worst.mark.word}" if worst and worst.kind not in ("cluster", "witness") else ""
 
 

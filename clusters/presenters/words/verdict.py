@@ -95,7 +95,8 @@ def _depends_on_unknown_memory(forecast: Forecast) -> bool:
 def _failure_answer(forecast: Forecast) -> str:
     if any(finding.code == "forecast-quorum-lost" for finding in forecast.findings):
         return _("The cluster would stop.")
-    if down := forecast.count(RoleEffect.STOPS) + forecast.count(RoleEffect.UNWATCHED):
+    as_set = sum(outcome.effect is RoleEffect.STOPS and not outcome.priority for outcome in forecast.outcomes)
+    if down := forecast.count(RoleEffect.STOPS) + forecast.count(RoleEffect.UNWATCHED) - as_set:
         text = ngettext(
             "%(count)s role would not restart on another node.",
             "%(count)s roles would not restart on another node.",
@@ -107,6 +108,8 @@ def _failure_answer(forecast: Forecast) -> str:
         return _("Some roles would stop.")
     if SAFETY_UNKNOWN in codes:
         return _("Unknown whether all roles would continue.")
+    if as_set:
+        return _("The cluster continues to run. Roles with the priority No Auto Start stay offline.")
     if forecast.counts:
         return _("The cluster continues to run.")
     return _("The cluster continues to run. No roles are affected.")

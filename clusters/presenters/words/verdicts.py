@@ -1,4 +1,4 @@
-"""A verdict in words. Pages take their colour from here, and never decide it."""
+"""The texts of a verdict. Pages take their colour from here, and never decide it."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -23,6 +23,7 @@ LIMITS = {
     Limit.MEMORY: pgettext_lazy("limit", "memory"),
     Limit.OTHER_MACHINES: pgettext_lazy("limit", "machines that are no roles"),
     Limit.DATA: pgettext_lazy("limit", "current data"),
+    Limit.REQUEST: pgettext_lazy("limit", "request"),
 }
 
 

@@ -16,14 +16,17 @@ from django.views.decorators.http import require_http_methods, require_safe
 from clusters.access import signin
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import LISTS, Action, AnswerKind, Risk
+from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
+from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.requests.form_tokens import form_token
+from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Cluster, Operation
 from clusters.operations import batches, inquiries
 from clusters.presenters.actions import raised_risks
 from clusters.presenters.actions.conflicts import changed_meanwhile, resolve_conflicts, with_values
-from clusters.presenters.actions.dialog import Dialog, confirming_text, dialog
+from clusters.presenters.actions.dialog import NODES_SEEN, Dialog, confirming_text, dialog, nodes_digest
 from clusters.presenters.actions.links import BEST, action_title, address, opens_node_menu
 from clusters.presenters.actions.node_menu import node_menu
 from clusters.presenters.actions.refill import prefill, refill, reordered
@@ -72,6 +75,8 @@ def perform(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
 
 
 def _new_dialog(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key]) -> HttpResponse:
+    if request.GET.get(NODES_SEEN) == nodes_digest(visit.state):
+        return HttpResponse(status=204)
     shown = dialog(visit.cluster, action, keys, visit.rights, uuid4().hex)
     names = [question.name for question in action.questions if question.name in request.GET]
     if names:
@@ -162,7 +167,7 @@ def _missing_confirmation(request: UserRequest, visit: Visit, action: Action, ke
     raised = raised_risks.of_action(action, visit.state, keys, answers)
     destroys = max(action.risk, raised.risk) is Risk.DESTROYS
     # A forecast has shown which roles the answers interrupt.
-    is_unseen = "typed" not in request.POST if destroys else not action.has_forecast
+    is_unseen = "typed" not in request.POST if destroys else raised.weakens or not action.has_forecast
     if is_unseen and raised.is_unread(request.POST):
         return _("Nothing has been changed yet. Read the effects below, then confirm.")
     # The name first, because each check of the password counts as an attempt.
@@ -200,10 +205,11 @@ def _request_operations(
     token = form_token(request.POST.get("token", ""))[:40] or uuid4().hex
     # The permission is checked for each command. This checks whether the cluster allows the action for each object.
     reasons = dict(registry.check_action(action, visit.state, keys, action.tier).refuses)
+    # The chosen node may have failed since the dialog was opened.
+    target = visit.state.find(Node, answers.get("target", ""))
+    gone = node_refusal(target) if target and target.state not in IN_SERVICE else NOTHING
     requests = {
-        key: batches.CommandRequest(
-            f"{token}-{number}", registry.command(action, key, answers), reasons.get(key, NOTHING)
-        )
+        key: batches.CommandRequest(f"{token}-{number}", registry.command(action, key, answers), reasons.get(key, gone))
         for number, key in enumerate(keys)
     }
     why = request.POST.get("reason", "")

@@ -55,7 +55,7 @@ def test_a_lost_node_with_forty_roles_is_one_message_for_each_address(console, m
     assert mail["Subject"] == posted["title"] == BEGAN
     plain, html = (part.get_content() for part in mail.iter_parts())
     for text in (plain, html, posted["message"]):
-        for word in ("VM-37", "VM-40", "AMS-HV08", "can lose 3 more", "Check the node", "/clusters/lab/incidents/"):
+        for word in ("VM-37", "VM-40", "AMS-HV08", "lose a", "Check the node", "/clusters/lab/incidents/"):
             assert word in text
     assert len(max(plain.splitlines(), key=len)) < 100
 

@@ -9,7 +9,7 @@ from clustermgr.maintenance.domain.validation.definition import ValidationVerdic
 from clusters.domain import codec, forecast
 from clusters.domain.incidents.problems import find_causes, is_healthy
 from clusters.domain.incidents.rules import RuleCode
-from clusters.domain.items import ClusterInfo, Disk, Node, Role, key_of
+from clusters.domain.items import ClusterInfo, Disk, Node, Resource, Role, key_of
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.balancing import ProcessorUse, recommend
 from clusters.domain.placement.capacity import Capacity
@@ -42,7 +42,7 @@ def cluster(*items):
 
 
 def test_a_node_with_unknown_memory_is_the_last_candidate_and_says_so():
-    state = cluster(FREE)
+    state = cluster(FREE, Resource("vm", "vm", "r", possible_owners=("1", "2", "3")))
     known, unknown = placement.rank(state, "r", {"1"}).candidates
     assert (known.node, known.free_after_mb, known.notes) == ("3", 4 * GB, ())
     assert (unknown.node, unknown.free_after_mb, unknown.notes[0].code) == ("2", None, "memory-may-not-suffice")

@@ -58,7 +58,7 @@ def test_a_second_click_creates_no_second_machine(alice: Client) -> None:
         ({"name": ""}, "This field is required."),
         ({"memory": "a lot"}, "Enter an amount such as 8 GB."),
         ({"memory": "4,5,6"}, "Enter an amount such as 8 GB."),
-        ({"memory": "9999 GB"}, "No node can run this role."),
+        ({"memory": "9999 GB"}, "enough free memory"),
         ({"source": "template"}, "Select a file."),
         (
             {"dynamic": "on", "minimum": "9", "maximum": "10"},

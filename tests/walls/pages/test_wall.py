@@ -1,6 +1,7 @@
 """The page of a status wall: what it shows, and who may see it."""
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 from importlib import import_module
 
@@ -16,13 +17,14 @@ from clustermgr.alerts.models import Silence
 from clustermgr.walls.live import find_view, view_of_wall
 from clustermgr.walls.models import Wall
 from clusters.access.permissions import EVERYTHING, Audience
-from clusters.domain.items import Node, Witness
-from clusters.domain.states import NodeState, WitnessKind, WitnessState
+from clusters.domain.incidents.problems import is_down
+from clusters.domain.items import Node, Role, Witness
+from clusters.domain.states import NodeState, RoleState, WitnessKind, WitnessState
 from clusters.ledger.masked_numbers import numbers_of
 from clusters.models import Cluster, Grant, MaskedNumber
 from clusters.operations import services
 from clusters.presenters.board.names import letters
-from clusters.presenters.current_state import clear_caches
+from clusters.presenters.current_state import clear_caches, state_of
 from tests.clusters.live.simulated_browser import Element, read
 from tests.support import sample_cluster
 
@@ -69,13 +71,16 @@ def test_all_users_of_a_wall_share_its_updates(wall: Wall, cluster: Cluster) -> 
 def test_a_strip_shows_state_quorum_nodes_and_work(wall: Wall, bob: Client) -> None:
     assert found(page(bob), "wall-strips").text().split("Unknown") == [
         "hv-ams Critical ",
-        " can lose 3 more nodes 6/6 up AMS-HV03 draining 5/16",
+        " can lose at least 3 nodes 6/6 up 1 role down",
     ]
 
 
 def test_a_failed_witness_comes_before_operations(wall: Wall, cluster: Cluster, bob: Client) -> None:
     witness = Witness("witness", "Disk", WitnessKind.DISK, WitnessState.OFFLINE)
-    sample_cluster.store(cluster, instead=(witness,))
+    running = (
+        replace(role, state=RoleState.ONLINE, status="running") for role in state_of(cluster).all(Role) if is_down(role)
+    )
+    sample_cluster.store(cluster, instead=(witness, *running))
     assert found(page(bob), "wall-strips").text().endswith("Disk witness offline")
 
 

@@ -119,7 +119,8 @@ def test_a_masked_wall_shows_no_name_in_a_reason(cluster: Cluster, browser: Clie
 def test_no_problems_are_claimed_only_if_that_is_certain(cluster: Cluster, browser: Client) -> None:
     assert rows(browser) == []  # a role has failed, but its incident is not stored yet
     cluster.delete()
-    healthy = LedgerWriter("lab", ClusterInfo("self", "LAB", survives=1), Node("n1", "N1")).cluster
+    info = ClusterInfo("self", "LAB", votes=3, votes_needed=2, votes_present=3, survives=1)
+    healthy = LedgerWriter("lab", info, *(Node(f"n{number}", f"N{number}") for number in (1, 2, 3))).cluster
     Source.objects.create(cluster=healthy, name="engine", seen_at=NOON)
     assert rows(browser) == ["No problems"]
     add(healthy, "role-failed", "sql-01", NOTHING, ended_at=NOON)

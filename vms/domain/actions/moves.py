@@ -7,9 +7,9 @@ from clusters.domain.actions import risks
 from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first
 from clusters.domain.actions.submenus import MOVES
 from clusters.domain.commands import Command, MoveRole
-from clusters.domain.editing.networks import migration_refusal
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.migration_networks import migration_refusal
 from clusters.domain.placement.migration_slots import refuses_excess
 from clusters.domain.state import State
 from vms.domain import conditions as vm

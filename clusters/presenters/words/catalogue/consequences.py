@@ -209,8 +209,8 @@ FORECASTS = {
     "forecast-roles-move": ngettext_lazy("%(count)s role would move.", "%(count)s roles would move.", "count"),
     "forecast-roles-start": ngettext_lazy("%(count)s role would start.", "%(count)s roles would start.", "count"),
     "forecast-survives": ngettext_lazy(
-        "The cluster would then survive %(count)s more node.",
-        "The cluster would then survive %(count)s more nodes.",
+        "The quorum would then survive %(count)s more failure.",
+        "The quorum would then survive %(count)s more failures.",
         "count",
     ),
     "forecast-next-failure": lazy(

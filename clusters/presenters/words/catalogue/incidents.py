@@ -15,7 +15,14 @@ SENTENCES = Sentences(
         ),
         "incident-no-margin": lazy("The next node failure stops the cluster."),
         "incident-small-margin": ngettext_lazy(
-            "The cluster can lose only %(count)s more node.", "The cluster can lose only %(count)s more nodes.", "count"
+            "The quorum survives only %(count)s more failure.",
+            "The quorum survives only %(count)s more failures.",
+            "count",
+        ),
+        "incident-rehearsal-worse": ngettext_lazy(
+            "%(count)s rehearsal has a worse result than before.",
+            "%(count)s rehearsals have worse results than before.",
+            "count",
         ),
         "incident-witness": lazy("The witness does not respond."),
         "incident-node-down": lazy("The node is down."),

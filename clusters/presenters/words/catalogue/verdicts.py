@@ -15,6 +15,13 @@ NEEDS = {
 OUTAGES = {
     "forecast-not-safe": lazy("Not safe: %(why)s"),
     "forecast-safety-unknown": lazy("Not certain: %(why)s"),
+    "not-safe": lazy("Nothing was done, because it is not safe. %(why)s"),
+    "safety-unknown": lazy("Nothing was done, because it is unknown whether it is safe. %(why)s"),
+    "verdict-plan-loses-roles": lazy("In the plan of the cluster, no other node takes %(roles)s."),
+    "verdict-wrong-target": lazy("The cluster would send %(role)s to %(node)s, where it cannot run. %(why)s"),
+    "weaker-owner-not-possible": lazy("The present owner node would be no possible owner of %(roles)s."),
+    "weaker-roles-stranded": lazy("If %(node)s fails after this change, %(roles)s would stay offline. %(why)s"),
+    "weaker-margin": lazy("After this change, the number of nodes that can fail is %(count)s instead of %(before)s."),
     "verdict-cluster-stops": lazy("The cluster would stop with all its roles."),
     "verdict-never-observed": lazy("The cluster has not responded yet."),
     "verdict-quorum-unknown": lazy("The cluster does not report whether it has quorum."),

@@ -126,7 +126,8 @@ def test_a_machine_that_may_be_in_use_counts_as_running(items):
     ids=repr,
 )
 def test_what_leaves_running_roles_alone_stays_reversible(command):
-    assert (risk_of(command, state_with()), content_effects([command], state_with())) == (REVERSIBLE, ())
+    effects = [one for one in content_effects([command], state_with()) if not one.code.startswith("weaker-")]
+    assert (risk_of(command, state_with()), effects) == (REVERSIBLE, [])
 
 
 DRAINED, APART = replace(N1, paused=True), (("members", "web,fs"), ("rule_type", "different-nodes"))

@@ -5,9 +5,10 @@ from dataclasses import replace
 import pytest
 
 from clusters.domain.commands import SetMigrationNetworks, SetNetwork
-from clusters.domain.editing.networks import automatic_metrics, migration_refusal, refusal, without_migration_network
+from clusters.domain.editing.networks import automatic_metrics, refusal
 from clusters.domain.items import Interface, Item, Network, Resource
 from clusters.domain.migration_networks import migration_networks
+from clusters.domain.placement.migration_networks import migration_refusal, without_migration_network
 from clusters.domain.requests.undo import undo_command
 from clusters.domain.states import NetworkState, NetworkUse
 from tests.support.small_cluster import cluster

@@ -48,7 +48,7 @@ def test_settings_of_a_machine_say_that_monitored_services_are_not_read(alice, m
 
 
 def test_possible_nodes_of_a_machine_say_that_its_possible_owners_are_not_read(bob):
-    assert "possible owners not read" in shown(bob, f"roles/{READ_MACHINE}?tab=where")
+    assert "have not been read from Windows" in shown(bob, f"roles/{READ_MACHINE}?tab=where")
     assert "possible owners not read" not in shown(bob, "roles/sofs-01?tab=where")
 
 

@@ -59,4 +59,4 @@ def test_the_page_names_what_is_wrong(bob: Client, cluster: Cluster) -> None:
 
 def test_the_sections_of_the_features_stand_between_operations_and_roles(bob: Client) -> None:
     names = [section.name for section in bob.get("/handover/").context["sections"]]
-    assert names == ["incidents", "failed", "nodes", "operations", "patching", "silences", "roles"]
+    assert names == ["verdicts", "incidents", "failed", "nodes", "operations", "patching", "silences", "roles"]

@@ -8,6 +8,7 @@ from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.states import DrainState, NodeState
 from clusters.models import Cluster
+from clusters.presenters.details import places
 from tests.support import sample_cluster
 
 STOPPED = Node("ams-hv02", "AMS-HV02", NodeState.UP, paused=True, drain=DrainState.FAILED, memory_mb=393216)
@@ -16,7 +17,7 @@ STOPPED = Node("ams-hv02", "AMS-HV02", NodeState.UP, paused=True, drain=DrainSta
 @pytest.mark.parametrize(
     ("owners", "reason"),
     [
-        (("ams-hv02",), "No node can run this role."),
+        (("ams-hv02",), "None of the role&#x27;s possible owners"),
         (None, "The move failed. See the events of the role for the reason."),
     ],
 )
@@ -34,6 +35,7 @@ def test_the_free_memory_of_nodes_is_calculated_once(
 ) -> None:
     sample_cluster.store(cluster, instead=(STOPPED,))
     counted = Mock(wraps=Capacity)
-    monkeypatch.setattr(placement, "Capacity", counted)
+    for module in (placement, places):
+        monkeypatch.setattr(module, "Capacity", counted)
     alice.get("/clusters/ams/nodes/ams-hv02?tab=roles")
     assert counted.call_count == 1

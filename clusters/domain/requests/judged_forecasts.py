@@ -1,0 +1,40 @@
+"""Lets the judge add to a forecast what the planner of the cluster does not see."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from clusters.domain.commands import Command
+from clusters.domain.forecast import Forecast, RoleEffect
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.role_needs import without_paths
+from clusters.domain.requests.claims import drained_node, switched_off_node
+from clusters.domain.requests.next_loss import judged_next_loss, remaining_nodes
+from clusters.domain.state import State
+from clusters.domain.verdicts.forecasts import joined, with_margins, with_plan
+from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.of_commands import together, verdict_on
+
+
+def judge_after(state: State, commands: Sequence[Command]) -> Judge:
+    judge = Judge(state)
+    for outage in together(commands, state):
+        judge.suffer(outage)
+    return judge
+
+
+def next_loss_after(state: State, predicted: State, commands: Sequence[Command]) -> Message:
+    """Return what the loss of one more node would mean; NOTHING unless one node goes, and the cluster still runs."""
+    nodes = remaining_nodes(predicted, commands) if predicted.cluster.has_quorum else ()
+    return judged_next_loss(judge_after(state, commands), nodes) if nodes else NOTHING
+
+
+def judged(forecast: Forecast, state: State, commands: Sequence[Command]) -> Forecast:
+    """Return the forecast with the verdict, and with what the cluster can still lose."""
+    forecast = joined(forecast, with_plan(verdict_on(state, commands), forecast, state, commands))
+    targets = {outcome.target for outcome in forecast.outcomes if outcome.effect is RoleEffect.MOVES}
+    slow = (say("access-redirected-there", node=node) for node in sorted(targets & without_paths(state)))
+    forecast = replace(forecast, findings=(*forecast.findings[:1], *slow, *forecast.findings[1:]))
+    if forecast.afterwards is None:
+        return forecast
+    node = next(filter(None, (drained_node(command) or switched_off_node(command) for command in commands)), "")
+    return with_margins(forecast, judge_after(state, commands), node)

@@ -1,0 +1,80 @@
+"""All pages show the same headline: what is down, and what the cluster can still lose."""
+
+from dataclasses import replace
+
+import pytest
+
+from clusters.domain.items import Resource
+from clusters.domain.states import AccessState, DrainState, NodeState, RoleState
+from clusters.models import Operation
+from tests.clusters.domain.verdicts.small_cluster import WEB, WINDOWS, access, node
+from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluster
+from tests.rehearsals.pages.test_rehearsals import observe
+from tests.support.responses import text
+
+PAGES = ("/", "/clusters/ams/", "/clusters/ams/roles/", "/handover/")
+INFO = replace(WINDOWS, survives=1)
+RUNNING = replace(WEB, status="running")
+PINNED = Resource("vm", "vm", "web", "virtual-machine", possible_owners=("N1",))
+
+
+def show(cluster, *items):
+    observe(cluster, small_cluster(INFO, RUNNING, *items))
+
+
+def waiting(name):
+    return replace(WEB, id=name, name=name, state=RoleState.OFFLINE, status="waiting", severity=2)
+
+
+@pytest.mark.parametrize("page", PAGES)
+def test_a_pinned_machine_is_named_with_its_limit(bob, cluster, page):
+    show(cluster, PINNED)
+    shown = text(bob.get(page))
+    assert "Cannot lose a node. Limit: owners" in shown
+    assert "If N1 fails: web would stay offline." in shown
+
+
+@pytest.mark.parametrize("page", PAGES)
+def test_roles_that_wait_are_down(bob, cluster, page):
+    show(cluster, *map(waiting, "ABCDE"))
+    assert "A, B, C and 2 more are down." in text(bob.get(page))
+    assert "Critical" in text(bob.get(page))
+
+
+def test_nodes_are_named_if_no_role_is_down_and_nothing_is_claimed_about_unknown_ones(bob, cluster):
+    show(cluster)
+    assert "Nothing is down." in text(bob.get(PAGES[1]))
+    show(cluster, node("N3", state=NodeState.DOWN))
+    assert "N3 is down." in text(bob.get(PAGES[1]))
+    show(cluster, node("N3", state=NodeState.UNKNOWN))
+    assert "is down." not in text(bob.get(PAGES[1]))
+
+
+def test_properties_warn_before_the_only_other_owner_is_taken_away(alice, cluster):
+    show(cluster, replace(PINNED, possible_owners=None))
+    address = "/clusters/ams/do/set-possible-owners?kind=resource"
+    answer = alice.post(address, {"key": "vm", "possible_owners": "N1"})
+    assert "If N1 fails after this change, web would stay offline." in text(answer)
+    assert not Operation.objects.exists()
+
+
+def test_a_role_shows_its_restricted_owners_and_a_stopped_drain_offers_to_change_them(alice, cluster):
+    show(cluster, PINNED, node("N1", paused=True, drain=DrainState.FAILED))
+    assert "Possible owners: N1" in text(alice.get("/clusters/ams/roles/web"))
+    assert "do/set-possible-owners?kind=resource" in alice.get("/clusters/ams/nodes/N1").content.decode()
+
+
+def test_the_board_shows_a_node_without_a_path(bob, cluster):
+    show(cluster, access("N2", state=AccessState.BLOCK_REDIRECTED, reason="NoDiskConnectivity"))
+    assert "N2 has no path to the storage." in text(bob.get("/clusters/ams/nodes/?view=board"))
+
+
+def test_an_open_dialog_learns_that_its_node_has_failed(alice, cluster):
+    show(cluster)
+    address = "/clusters/ams/do/live-migrate?kind=role&key=web"
+    asks_again = alice.get(address).context["dialog"].nodes_href
+    assert alice.get(asks_again).status_code == 204
+    show(cluster, node("N2", state=NodeState.DOWN))
+    assert "The node is down." in text(alice.get(asks_again))
+    refused = alice.post(address, {"key": "web", "target": "N2"})
+    assert refused.context["dialog"].error.startswith("The node is down.")
