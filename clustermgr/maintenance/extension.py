@@ -20,6 +20,7 @@ from clusters.live.regions import REGIONS
 from clusters.models.run import RUN_MODELS
 from clusters.operations.retention import OLD_ROWS
 from clusters.operations.services import UPDATING_REFUSALS
+from clusters.operations.verdicts import NODES_IN_WORK
 from clusters.presenters.pages.handover import FURTHER_SECTIONS
 from clusters.presenters.pages.overview import FURTHER_FACTS
 from clusters.presenters.pages.patching_link import PATCHING_LINKS
@@ -32,6 +33,7 @@ EXTENSION = Extension(
     ),
     rules=(
         UPDATING_REFUSALS.plus(patching.against_updating),
+        NODES_IN_WORK.plus(patching.nodes_in_work),
         REPORTERS.plus_new({"patching": patching.waiting_runs}),
         WITHOUT_CONTROLLER.plus(log_downloads.RECORDED_AS),
     ),

@@ -1,24 +1,27 @@
 """Adds to a verdict what the state does not say: its age, open operations, and a recent plan of the cluster."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from datetime import datetime
 
 from django.db.models import QuerySet
 
 from clusters.domain import codec
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, ShutDownNode
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN
+from clusters.domain.requests.open_commands import verdict_beside
 from clusters.domain.state import State
+from clusters.domain.values.tables import Rows
 from clusters.domain.verdicts.forecasts import with_plan
-from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, unknown
 from clusters.ledger.sources import MAIN, has_current_data
 from clusters.models import Operation, Source
 from clusters.operations import inquiries
 
 OLD_DATA = unknown(Limit.DATA, say("state-is-outdated"))
+NODES_IN_WORK: Rows[Callable[[int], Iterable[str]]] = Rows()
+"""Functions that return the nodes of a cluster which may restart at any moment without an open operation."""
 
 
 def verdict_now(cluster_id: int, state: State, requested: Sequence[Command], now: datetime) -> Verdict:
@@ -31,13 +34,20 @@ def verdict_after(
     cluster_id: int, state: State, requested: Sequence[Command], done: Sequence[Command], now: datetime
 ) -> Verdict:
     """Return the verdict on a current state, after the commands in `done`."""
-    verdict = verdict_on(state, requested, done)
+    done = [*done, *expected_restarts(cluster_id, requested)]
+    verdict = verdict_beside(state, requested, done)
     forecast = inquiries.valid_forecast(cluster_id, requested, now)
     if forecast is None:
         return verdict
     planned = with_plan(verdict, forecast, state, requested)
     # The planner knows nothing of queued operations, so it removes no doubt while there are any.
     return join((verdict, planned)) if done else planned
+
+
+def expected_restarts(cluster_id: int, requested: Sequence[Command]) -> list[Command]:
+    """Return the restarts that patching runs are about to cause, except those of the requested nodes."""
+    nodes = {node for find in NODES_IN_WORK for node in find(cluster_id)}
+    return [ShutDownNode(node, restart=True) for node in sorted(nodes - {command.subject.id for command in requested})]
 
 
 def age_verdict(cluster_id: int, now: datetime) -> Verdict:

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 from clusters.domain import quorum
 from clusters.domain.bookings import memory_in_use
 from clusters.domain.items import Item, Node, Role, key_of
-from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity, without_memory
@@ -15,10 +14,11 @@ from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 from clusters.domain.text.name_lists import listed
 from clusters.domain.verdicts.loses import Judge
-from clusters.domain.verdicts.margin import NodeFailure, single_failures
+from clusters.domain.verdicts.margin import NodeFailure, margin_of, single_failures
 from clusters.domain.verdicts.outage import failure
-from clusters.domain.verdicts.verdict import YES, Limit, Reason, Verdict, join, no
+from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 from clusters.domain.verdicts.votes import Votes, at_present
+from vms.domain import sizing
 
 NEW = "\0"
 """Begins the ids of planned machines. No cluster can use it in a name."""
@@ -58,7 +58,7 @@ class CapacityOutlook:
     memory: tuple[NodeMemory, ...]
     next_losses: tuple[NodeFailure, ...]
     verdict: Verdict
-    next_doubts: tuple[Reason, ...]  # why it is unknown whether all roles survive one more failure
+    next_verdict: Verdict  # whether any further node can fail
 
 
 def unknown(state: State, count: int) -> Message:
@@ -92,25 +92,27 @@ def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> Cap
     )
     failures = list(single_failures(after)) if votes.quorum else []
     next_losses = sorted((loss for loss in failures if loss.stranded), key=lambda loss: -len(loss.stranded))
-    next_doubts = join(loss.verdict for loss in failures).missing
+    with_votes = Judge(with_new)
+    with_votes.suffer(outage)
+    next_verdict = margin_of(with_votes).for_one_node if votes.quorum else YES
     verdict = join((at_present(state), counted.verdict(), no(Limit.MEMORY, refusal) if refusal else YES, placed))
-    return CapacityOutlook(added, refusal, votes, stopped, memory, tuple(next_losses), verdict, next_doubts)
+    return CapacityOutlook(added, refusal, votes, stopped, memory, tuple(next_losses), verdict, next_verdict)
 
 
 def _add_machines(state: State, count: int, memory_mb: int) -> tuple[int, Message, State]:
     """Return how many machines fit, why the next one does not, and the state with them."""
     capacity = Capacity(state)
-    added: list[tuple[Key, Item]] = []
+    added: list[Item] = []
     for number in range(1, count + 1):
         role = Role(f"{NEW}{number}", "", RoleType.VIRTUAL_MACHINE, memory_mb=memory_mb)
         target = placement.best(role, capacity)
         if not target:
             refused = state.with_changes([(key_of(role), role)])
             reason = placement.rank(refused, role.id, capacity=capacity).reason
-            return len(added), reason, state.with_changes(added)
+            return number - 1, reason, state.with_changes((key_of(item), item) for item in added)
         capacity.add_role(role, target)
-        added.append((key_of(role), replace(role, state=RoleState.ONLINE, owner=target)))
-    return count, NOTHING, state.with_changes(added)
+        added += sizing.planned(replace(role, state=RoleState.ONLINE, owner=target), state)
+    return count, NOTHING, state.with_changes((key_of(item), item) for item in added)
 
 
 def is_new(role: Role) -> bool:

@@ -52,6 +52,8 @@ class MachineNeeds:
         # libvirt leaves out a missing DVD.
         if machine.dvd and is_windows(self._state.cluster):
             lacks += self._file(machine.dvd, machine, is_disk=False)
+        if machine.pending and self._is_real:
+            lacks += self._memory_of_next_start(machine)
         if not machine.is_hardware_known:
             lacks.append(Lack(self._nodes - {machine.owner}, say("machine-hardware-unread"), is_certain=False))
         return lacks
@@ -90,6 +92,14 @@ class MachineNeeds:
             yield Lack(without, say("firmware-missing-there", firmware=firmware.upper()))
         if self._is_real and (unread := self._nodes - {owner, *(offer.id for offer in self._offers)}):
             yield Lack(unread, say("host-unread"), is_certain=False)
+
+    def _memory_of_next_start(self, machine: VirtualMachine) -> Iterator[Lack]:
+        text = dict(machine.pending).get("memory_mb", "")
+        needed_mb = int(text) if text.isdecimal() else 0
+        others = (node for node in self._state.nodes() if node.id in self._nodes and node.id != machine.owner)
+        tight = frozenset(node.id for node in others if node.memory and node.memory.free_mb < needed_mb)
+        if tight and needed_mb > machine.known_memory_mb:
+            yield Lack(tight, say("memory-may-not-suffice"), is_certain=False)
 
     def _file(self, path: str, machine: VirtualMachine, *, is_disk: bool) -> Iterator[Lack]:
         """A file that is on no volume. Other nodes may have the same DVD at the same path, but never the same disk."""

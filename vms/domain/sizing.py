@@ -4,14 +4,15 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from clusters.domain.items import Disk, Role, key_of
+from clusters.domain.items import Disk, Item, Resource, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.verdicts.margin import single_failures
+from clusters.domain.verdicts.margin import margin, single_failures
+from clusters.domain.verdicts.verdict import YES, Verdict
 from vms.domain.items import UnclusteredMachine
 
 NUMBER_AT_END = re.compile(r"(.*?)(\d+)", re.DOTALL)
@@ -27,7 +28,8 @@ class NodeRoom:
     before_mb: int
     after_mb: int
     refusal: Message
-    is_unknown: bool = False
+    is_unknown: bool = False  # its free memory
+    doubts: tuple[Message, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,23 +37,26 @@ class Fit:
     """Where a machine fits. `node` is the requested or the best one, or "" if there is none; then `refusal` says why.
 
     `stranded` is the largest number of roles that could not restart after the loss of one node, with this machine.
+    `after_failure` says whether the cluster then survives the loss of any node.
     """
 
     node: str
     refusal: Message
     rooms: tuple[NodeRoom, ...]
-    stranded: int
+    stranded: int = 0
+    after_failure: Verdict = YES
 
     @property
     def count(self) -> int:
         """Return how many nodes can certainly take the machine."""
-        return sum(not room.refusal and not room.is_unknown for room in self.rooms)
+        return sum(not room.refusal and not room.is_unknown and not room.doubts for room in self.rooms)
 
 
 def fit(state: State, role: Role, node: str = "") -> Fit:
     """Return where the role fits, with its memory in `memory_mb`. What it uses in the state now counts as free."""
     stopped = replace(role, state=RoleState.OFFLINE, owner="", target="")
-    without = state.with_changes([(key_of(role), stopped)])
+    items = [stopped] if state.find(Role, role.id) else planned(stopped, state)
+    without = state.with_changes((key_of(item), item) for item in items)
     capacity = Capacity(without)
     ranking = placement.rank(without, role.id, capacity=capacity)
     refusals = {refusal.node: refusal.reason for refusal in ranking.refusals}
@@ -59,18 +64,24 @@ def fit(state: State, role: Role, node: str = "") -> Fit:
     refusal = refusals.get(target, NOTHING) if node else ranking.reason
     rooms = []
     for member in capacity.nodes:
-        used = capacity.bookings.memory_mb[member.id]
+        used = capacity.bookings.memory_mb[member.id] + capacity.other_machines_mb[member.id]
         added = role.known_memory_mb if member.id == target and not refusal else 0
         reason = refusals.get(member.id, NOTHING)
-        is_unknown = member.is_memory_unknown and member.state in IN_SERVICE
+        is_unknown = member.id in capacity.unknown_memory or (member.is_memory_unknown and member.state in IN_SERVICE)
+        doubts = () if reason else placement.doubts(stopped, member.id, capacity)
         all_mb = member.memory.all_mb if member.memory else 0
-        rooms.append(NodeRoom(member.id, member.name, all_mb, used, used + added, reason, is_unknown))
+        rooms.append(NodeRoom(member.id, member.name, all_mb, used, used + added, reason, is_unknown, doubts))
+    if refusal or not target:
+        return Fit("", refusal, tuple(rooms))
     running = replace(role, state=RoleState.ONLINE, owner=target, target="")
     afterwards = without.with_changes([(key_of(role), running)])
-    stranded = (
-        max((len(loss.stranded) for loss in single_failures(afterwards)), default=0) if target and not refusal else 0
-    )
-    return Fit("" if refusal else target, refusal, tuple(rooms), stranded)
+    stranded = max((len(loss.stranded) for loss in single_failures(afterwards)), default=0)
+    return Fit(target, refusal, tuple(rooms), stranded, margin(afterwards).for_one_node)
+
+
+def planned(role: Role, state: State) -> list[Item]:
+    """Return the items of a machine that does not exist yet. It is known that every node will be a possible owner."""
+    return [role, Resource(role.id, role.name, role.id, possible_owners=tuple(node.id for node in state.nodes()))]
 
 
 def shared_volumes(state: State) -> tuple[Disk, ...]:

@@ -87,8 +87,8 @@ def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
 
 
 def _next_answer(plan: CapacityOutlook, names: Mapping[str, str]) -> str:
-    if plan.next_doubts:
-        return sentence(plan.next_doubts[0].message, names)
+    if found := plan.next_verdict.reasons or plan.next_verdict.missing:
+        return sentence(found[0].message, names)
     return _("All roles can restart after the loss of any other node.") if plan.votes.quorum else ""
 
 

@@ -14,6 +14,7 @@ from clusters.domain.items import Disk
 from clusters.domain.state import State
 from clusters.domain.states import Priority
 from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.verdict import Verdict
 from clusters.presenters.as_command.texts import Call
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import values
@@ -171,14 +172,25 @@ def _answer(fit: Fit, names: Mapping[str, str]) -> tuple[str, str]:
     if unknown := [room.name for room in fit.rooms if room.is_unknown]:
         detail = _("The free memory of %(nodes)s is unknown.") % {"nodes": ", ".join(unknown)}
         return answer % {"count": count} if count else _("Unknown"), detail
+    if not count and (doubts := [doubt for room in fit.rooms for doubt in room.doubts]):
+        return _("Unknown"), sentence(doubts[0], names)
     if not fit.stranded:
-        return answer % {"count": count}, _("All roles can still restart after the loss of any one node.")
+        return answer % {"count": count}, _after_failure(fit.after_failure, names)
     detail = ngettext(
         "But after the loss of one node, %(count)s role could not restart.",
         "But after the loss of one node, %(count)s roles could not restart.",
         fit.stranded,
     )
     return answer % {"count": count}, detail % {"count": fit.stranded}
+
+
+def _after_failure(verdict: Verdict, names: Mapping[str, str]) -> str:
+    if verdict.is_yes:
+        return _("All roles can still restart after the loss of any one node.")
+    why = sentence((verdict.reasons or verdict.missing)[0].message, names)
+    if verdict.reasons:
+        return _("The cluster does not survive the failure of each node. %(why)s") % {"why": why}
+    return _("Not certain: %(why)s") % {"why": why}
 
 
 def _largest_node(fit: Fit) -> str:

@@ -7,7 +7,8 @@
 # patch_restart  restart each node through the console (simulated clusters and Windows)
 # patch_reason   for the list of operations
 # patch_force    do not make the checks of the console's patching run; the cluster may then stop
-# patch_ignore_refusals  the codes of single checks to leave out, separated by commas; safety-unknown accepts an unknown verdict
+# patch_ignore_refusals  the codes of single checks to leave out, separated by commas; safety-unknown accepts an unknown verdict.
+#                        With it, the console does not check again when a drain or restart starts
 - name: Check the inventory # in a play of its own, because Ansible skips a play without hosts and reports success
   hosts: localhost
   gather_facts: false

@@ -291,13 +291,13 @@ function Complete-Name($Command, $Parameter, [string]$Word, $Ast, $Bound) {
         }
     } catch { }
 }
-function New-Parameter([string[]]$Names, $Action, [switch]$Acts) {  # parameters of many commands, and what an action of the server asks for
+function New-Parameter([string[]]$Names, $Action, [switch]$Acts, [switch]$Creates) {  # parameters of many commands, and what an action of the server asks for
     $parameters = [RuntimeDefinedParameterDictionary]::new()
     $add = {
         $parameters[$args[0]] = [RuntimeDefinedParameter]::new($args[0], $args[1], [System.Collections.ObjectModel.Collection[Attribute]]::new())
         foreach ($attribute in $args[2]) { $parameters[$args[0]].Attributes.Add($attribute) }
     }
-    foreach ($name in $Names + 'Cluster' + 'InputObject' + $(if ($Acts) { @('Reason', 'OnlyIfSafe') + $Ignored }) -ne $null) {
+    foreach ($name in $Names + 'Cluster' + 'InputObject' + $(if ($Acts) { @('Reason') + $(if (-not $Creates) { @('OnlyIfSafe') } else { @() }) + $Ignored }) -ne $null) {
         $attributes = @([Parameter]@{ ValueFromPipeline = $name -eq 'InputObject' })
         if ('Name', 'Object', 'Node', 'TargetNode' -contains $name) {
             $attributes[0].Position = [int]($name -ne 'Name')
@@ -393,7 +393,7 @@ function Invoke-ConClusterAction {  # any action of the server. What it asks for
         Invoke-Action $PSCmdlet $PSBoundParameters @($input) $kinds $Request.ToLowerInvariant() -1 (Get-Answer $fields $PSBoundParameters) -Destroys:([bool]$fields.confirm)
     }
 }
-function New-ConClusterVirtualMachine { [CmdletBinding(SupportsShouldProcess)] param() dynamicparam { New-Parameter Wait -Acts (Get-Action new-machine) }
+function New-ConClusterVirtualMachine { [CmdletBinding(SupportsShouldProcess)] param() dynamicparam { New-Parameter Wait -Acts -Creates (Get-Action new-machine) }
     end { Invoke-Action $PSCmdlet $PSBoundParameters @($input) cluster new-machine -1 (Get-Answer (Get-Action new-machine).properties $PSBoundParameters) } }
 function Wait-ConClusterOperation { [CmdletBinding()] param([Parameter(Mandatory, ValueFromPipeline)][object]$InputObject, [int]$Wait = -1)
     end { try { $all = @($input); Wait-Operation $all $Wait; $all } catch { $PSCmdlet.ThrowTerminatingError($_) } } }

@@ -4,9 +4,7 @@ from collections.abc import Iterable
 from datetime import datetime
 
 from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN, against_node
-from clustermgr.maintenance.domain.patching.run import IN_WORK
-from clustermgr.maintenance.models import PatchingRun
-from clustermgr.maintenance.services.patching import against_other_updates, run_of
+from clustermgr.maintenance.services.patching import against_other_updates, nodes_in_work
 from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
 from clusters.domain.messages import Message
 from clusters.domain.operations import OPEN
@@ -42,6 +40,4 @@ def verdicts(cluster: Cluster, state: State, nodes: Iterable[str], now: datetime
 def _leaving(cluster: Cluster) -> set[str]:
     """Return the nodes that the console may stop at any moment."""
     stopping = Operation.objects.filter(cluster=cluster, action__in=STOPPING_ACTIONS, status__in=list(OPEN))
-    runs = map(run_of, PatchingRun.objects.filter(cluster=cluster, ended_at=None))
-    in_work = (work.node for run in runs for work in run.nodes if work.stage in IN_WORK)
-    return {*stopping.values_list("subject", flat=True), *in_work}
+    return {*stopping.values_list("subject", flat=True), *nodes_in_work(cluster.pk)}

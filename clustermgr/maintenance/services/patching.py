@@ -12,7 +12,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
-from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, Run
+from clustermgr.maintenance.domain.patching.run import DECISIONS, IN_WORK, Decided, Run
 from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, continue_unseen, requests
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clustermgr.maintenance.models import PatchingRun
@@ -112,6 +112,12 @@ def against_updating(cluster: Cluster) -> Message:
     """Return that Cluster-Aware Updating must wait for the open run, or NOTHING."""
     is_patching = PatchingRun.objects.filter(cluster=cluster, ended_at=None).exists()
     return say("updating-during-patching") if is_patching else NOTHING
+
+
+def nodes_in_work(cluster_id: int) -> set[str]:
+    """Return the nodes that open runs have begun with, and not finished."""
+    runs = map(run_of, PatchingRun.objects.filter(cluster_id=cluster_id, ended_at=None))
+    return {work.node for run in runs for work in run.nodes if work.stage in IN_WORK}
 
 
 def waiting_runs(cluster_id: int) -> Iterator[ObjectProblem]:

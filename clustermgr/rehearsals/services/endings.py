@@ -14,6 +14,7 @@ from clustermgr.alerts.services.announcements import Words, tell_receivers
 from clustermgr.rehearsals.domain.comparison import is_worse, last_known
 from clustermgr.rehearsals.domain.results import Outcome, Report
 from clustermgr.rehearsals.models import DrillRun, NightlyDrill
+from clustermgr.rehearsals.services.incidents import worse_nights
 from clustermgr.rehearsals.services.runs import (
     CANCELLED,
     accepted_of,
@@ -107,5 +108,5 @@ def _failed_words(cluster: Cluster, error: Message) -> tuple[str, str]:
 
 def _delete_old(cluster: Cluster) -> None:
     runs = DrillRun.objects.filter(cluster=cluster)
-    needed = (row.pk for row in (_base(cluster), with_reports(cluster).first()) if row)
+    needed = (row.pk for row in (_base(cluster), with_reports(cluster).first(), *worse_nights(cluster.pk)) if row)
     runs.exclude(pk__in=[*runs.values_list("pk", flat=True)[:KEPT_RUNS], *needed]).delete()

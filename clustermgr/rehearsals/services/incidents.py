@@ -16,21 +16,27 @@ KIND = "rehearsals"
 
 def worse_results(cluster_id: int) -> Iterator[ObjectProblem]:
     """Yield the problem of a cluster that still survives less than before one of its nights."""
+    if nights := worse_nights(cluster_id):
+        rule = RULES[RuleCode.REHEARSAL_WORSE]
+        summary = say("incident-rehearsal-worse", count=len(set[str]().union(*nights.values())))
+        yield ObjectProblem(rule.code.value, Key(KIND, "nightly"), next(iter(nights)).cluster.name, rule.level, summary)
+
+
+def worse_nights(cluster_id: int) -> dict[DrillRun, set[str]]:
+    """Return the nights in which cases became worse, with those of them that still are."""
     rows = list(DrillRun.objects.filter(cluster_id=cluster_id, report__isnull=False).select_related("cluster"))
     if not any(row.is_nightly for row in rows):
-        return
-    cluster = rows[0].cluster
-    accepted = accepted_of(cluster)
+        return {}
+    accepted = accepted_of(rows[0].cluster)
     reports = [(row, report) for row in rows if (report := report_of(row))]
     latest = last_known(reports[0][1].outcomes, earlier_of(reports[0][0])) if reports else {}
     worse = {
-        outcome.case.key
+        row: {
+            outcome.case.key
+            for outcome in report.outcomes
+            if all(is_worse(one, earlier, accepted) for one in (outcome, latest.get(outcome.case.key, outcome)))
+        }
         for row, report in reports
         if row.is_nightly and (earlier := earlier_of(row))
-        for outcome in report.outcomes
-        if is_worse(outcome, earlier, accepted) and is_worse(latest.get(outcome.case.key, outcome), earlier, accepted)
     }
-    if worse:
-        rule = RULES[RuleCode.REHEARSAL_WORSE]
-        summary = say("incident-rehearsal-worse", count=len(worse))
-        yield ObjectProblem(rule.code.value, Key(KIND, "nightly"), cluster.name, rule.level, summary)
+    return {row: cases for row, cases in worse.items() if cases}

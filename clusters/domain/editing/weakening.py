@@ -62,13 +62,17 @@ CHANGED_ITEMS: Table[type, Callable[[Any, State], Iterable[Item]]] = Table({
 """By command: the items as it leaves them, if it changes something that the judge looks at. Other apps add theirs."""
 
 
-def weakenings(requested: Sequence[Command], state: State) -> tuple[Message, ...]:
-    """Return what the cluster survives less after all these commands."""
+def changed_items(requested: Sequence[Command], state: State) -> list[Item]:
     changed: list[Item] = []
     for command in requested:
         with suppress(ValueError):  # such a command is refused
             changed += CHANGED_ITEMS[type(command)](command, state) if type(command) in CHANGED_ITEMS else ()
-    if not changed:
+    return changed
+
+
+def weakenings(requested: Sequence[Command], state: State) -> tuple[Message, ...]:
+    """Return what the cluster survives less after all these commands."""
+    if not (changed := changed_items(requested, state)):
         return ()
     after = state.with_changes((key_of(item), item) for item in changed)
     return (*_misplaced(state, after), *(tuple(_newly_stranded(state, after)) or _smaller_margin(state, after)))

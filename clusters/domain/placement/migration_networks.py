@@ -1,12 +1,14 @@
 """Which nodes the networks for live migrations connect."""
 
 from collections import Counter
+from collections.abc import Collection
 
 from clusters.domain.items import Interface, Network
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.traits import Trait
 
 
 def without_migration_network(state: State) -> frozenset[str]:
@@ -27,6 +29,8 @@ def migration_refusal(state: State, source: str, target: str) -> Message:
     connected = connected_nodes(state, networks)
     if not networks or not source or not target or connected.get(source, set()) & connected.get(target, set()):
         return NOTHING
+    if target in _behind_routers(state, connected).get(source, ()):
+        return NOTHING
     return say("no-migration-network-between", node=source, other=target)
 
 
@@ -37,11 +41,24 @@ def unconnected_for_migrations(state: State) -> dict[str, set[str]]:
     members = {
         node.id: connected.get(node.id, set()) for node in state.nodes() if networks and node.state in IN_SERVICE
     }
+    routed = _behind_routers(state, connected)
     others = {
         source: {target for target, theirs in members.items() if target != source and own.isdisjoint(theirs)}
+        - routed.get(source, set())
         for source, own in members.items()
     }
     return {source: targets for source, targets in others.items() if targets}
+
+
+def _behind_routers(state: State, connected: Collection[str]) -> dict[str, set[str]]:
+    """Return for each of these nodes those with which it shares no subnet at all. Windows migrates through routers."""
+    if Trait.WINDOWS not in state.cluster.traits:
+        return {}
+    subnets = {node: set[str]() for node in connected}
+    for interface in state.all(Interface):
+        if interface.node in subnets:
+            subnets[interface.node].add(interface.network)
+    return {node: {other for other in subnets if own.isdisjoint(subnets[other])} for node, own in subnets.items()}
 
 
 def connected_nodes(state: State, networks: set[str]) -> dict[str, set[str]]:

@@ -23,7 +23,9 @@ MOVES_LIVE: Rows[Callable[[State, Role], bool]] = Rows()
 
 NO_PATH = "NoDiskConnectivity"
 """The reason of an access that is redirected because the node has no path of its own."""
-NOT_UNDERSTOOD = frozenset({"why-not-understood", "why-avoids", "why-clone-absent", "why-health-lowers-score"})
+NOT_UNDERSTOOD = frozenset(
+    {"why-not-understood", "why-avoids", "why-clone-absent", "why-clone-unpromotable", "why-health-lowers-score"}
+)
 """Placement reasons that only the cluster can evaluate. They concern the node that they name, or else all."""
 NEEDS_CAPACITY = "role-capacity"
 LACKS_CAPACITY = "capacity-may-not-suffice"
@@ -125,13 +127,16 @@ def own_disks(state: State) -> LacksOf | None:
 def networks(state: State) -> LacksOf | None:
     """An IP address comes online only on a node that is connected to its network. One address of a role is enough."""
     nodes = accepting_ids(state)
-    cut = defaultdict[str, set[str]](set)
-    for adapter in state.all(Interface):
-        if adapter.state in LINK_DOWN and adapter.node in nodes:
-            cut[adapter.network].add(adapter.node)
-    if not cut:
-        return None
+    adapters = state.all(Interface)
+    read = nodes.intersection(adapter.node for adapter in adapters)
+    working = defaultdict[str, set[str]](set)
+    for adapter in adapters:
+        if adapter.state not in LINK_DOWN:
+            working[adapter.network].add(adapter.node)
     known = state.all(Network)
+    cut = {network.id: read - working[network.id] for network in known}
+    if not any(cut.values()):
+        return None
 
     def lacks_of(role: Role) -> Sequence[Lack]:
         resources = () if role.type is RoleType.VIRTUAL_MACHINE else state.resources_of(role.id)

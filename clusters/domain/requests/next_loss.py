@@ -18,7 +18,8 @@ from clusters.domain.states import INTERNAL_ROLES
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import failure
-from clusters.domain.verdicts.verdict import Limit
+from clusters.domain.verdicts.storage import POOL_STOPS
+from clusters.domain.verdicts.verdict import Limit, Reason
 
 PENDING = say("forecast-next-failure-pending")
 UNKNOWN = say("forecast-next-failure-unknown")
@@ -52,13 +53,17 @@ def judged_next_loss(judge: Judge, nodes: Sequence[Node]) -> Message:
     verdicts = {node.id: judge.copy().suffer(failure(node.id)) for node in nodes}
     running = sum(map(len, judge.failover.hosted.values()))
     stopped = {
-        node: running if any(reason.limit is Limit.QUORUM for reason in verdict.reasons) else len(verdict.lost_roles)
+        node: running if any(map(_stops_all, verdict.reasons)) else len(verdict.lost_roles)
         for node, verdict in sorted(verdicts.items())
     }
     worst = max(stopped, key=stopped.__getitem__, default="")
     if worst and stopped[worst]:
         return say("forecast-next-failure", count=stopped[worst], node=worst)
     return FITS if all(verdict.is_yes for verdict in verdicts.values()) else UNKNOWN
+
+
+def _stops_all(reason: Reason) -> bool:
+    return reason.limit is Limit.QUORUM or reason.message.code == POOL_STOPS
 
 
 def worse_next_loss(judged: Message, planned: Message) -> Message:

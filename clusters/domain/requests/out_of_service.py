@@ -83,6 +83,12 @@ def against_restart_now(state: State, node: Node) -> Message:
     return against_restart(state, node.id) if node.paused else say("patching-resumed", node=node.id)
 
 
+def doubt_about_restart(state: State, node: Node) -> Message:
+    """Return a missing fact that `against_restart_now` does not wait for, or NOTHING."""
+    missing = loses(state, restart(node.id)).missing if node.state in IN_SERVICE else ()
+    return missing[0].message if missing else NOTHING
+
+
 def against_start(state: State, nodes: Collection[str]) -> Message:
     """Return why a run over these nodes could never continue, or NOTHING."""
     version = version_without_drain(state)

@@ -1,6 +1,6 @@
 """May this role run on that node?"""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from clusters.domain.items import Disk, Role, VolumeAccess
 from clusters.domain.messages import Message, say
@@ -28,6 +28,16 @@ def can_run(state: State, role: Role, node: str, way: Way = Way.STARTS, capacity
     doubts = (unknown(limit_of(doubt), doubt, [role.id]) for doubt in choice.doubts(role, node, capacity, way))
     blocked = [no(Limit.RECOVERY, why, [role.id]) for why in [recovery.against_starts(state)] if why]
     return join((votes.at_present(state), *blocked, *doubts, *_volumes(state, role, node)))
+
+
+def can_run_together(state: State, roles: Iterable[Role], node: str, way: Way, capacity: Capacity) -> Verdict:
+    """Return whether the node can run all these roles. `capacity` is not changed."""
+    capacity = capacity.copy()
+    verdicts = []
+    for role in roles:
+        verdicts.append(can_run(state, role, node, way, capacity))
+        capacity.add_role(role, node)
+    return join(verdicts)
 
 
 def limit_of(refusal: Message) -> Limit:

@@ -69,10 +69,11 @@ class Failover:
             self.capacity.stop_accepting(node, say("node-paused" if outage.manner is Manner.DRAIN else "node-down"))
         leaving = {role.id: (role, node) for node in nodes for role in self._leaving(node, outage.manner, findings)}
         waiting: list[Role] = []
+        unwanted = self.hosted.keys() - {outage.target} if outage.target else frozenset[str]()
         for role in by_priority(role for role, _node in leaving.values()):
             source = leaving[role.id][1]
             if outage.manner is Manner.DRAIN:
-                self._drain(role, source, findings)
+                self._drain(role, source, unwanted, findings)
             else:
                 waiting += self._restart(role, source, findings)
         while waiting:  # preempted roles try again last, and may preempt still less important ones
@@ -118,7 +119,7 @@ class Failover:
             self.capacity.stop_role(role, node)
             self.moved[role.id] = ""
 
-    def _drain(self, role: Role, source: str, findings: _Findings) -> None:
+    def _drain(self, role: Role, source: str, unwanted: Collection[str], findings: _Findings) -> None:
         role = role if role.owner == source else replace(role, owner=source, target="")
         if role.target and role.target != source and not self.capacity.node_refusals.get(role.target, True):
             self._record(role, role.target)  # its memory is booked there already
@@ -126,11 +127,11 @@ class Failover:
         # Asking how it moves takes long, and matters only if a live migration needs more than a start.
         needs_more = self.capacity.lacks(role, Way.LIVE).found != self.capacity.lacks(role).found
         way = way_of_drain(self.state, role) if needs_more else Way.STARTS
-        if target := choice.best(role, self.capacity, way=way):
+        if target := choice.best(role, self.capacity, unwanted, way):
             self.capacity.affinity.add(role.id, source, -1)
             self._place(role, target, findings, way)
         else:
-            self._lose(role, findings, way)
+            self._lose(role, findings, way, unwanted)
             self.hosted[source].append(role)
 
     def _restart(self, role: Role, source: str, findings: _Findings) -> Collection[Role]:
@@ -191,8 +192,8 @@ class Failover:
         self.hosted[target].append(replace(role, owner=target, target="") if role.target else role)
         self.moved[role.id] = target
 
-    def _lose(self, role: Role, findings: _Findings, way: Way = Way.STARTS) -> None:
-        why = choice.why_nowhere(role, self.capacity, way=way)
+    def _lose(self, role: Role, findings: _Findings, way: Way = Way.STARTS, unwanted: Collection[str] = ()) -> None:
+        why = choice.why_nowhere(role, self.capacity, unwanted, way)
         findings.lost[limit_of(why), why].append(role)
 
 

@@ -7,16 +7,17 @@ from clusters.domain import commands
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command
 from clusters.domain.faults import FaultType
-from clusters.domain.items import Role
+from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
+from clusters.domain.states import DiskUse
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run, limit_of
 from clusters.domain.verdicts.loses import Judge
-from clusters.domain.verdicts.outage import Outage, drain, failure, restart, stop
+from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 
 MOVES = {"move-role": Way.STARTS, "quick-migrate": Way.STARTS, "live-migrate": Way.LIVE}
@@ -28,7 +29,7 @@ def outages_of(command: Command, state: State) -> tuple[Outage, ...]:
     always_drains = Trait.ALWAYS_DRAINS in state.cluster.traits
     match command:
         case commands.PauseNode() if command.drain or always_drains:
-            return (drain(command.node),)
+            return (Outage((command.node,), Manner.DRAIN, target=command.target),)
         case commands.StopNode() | commands.EvictNode():
             return (stop(command.node),)
         case commands.ShutDownNode() | commands.PatchNode():
@@ -37,6 +38,9 @@ def outages_of(command: Command, state: State) -> tuple[Outage, ...]:
             return (failure(command.node),)
         case commands.TakeDiskOffline():
             return (Outage(volumes=(command.disk,)),)
+        case commands.SetDisk() if ("maintenance", "on") in command.values:
+            disk = state.find(Disk, command.disk)  # other disks stay online in maintenance mode
+            return (Outage(volumes=(disk.id,)),) if disk and disk.use is DiskUse.SHARED_VOLUME else ()
         case commands.InjectFault(fault=fault) if fault.type is FaultType.POWER:
             return (failure(fault.target),)
         case commands.InjectFault(fault=fault) if fault.type is FaultType.VOLUME:
@@ -79,13 +83,14 @@ def _move(command: Command, state: State, capacity: Capacity) -> Verdict:
 def together(requested: Iterable[Command], state: State) -> list[Outage]:
     """Nodes that go in the same manner go together, so that none of them takes the roles of another."""
     outages = (outage for command in requested for outage in outages_of(command, state))
-    groups = ((manner, list(same)) for manner, same in groupby(outages, key=lambda outage: outage.manner))
+    groups = ((key, list(same)) for key, same in groupby(outages, key=lambda outage: (outage.manner, outage.target)))
     return [
         Outage(
             tuple(node for outage in same for node in outage.nodes),
             manner,
             any(outage.witness for outage in same),
             tuple(volume for outage in same for volume in outage.volumes),
+            target,
         )
-        for manner, same in groups
+        for (manner, target), same in groups
     ]

@@ -19,6 +19,7 @@ class Outage:
     manner: Manner = Manner.FAIL
     witness: bool = False
     volumes: tuple[str, ...] = ()
+    target: str = ""  # the only node that a drain may use
 
 
 def failure(*nodes: str) -> Outage:

@@ -10,8 +10,8 @@ NOTHING_STARTS = frozenset({"cluster-maintenance-mode", "no-fencing-device", "wh
 """Codes of the hint and the remarks of a cluster."""
 NOT_FENCEABLE = "node-not-fenceable"
 """Among the remarks of a node: no fencing device can cut its power."""
-FENCING_UNKNOWN = "node-fencing-unknown"
-"""Likewise: only a device itself can say whether it can."""
+FENCING_UNKNOWN = ("node-fencing-unknown", "node-fencing-device-failed")
+"""Likewise: only an attempt would show whether a device can."""
 BLOCKED = frozenset({"migration-blocked", "resource-blocked"})
 """Information of a resource that could not be stopped or migrated. It has failed, and may still run."""
 
@@ -34,7 +34,7 @@ def against_recovery_of(node: Node) -> Message:
 
 def doubt_about_recovery(node: Node, manner: Manner) -> Message:
     """Return why that is unknown, or NOTHING."""
-    return _remark(node, FENCING_UNKNOWN) if manner is Manner.FAIL else NOTHING
+    return _remark(node, *FENCING_UNKNOWN) if manner is Manner.FAIL else NOTHING
 
 
 def held_roles(state: State) -> tuple[frozenset[str], frozenset[str]]:
@@ -50,5 +50,5 @@ def why_unmanaged() -> Message:
     return say("verdict-role-unmanaged")
 
 
-def _remark(node: Node, code: str) -> Message:
-    return next((remark for remark in node.remarks if remark.code == code), NOTHING)
+def _remark(node: Node, *codes: str) -> Message:
+    return next((remark for remark in node.remarks if remark.code in codes), NOTHING)

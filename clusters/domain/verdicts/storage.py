@@ -20,6 +20,7 @@ NOT_WORKING = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENA
 WITHOUT_ACCESS = frozenset({AccessState.UNAVAILABLE, AccessState.MAINTENANCE})
 NEW_COORDINATOR = "CoordinatorChange"
 """The reason of a pause that lasts two seconds."""
+POOL_STOPS = "verdict-pool-loses-quorum"
 SERVE_ANY_VOLUME = frozenset({RoleType.SCALE_OUT_FILE_SERVER, RoleType.INFRASTRUCTURE_FILE_SERVER})
 
 
@@ -29,7 +30,9 @@ class Storage:
     def __init__(self, state: State) -> None:
         self._state = state
         self.serving = frozenset(node.id for node in state.nodes() if node.state in IN_SERVICE)
-        self.has_pool = bool(state.all(StoragePool)) or dict(state.cluster.properties).get("S2DEnabled") == "1"
+        # A pool on shared enclosures does not lose disks with a node.
+        is_direct = dict(state.cluster.properties).get("S2DEnabled")
+        self.has_pool = is_direct == "1" or (is_direct != "0" and bool(state.all(StoragePool)))
         read, direct = defaultdict[str, set[str]](set), defaultdict[str, set[str]](set)
         for access in state.all(VolumeAccess):
             if access.state is AccessState.PAUSED and access.reason not in (NO_PATH, NEW_COORDINATOR):

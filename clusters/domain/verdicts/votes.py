@@ -16,6 +16,7 @@ from clusters.domain.versions.windows_versions import windows_version
 
 SERVER_NODES: Rows[Callable[[State, str], Iterable[str]]] = Rows()
 """Functions that return the nodes on which a server with this name or address runs. Other apps add theirs."""
+NOT_READ = say("windows-quorum-not-read")
 
 
 def at_present(state: State) -> Verdict:
@@ -43,11 +44,15 @@ def witness_nodes(state: State) -> frozenset[str]:
     names = state.where(Resource.kind, "type", "network-name")
     served = (one.role for one in names if isinstance(one, Resource) and (one.setting or one.name).casefold() == server)
     return frozenset({
-        *(node.id for node in state.nodes() if node.name.casefold() == server),
-        *(adapter.node for adapter in state.all(Interface) if adapter.address == server),
+        *_nodes_called(state, server),
         *(role.owner for identity in served if (role := state.find(Role, identity))),
         *(node for find in SERVER_NODES for node in find(state, server)),
     })  # fmt: skip
+
+
+def _nodes_called(state: State, server: str) -> set[str]:
+    named = {node.id for node in state.nodes() if node.name.casefold() == server}
+    return named | {adapter.node for adapter in state.all(Interface) if server and adapter.address == server}
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +84,8 @@ class Votes:
         result = self.result()
         if result.quorum:
             return YES
+        if NOT_READ in self.state.cluster.remarks and result.present + 1 >= result.needed:
+            return unknown(Limit.QUORUM, say("verdict-witness-unknown"))
         witness = self.state.find(Witness, "witness")
         if witness and witness.state is WitnessState.UNKNOWN and self.result(has_witness=True).quorum:
             return unknown(Limit.QUORUM, say("verdict-witness-unknown"))
@@ -102,9 +109,17 @@ class Votes:
                 if result.quorum:
                     ballot = quorum.leave(ballot, node)
                     result = _count(ballot)
+            if result.quorum and outage.manner is Manner.RESTART and self._takes_witness(outage):
+                ballot = _with_witness(ballot, False)
+                result = _count(ballot)
             if not result.quorum:
                 break
         return result
+
+    def _takes_witness(self, outage: Outage) -> bool:
+        """A role or a machine with the share leaves a node that restarts. A share of the node itself does not."""
+        own = _nodes_called(self.state, witness_server(self.state)) if self.with_witness else set()
+        return not own.isdisjoint(outage.nodes)
 
     def _fixed_result(self) -> QuorumResult:
         result = quorum.votes_without(self.state, {node for outage in self.outages for node in outage.nodes})

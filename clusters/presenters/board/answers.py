@@ -3,7 +3,7 @@
 The answers are those of the dialog and of the submenu of a move.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from urllib.parse import urlencode
 
@@ -11,9 +11,13 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.permits import Rights
-from clusters.domain.items import Node, Role
+from clusters.domain.bookings import INACTIVE
+from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.domain.state import State
+from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.needs import Way
+from clusters.domain.verdicts.can_run import can_run_together
+from clusters.domain.verdicts.verdict import Limit
 from clusters.models import Cluster
 from clusters.presenters.actions.links import action_title, address
 from clusters.presenters.actions.targets import TargetOption, node_options
@@ -69,7 +73,9 @@ def present_answers(cluster: Cluster, ids: Sequence[str], rights: Rights) -> Ans
     if len(roles) == 1:
         answers.append(Answer(roles[0].owner, _("%(name)s is on this node.") % {"name": roles[0].name}))
     else:
-        answers = [_with_room(answer, state, roles) for answer in answers]
+        capacity = Capacity(state)
+        way = Way.LIVE if entry.action.uses_migration_slot else Way.STARTS
+        answers = [_with_room(answer, roles, way, capacity, names) for answer in answers]
     return Answers(f"{action_title(entry.action, what)}{size}", reason, tuple(answers))
 
 
@@ -84,14 +90,16 @@ def _memory_of(roles: Sequence[Role]) -> int | None:
     return None if any(role.memory_mb is None for role in roles) else sum(role.known_memory_mb for role in roles)
 
 
-def _with_room(answer: Answer, state: State, roles: Sequence[Role]) -> Answer:
-    """Return the answer with the memory that several roles need together."""
-    node = state.find(Node, answer.node)
-    needed = _memory_of([role for role in roles if role.owner != answer.node])
-    if not answer.href or node is None or node.memory is None or needed is None:
+def _with_room(answer: Answer, roles: Sequence[Role], way: Way, capacity: Capacity, names: Mapping[str, str]) -> Answer:
+    """Return the answer for several roles together. Those that are offline only get another owner."""
+    node = capacity.by_id.get(answer.node)
+    if not answer.href or node is None:
         return answer
-    free = node.memory.free_mb
-    figures = {"needed": values.memory(needed), "free": values.memory(free)}
-    text = _("Not all of them fit") if needed > free else _("All of them fit")
-    detail = _("%(needed)s needed, %(free)s free") % figures
-    return Answer(answer.node, text, detail, answer.href)
+    coming = [role for role in roles if role.owner != node.id and role.state not in INACTIVE]
+    verdict = can_run_together(capacity.state, coming, node.id, way, capacity)
+    text = _("All of them fit") if verdict.is_yes else _("Not all of them fit") if verdict.reasons else _("Possible")
+    first = next(iter(verdict.reasons or verdict.missing), None)
+    if first and not (verdict.reasons and first.limit is Limit.MEMORY):
+        return Answer(node.id, text, sentence(first.message, names), answer.href)
+    figures = {"needed": values.memory(_memory_of(coming)), "free": values.memory(max(capacity.free_mb(node), 0))}
+    return Answer(node.id, text, _("%(needed)s needed, %(free)s free") % figures, answer.href)

@@ -237,7 +237,7 @@ def has_reasons(subject: TabSubject) -> bool:
 def _fit_mark(role: Role, fit: placement.NodeCandidate) -> states.StateMark:
     if fit.node == role.owner:
         return states.StateMark("running", "calm", _("current owner"))
-    if fit.free_after_mb is None:
+    if fit.free_after_mb is None or not fit.is_certain:
         return states.StateMark("unknown", "unk", _("may fit"))
     return states.StateMark("running", "calm", _("fits"))
 

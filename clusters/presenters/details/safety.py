@@ -10,12 +10,12 @@ from django.utils.translation import ngettext
 from clusters.domain.commands import ShutDownNode
 from clusters.domain.items import Disk, Node
 from clusters.domain.quorum import survives_without
+from clusters.domain.requests.open_commands import verdict_beside
 from clusters.domain.states import DiskState, DiskUse, DrainState
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 from clusters.models import Operation, Transition
-from clusters.operations.verdicts import OLD_DATA, commands_of, open_operations
+from clusters.operations.verdicts import OLD_DATA, commands_of, expected_restarts, open_operations
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.lists.summary import contact_of, shown_roles
@@ -113,8 +113,10 @@ def _outage(subject: TabSubject, node: Node) -> Iterator[Check]:
     """Yield what the judge says about a restart. The check of the roles has said enough about these."""
     state = subject.state
     is_present = moment_of(subject.cluster) is None
-    others = commands_of(open_operations(subject.cluster.pk).exclude(subject=node.id)) if is_present else []
-    verdict = verdict_on(state, [ShutDownNode(node.id, restart=True)], others)
+    restart = [ShutDownNode(node.id, restart=True)]
+    others = open_operations(subject.cluster.pk).exclude(subject=node.id)
+    expected = [*commands_of(others), *expected_restarts(subject.cluster.pk, restart)] if is_present else []
+    verdict = verdict_beside(state, restart, expected)
     if contact_of(subject.cluster).old:
         verdict = join((OLD_DATA, verdict))
     good = {Limit.QUORUM: _spare_votes(subject, node)}

@@ -86,7 +86,9 @@ def test_ansible_and_ccon_can_act_only_on_a_yes(ansible, three, served):
 
     def ccon(line):
         words = [sys.executable, "-m", "ccon", *line.split()]
-        return subprocess.run(words, cwd=ROOT / "clients/ccon", env=environment, capture_output=True, check=False)
+        return subprocess.run(
+            words, cwd=ROOT / "clients/ccon", env=environment, capture_output=True, check=False, timeout=120
+        )
 
     lines = (
         "restart-node HV01 --check",

@@ -53,6 +53,8 @@ def test_a_node_that_the_console_is_about_to_stop_counts_as_down(api, cluster, b
     else:
         services.request(cluster, ShutDownNode("ams-hv02", restart=True), api.user)
     assert (refusals(api), refusals(api, "ams-hv02")) == (["patching-costs-quorum"], [])
+    stop = api.post("clusters/ams/actions/stop-node", {"objects": ["AMS-HV01"], "only_if_safe": True})
+    assert stop.json()["code"] == "not-safe"
 
 
 def test_old_data_is_a_refusal(reader):

@@ -63,6 +63,10 @@ def info(**changes):
     return replace(INFO, **changes)
 
 
+def third_with(remark):
+    return replace(N3, remarks=(say(remark, node="HV03"),))
+
+
 def pacemaker(hint="", *remarks):
     return replace(
         PACEMAKER, hint=say(hint), remarks=tuple(say(remark, nodes="HV03", node="HV03") for remark in remarks)
@@ -190,6 +194,8 @@ BROKEN = {
         (FAILED, "found-fencing-disabled", (pacemaker("fencing-disabled"),)),
         (NOT_RUN, "found-fencing-unknown", (pacemaker("cluster-maintenance-mode"),)),
         (FAILED, "found-fencing-failed", (pacemaker("", "node-fencing-failed"),)),
+        (FAILED, "found-failure-not-survived", (PACEMAKER, third_with("node-not-fenceable"))),
+        (NOT_RUN, "found-failure-unknown", (PACEMAKER, third_with("node-fencing-unknown"))),
     ],
     "cluster-options": [
         (FAILED, "found-all-roles-stopped", (pacemaker("", "why-all-stopped"),)),

@@ -244,7 +244,9 @@ def test_buttons_of_a_copy_stay_on_the_copy(cluster, alice):
     assert alice.post(f"{page}nights/", {"hour": "2"}).status_code == 409
 
 
-def test_worse_night_is_an_incident_until_it_is_better_or_accepted(cluster, alice, nightly):
+def test_worse_night_is_an_incident_until_it_is_better_or_accepted(cluster, alice, nightly, monkeypatch):
+    monkeypatch.setattr("clustermgr.rehearsals.services.endings.KEPT_RUNS", 1)
+
     def open_incidents():
         term = lease.acquire(cluster.pk, "a-test", timezone.now())
         Evaluator(cluster.pk, term).evaluate(Ledger.objects.get(), {}, timezone.now())

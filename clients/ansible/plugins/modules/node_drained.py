@@ -119,7 +119,9 @@ def drain(task: Task, node: Json) -> Json:
     node = after_drain(task, node)
     if not is_drained(node):
         require_ready(task, node)
-        task.act("pause-drain", [node["id"]], **task.values("target"))
+        # The console then checks again at the start. It cannot leave out single checks.
+        is_checked = task.params["only_if_safe"] and not (task.params["force"] or task.params["ignore_refusals"])
+        task.act("pause-drain", [node["id"]], only_if_safe=is_checked or None, **task.values("target"))
         if task.is_check:
             return node
         node = after_drain(task, task.get("nodes", node["id"]))

@@ -12,6 +12,10 @@ SEPARATORS = re.compile(r"[\s;,]+")
 LISTS_OF_AGENTS = ("hostlist", "hostname")
 """Parameters with the nodes that the agents of Linux-HA report when Pacemaker asks them."""
 SBD_AGENTS = ("fence_sbd", "external/sbd")
+WATCHDOG = "watchdog"
+"""The id of the device that limits the watchdog to some nodes."""
+ONLY_LISTENS = "fence_kdump"
+"""It succeeds only if the node writes a crash dump, and so never after a loss of power."""
 NO_TIMEOUT = ("", "0", "0s")
 
 
@@ -20,23 +24,33 @@ def against_fencing(node: ReportedNode, view: View) -> Message:
 
     A cluster without any device says so itself. A guest node is fenced by a restart of its machine.
     """
-    if not fencing.is_enabled(view) or fencing.lacks_device(view) or node.guest_resource or _has_watchdog(view):
+    if not fencing.is_enabled(view) or fencing.lacks_device(view) or node.guest_resource or _has_watchdog(node, view):
         return NOTHING
     levels = [
         level.devices for level in view.cib.fencing_levels if level.applies_to(node.name, view.attributes[node.id])
     ]
     ways = levels or [(device,) for device in fencing.devices(view)]
     answers = [{_can_fence(device, node, view) for device in devices} for devices in ways]
-    if {True} in answers:
-        return NOTHING
+    if sure := [devices for devices, answer in zip(ways, answers, strict=True) if answer == {True}]:
+        is_broken = all(any(_has_failed(device, view) for device in devices) for devices in sure)
+        return say("node-fencing-device-failed", node=node.name) if is_broken else NOTHING
     if all(False in answer for answer in answers):
         return say("node-not-fenceable", node=node.name)
     was_fenced = any(attempt.target == node.name and attempt.status == "success" for attempt in view.monitor.fencings)
     return NOTHING if was_fenced else say("node-fencing-unknown", node=node.name)
 
 
-def _has_watchdog(view: View) -> bool:
-    """Return whether a node that is cut off restarts itself within a time that the others wait for."""
+def _has_failed(device: str, view: View) -> bool:
+    """Pacemaker still tries a device that it could start nowhere."""
+    unit = view.unit_of(device)
+    return bool(unit and not unit.nodes and any(failure.resource == device for failure in view.monitor.failures))
+
+
+def _has_watchdog(node: ReportedNode, view: View) -> bool:
+    """Return whether the node restarts itself when it is cut off, within a time that the others wait for."""
+    limiting = view.cib.definitions.get(WATCHDOG)
+    if limiting and (hosts := limiting.params.get("pcmk_host_list")) and not _names(hosts, node):
+        return False
     options = view.cib.options
     timeout = fencing.option(options, "watchdog-timeout").strip()
     return parse_bool(options.get("have-watchdog", "")) is True and timeout not in NO_TIMEOUT
@@ -46,6 +60,8 @@ def _can_fence(device: str, node: ReportedNode, view: View) -> bool | None:
     """Return whether another node can use the device against this one; None if only the device can say."""
     definition = view.cib.definitions.get(device)
     if definition is None or view.cib.meta(device, "target-role").lower() == "stopped":
+        return False
+    if definition.agent.endswith(ONLY_LISTENS):
         return False
     owners = allowed_nodes.possible_owners(device, view)
     others = (other for other in view.monitor.nodes if other.id != node.id and other.online is True)

@@ -122,6 +122,7 @@ CONSTRAINTS = {
     "why-console-move": lazy("This console is moving the role: %(node)s has score %(score)s (%(constraint)s)."),
     "why-rule": lazy("The placement also depends on a rule (%(constraint)s)."),
     "why-not-understood": lazy("Only Pacemaker can tell which other nodes %(constraint)s allows."),
+    "why-clone-unpromotable": lazy("%(role)s, which this role needs, has no promotion score on %(node)s."),
     "why-clone-absent": lazy("%(role)s, which this role needs, does not run on %(node)s."),
     "why-health-lowers-score": lazy("The health of %(node)s adds the score %(score)s. Below 0, no role starts there."),
     "why-stays": lazy("Prefers to stay on its current node (score %(score)s, resource-stickiness)."),
@@ -134,6 +135,7 @@ NODES = {
     "node-guest-off": lazy("%(node)s is down, because the role %(role)s that contains this guest node is not running."),
     "node-health": lazy("Node health: %(health)s. The cluster may therefore move roles away from this node."),
     "node-not-fenceable": lazy("No fencing device can turn off %(node)s. If it fails, its roles start nowhere else."),
+    "node-fencing-device-failed": lazy("The fencing device for %(node)s has failed, and may not work."),
     "node-fencing-unknown": lazy(
         "The configuration does not say whether a fencing device can turn off %(node)s. Set pcmk_host_list."
     ),

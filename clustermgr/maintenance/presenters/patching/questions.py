@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clustermgr.maintenance.domain.patching.choices import for_node
 from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 from clusters.domain.items import Node
-from clusters.domain.requests.out_of_service import against_restart_now
+from clusters.domain.requests.out_of_service import against_restart_now, doubt_about_restart
 from clusters.domain.state import State
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
@@ -88,6 +88,9 @@ def _install(work: NodeWork, node: Node | None, state: State, buttons: Buttons) 
     if node and (reason := against_restart_now(state, node)):
         text = sentence(reason, buttons.names)
         mark = StateMark("warn", "warn", _("Do not restart yet"))
+    elif node and (doubt := doubt_about_restart(state, node)):
+        text = f"{sentence(doubt, buttons.names)} {text}"
+        mark = StateMark("unknown", "unk", _("Unknown"))
     title = _("Install the updates on %(node)s and restart it") % {"node": buttons.names.get(work.node, work.node)}
     choices = buttons.button("confirm", work.node, is_primary=True), buttons.button("skip", work.node)
     return Question(title, text, mark, choices)

@@ -57,7 +57,10 @@ def differences(old: State, new: State) -> list[FieldDifference]:
     )
     # A setting of a role is often stored in each of its resources.
     distinct: dict[object, FieldDifference] = {}
+    everywhere = {node.id for node in new.nodes()}
     for difference in found:
+        if difference.field == "possible_owners" and difference.before is None and everywhere <= set(difference.after):
+            continue  # Windows lists them all once they are read
         is_shared = difference.field in ("possible_owners", "name")
         values = (difference.subject, difference.field, difference.before, difference.after)
         distinct.setdefault(values if is_shared else difference, difference)

@@ -9,7 +9,7 @@ NEEDS = {
     "volume-access-unknown": lazy("It is unknown which nodes reach %(disk)s."),
     "volume-not-usable": lazy("%(disk)s is not online."),
     "disk-paths-unknown": lazy("The node has lost paths to the storage, and may not reach the disks of the role."),
-    "network-not-connected-there": lazy("The connection to the network %(network)s is down."),
+    "network-not-connected-there": lazy("The node has no working connection to the network %(network)s."),
     "access-redirected-there": lazy("%(node)s has no path to the storage. Its access is redirected, and slower."),
 }
 OUTAGES = {
@@ -23,6 +23,9 @@ OUTAGES = {
     "weaker-roles-stranded": lazy("If %(node)s fails after this change, %(roles)s would stay offline. %(why)s"),
     "weaker-margin": lazy("After this change, the number of nodes that can fail is %(count)s instead of %(before)s."),
     "verdict-cluster-stops": lazy("The cluster would stop with all its roles."),
+    "verdict-quorum-changes": lazy("The quorum settings are being changed."),
+    "verdict-updating-runs": lazy("Cluster-Aware Updating is running, and may restart another node."),
+    "verdict-fault-not-judged": lazy("The console cannot say what this fault would cost."),
     "verdict-never-observed": lazy("The cluster has not responded yet."),
     "verdict-quorum-unknown": lazy("The cluster does not report whether it has quorum."),
     "verdict-witness-unknown": lazy("The quorum would depend on the witness, whose state is unknown."),

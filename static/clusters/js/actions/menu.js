@@ -355,7 +355,7 @@
   }
   document.addEventListener('htmx:afterRequest', (event) => {
     const { xhr, elt } = event.detail;
-    if (!xhr || xhr.status !== 204) return;
+    if (!xhr || xhr.status !== 204 || event.detail.requestConfig.verb === 'get') return; /* a poll without news */
     if (dialog.contains(elt)) dialog.close(); /* not after requests from elsewhere */
     if (elt.closest('#tray'))
       document.getElementById('operations').focus({ preventScroll: true }); /* the button has been replaced */

@@ -89,6 +89,15 @@ def beside(other, score="INFINITY", more=""):
     return f'<rsc_colocation id="beside" rsc="web" with-rsc="{other}" score="{score}" {more}/>'
 
 
+def beside_promoted(*offering):
+    scores = {node: pairs(f"score-{node}", {"master-helper": 10}) for node in offering}
+    constraint = beside("helper-clone", more='with-rsc-role="Promoted"')
+    resources = dummy("web") + clone("helper", promotable="true")
+    return build_cib(resources, constraint, running=[("web", "node1"), *EVERYWHERE], transient=scores)
+
+
+WATCHDOG = {"have-watchdog": "true", "stonith-watchdog-timeout": "10s"}
+RIVALS = '<rsc_colocation id="rivals" rsc="db" with-rsc="rival" score="-INFINITY"/>'
 FIRST, OTHERS = device("first", pcmk_host_list="node1"), device("others", pcmk_host_list="node2,node3")
 EVERYWHERE = [("helper", node) for node in NODES]
 CASES = {
@@ -106,7 +115,11 @@ CASES = {
         fenced(FIRST + OTHERS, levels='<fencing-level id="l" index="1" target-pattern="^n" devices="first,others"/>'),
         "no",
     ),
-    "watchdog": (fenced(OTHERS, **{"have-watchdog": "true", "stonith-watchdog-timeout": "10s"}), "yes"),
+    "watchdog": (fenced(OTHERS, **WATCHDOG), "yes"),
+    "watchdog for other nodes": (
+        fenced(device("watchdog", pcmk_host_list="node2 node3"), **WATCHDOG), "no",
+    ),
+    "only a crash dump": (fenced(FIRST.replace("fence_xvm", "fence_kdump")), "no"),
     "maintenance mode": (with_web(**{"maintenance-mode": "true"}), "no"),
     "pinned": (with_web(constraints=never("web", "node2", "node3")), "no"),
     "one node avoided": (with_web(constraints=never("web", "node2", score=-50)), "yes"),
@@ -117,6 +130,12 @@ CASES = {
     ),
     "away from a clone": (
         with_web(clone("helper", clone_max=2), beside("helper-clone", "-INFINITY"), running=EVERYWHERE[1:]), "unknown",
+    ),
+    "beside a promoted clone": (beside_promoted("node1", "node2"), "yes"),
+    "beside a clone that can be promoted only here": (beside_promoted("node1"), "unknown"),
+    "beside a role that avoids a third": (
+        with_web(dummy("db") + dummy("rival"), beside("db") + RIVALS, running=[("db", "node1"), ("rival", "node2")]),
+        "unknown",
     ),
     "at the site of another role": (
         with_web(dummy("db"), beside("db", more='node-attribute="site"'), running=[("db", "node2")]), "unknown",

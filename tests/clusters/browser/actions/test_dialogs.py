@@ -28,3 +28,13 @@ def test_a_tall_dialog_has_one_scroll_bar(sign_in: Callable[..., Page]) -> None:
     choose(page, "live-migrate")
     page.locator("#ask .choice").first.wait_for()
     assert page.evaluate(SCROLLING) == ["dialog-body"]
+
+
+def test_a_poll_without_news_leaves_the_dialog_open(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto("/clusters/amsterdam/roles/MON-02")
+    choose(page, "save")
+    page.locator("#dialog .effects li").first.wait_for()
+    page.route("**/no-news", lambda route: route.fulfill(status=204))
+    page.evaluate("htmx.ajax('GET', '/no-news', {source: '#dialog .effects', target: '#dialog .effects'})")
+    expect(page.locator("#dialog")).to_be_visible()

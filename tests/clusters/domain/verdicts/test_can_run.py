@@ -66,6 +66,10 @@ CASES = {
     "another machine uses the memory": (cluster(outside("dc", "N2", memory_mb=60 * GB)), "no not-enough-memory"),
     "that machine is off": (cluster(outside("dc", "N2", memory_mb=60 * GB, power=Power.OFF)), "yes"),
     "its memory was not read": (cluster(outside("dc", "N2", memory_mb=None)), "unknown memory-may-not-suffice"),
+    "it gets more memory at its next start": (
+        cluster(PACEMAKER, replace(MACHINE, pending=(("memory_mb", str(65 * GB)),))),
+        "unknown memory-may-not-suffice",
+    ),
     "the owners were not read": (cluster(REAL), "unknown windows-owners-not-read"),
     "the owners were read": (cluster(REAL, ALL_OWNERS), "yes"),
     "fencing has no device": (cluster(replace(PACEMAKER, hint=say("no-fencing-device"))), "no no-fencing-device"),
@@ -105,3 +109,12 @@ def test_a_certain_node_is_better_than_a_doubtful_one_with_more_memory():
         ("N3", True),
         ("N2", False),
     ]
+
+
+def test_windows_migrates_through_routers_but_an_address_stays_in_its_subnet():
+    networks = [Network(f"site{site}", "", subnet=f"10.0.{site}.0/24", migration_rank=site) for site in (1, 2)]
+    adapters = [Interface(name, name, name, f"site{site}") for name, site in (("N1", 1), ("N2", 2), ("N3", 1))]
+    files = Role("files", "files", RoleType.FILE_SERVER, RoleState.ONLINE, owner="N1")
+    address = Resource("files.ip", "ip", "files", "ip-address", setting="10.0.1.9")
+    state = cluster(REAL, ALL_OWNERS, *networks, *adapters, files, address)
+    assert (answer(state, Way.LIVE), answer(state, role="files")) == ("yes", "no network-not-connected-there")

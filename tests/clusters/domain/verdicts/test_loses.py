@@ -37,6 +37,10 @@ UNMANAGED = Resource("web.vm", "web", "web", locked=True)
 ONE_PATH = [access(name, state=AccessState.BLOCK_REDIRECTED, reason="NoDiskConnectivity") for name in ("N1", "N3")]
 FULL = [node(name, memory_mb=4 * GB) for name in ("N2", "N3")]
 TWO_VOTES = [DOWN, replace(WITNESS, vote=1)]
+NO_VOTE = replace(DOWN, assigned_vote=0)
+NOT_DIRECT = replace(WINDOWS, properties=(("S2DEnabled", "0"),))
+UNREAD = replace(STATIC, remarks=(say("windows-quorum-not-read"),))
+OWN_SHARE = replace(WITNESS, name="\\\\N2\\witness", vote=1)
 
 CASES = {
     "nothing is wrong": (cluster(), failure("N1"), "yes"),
@@ -48,6 +52,15 @@ CASES = {
     "the witness keeps the last node": (cluster(*TWO_VOTES), failure("N2"), "yes"),
     "the witness fails too": (cluster(*TWO_VOTES), Outage(("N2",), witness=True), "no quorum"),
     "the witness runs on the node": (cluster(*TWO_VOTES, outside("files", "N2")), failure("N2"), "no quorum"),
+    "the share of a node restarts with it": (
+        cluster(STATIC, NO_VOTE, OWN_SHARE), restart("N2"), "no quorum",
+    ),
+    "another share does not": (
+        cluster(STATIC, NO_VOTE, TWO_VOTES[1]), restart("N2"), "yes",
+    ),
+    "the witness was not read": (
+        cluster(DOWN, UNREAD, without=[WITNESS]), failure("N2"), "unknown quorum",
+    ),
     "the witness is unknown": (
         cluster(DOWN, replace(WITNESS, vote=1, state=WitnessState.UNKNOWN)), failure("N2"), "unknown quorum",
     ),
@@ -56,6 +69,7 @@ CASES = {
     "the only path to an unused volume": (cluster(*ONE_PATH, without=[WEB, MACHINE]), restart("N2"), "yes"),
     "a volume in use": (cluster(), Outage(volumes=("vol",)), "no storage"),
     "a pool with one node away": (cluster(POOL), restart("N2"), "unknown storage"),
+    "a pool on shared enclosures": (cluster(POOL, NOT_DIRECT), restart("N2"), "yes"),
     "a pool with two of three away": (cluster(POOL, *TWO_VOTES), restart("N2"), "no storage"),
     "a restart stops a machine that is no role": (cluster(outside("dc", "N2")), restart("N2"), "no other-machines"),
     "a failure does too, but that is a remark": (cluster(outside("dc", "N2")), failure("N2"), "yes"),
