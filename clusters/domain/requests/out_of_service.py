@@ -68,6 +68,8 @@ def _first_reason(state: State, node: str, verdict: Verdict) -> Message:
     first = verdict.reasons[0]
     if first.limit is Limit.QUORUM:
         return say("patching-costs-quorum", node=node)
+    if first.limit is Limit.OTHER_MACHINES:  # as the gate says it, with the remedy
+        return say("machines-still-run", node=node, machines=dict(first.message.params)["machines"])
     role = state.find(Role, first.roles[0]) if _is_about_roles(first) else None
     if role and first.cause == recovery.why_unmanaged():
         return say("patching-roles-held", node=node, role=role.name, count=len(first.roles))

@@ -74,7 +74,7 @@ async def test_a_command_that_would_stop_a_machine_is_refused(case):
 @pytest.mark.parametrize("how", ["", "command"])
 def test_a_patching_run_does_not_restart_a_node_with_a_machine_that_is_no_role(how):
     script = script_of(f"patch HV01 {how}\nrun 2m", DEPOT)
-    assert script.patching.run.nodes[0].message == say("verdict-other-machines-stop", node="HV01", machines="dc01")
+    assert script.patching.run.nodes[0].message == say("machines-still-run", node="HV01", machines="dc01")
     assert script.cluster.facts.node("HV01").state is NodeState.UP
 
 

@@ -23,7 +23,7 @@ def see_health(admin):
     """See whether all clusters are well"""
     admin.begins_at("/")
     admin.sees("AMS-CLUSTER01")
-    admin.sees("Can lose")
+    admin.sees("Can lose 4 nodes, one after the other. Limit: memory.")
 
 
 def patch_six_nodes(admin):

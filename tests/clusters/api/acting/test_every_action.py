@@ -56,7 +56,7 @@ def body_for(name):
     fields = dict(schema()["components"]["schemas"][reference.rpartition("/")[2]]["properties"])
     subject = "SOFS-01" if name in NOT_FOR_MACHINES else OBJECTS[fields.pop("kind")["default"]]
     body = {field: value_for(field, described) for field, described in fields.items() if field != "kind"}
-    return body | {"objects": [subject]} | ({"confirm": subject} if "confirm" in fields else {})
+    return body | {"objects": [subject], "only_if_safe": False} | ({"confirm": subject} if "confirm" in fields else {})
 
 
 @pytest.mark.simulation
