@@ -97,6 +97,7 @@ class HostOffer(Observed):
     connections = models.JSONField(default=list)
     has_tpm = models.BooleanField(default=False)
     local_switches = models.JSONField(default=list)
+    shared_folders = models.JSONField(default=list)
 
 
 class ScreenTicket(models.Model):

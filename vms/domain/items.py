@@ -218,6 +218,7 @@ class HostOffer(Named):
     connections: tuple[tuple[str, str], ...] = ()
     has_tpm: bool = False  # for new machines, with keys that all nodes have
     local_switches: tuple[str, ...] = ()  # those of `switches` that do not leave the node: internal and private ones
+    shared_folders: tuple[str, ...] = ()  # where it has mounted file systems such as NFS, with or without the cluster
 
 
 ITEMS = (VirtualMachine, GuestService, StoredFile, UnclusteredMachine, HostOffer)

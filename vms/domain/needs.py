@@ -34,6 +34,9 @@ class MachineNeeds:
         self._offers = state.all(HostOffer)
         self._is_real = is_real(state)
         self._place_of = file_places(state)
+        self._having: Callable[[str], frozenset[str]] = cache(
+            lambda folder: frozenset(offer.id for offer in self._offers if folder in offer.shared_folders)
+        )
         self.of_switch: Callable[[str], Sequence[Lack]] = cache(lambda name: tuple(self._switch(name)))
         self.of_host: Callable[[int | None, Firmware, str], Sequence[Lack]] = cache(
             lambda cpus, firmware, owner: (*self._processors(cpus, owner), *self._offer(firmware, owner))
@@ -107,8 +110,14 @@ class MachineNeeds:
         others = self._nodes - {machine.owner}
         if place is FilePlace.LOCAL and is_disk:
             yield Lack(others, say("disk-is-local", path=path))
-        elif place is not FilePlace.SHARED:
-            yield Lack(others, say("file-may-be-local", path=path), is_certain=False)
+        elif place is not FilePlace.SHARED and (doubtful := others - self._sharing(path, machine.owner)):
+            yield Lack(doubtful, say("file-may-be-local", path=path), is_certain=False)
+
+    def _sharing(self, path: str, owner: str) -> frozenset[str]:
+        """Return the nodes that have mounted the same shared folder as the one in which the owner has the file."""
+        own = self._state.find(HostOffer, owner)
+        folders = (folder for folder in (own.shared_folders if own else ()) if path.startswith(f"{folder}/"))
+        return self._having(max(folders, key=len, default=""))
 
 
 def of_machines(state: State) -> LacksOf | None:

@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import Any
 
+from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import SEED_FILE
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import UefiFiles, read_uefi_files
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_xml
@@ -166,6 +167,14 @@ def read_space(text: str) -> tuple[int, int]:
     """Return size and used space in MiB from the output of `df --block-size=1M --output=size,used`, or 0."""
     words = text.split()[-2:]
     return (int(words[0]), int(words[1])) if len(words) == 2 and all(map(str.isdecimal, words)) else (0, 0)
+
+
+def read_shared_folders(text: str) -> tuple[str, ...]:
+    """Return where a host can write to file systems that several nodes can use, from the content of /proc/mounts."""
+    rows = (words for words in map(str.split, text.splitlines()) if len(words) > 3)
+    # Of several mounts in one folder, the last counts.
+    is_shared = {row[1]: row[2] in SHARED_FILE_SYSTEMS and "rw" in row[3].split(",") for row in rows}
+    return tuple(sorted(folder.replace("\\040", " ") for folder, shared in is_shared.items() if shared))
 
 
 def read_bridges(text: str) -> tuple[str, ...]:

@@ -140,7 +140,14 @@ def _host_offer(offers: Offers, name: str, nodes: Mapping[str, str]) -> HostOffe
     connections = tuple((nodes[other], cause) for other, cause in sorted(errors.items()) if other in nodes)
     supported = offer.capabilities
     return HostOffer(
-        nodes[name], name, switches, supported.firmware, supported.machine_types, connections, supported.has_tpm
+        nodes[name],
+        name,
+        switches,
+        supported.firmware,
+        supported.machine_types,
+        connections,
+        supported.has_tpm,
+        shared_folders=offer.shared_folders,
     )
 
 

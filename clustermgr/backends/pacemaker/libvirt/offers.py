@@ -24,6 +24,7 @@ from clustermgr.backends.pacemaker.libvirt.offer_parsing import (
     read_capabilities,
     read_files,
     read_image,
+    read_shared_folders,
     read_space,
 )
 from clustermgr.backends.pacemaker.libvirt.pools import Pools, common_pools, read_pools
@@ -55,6 +56,7 @@ class NodeOffer:
     bridges: tuple[str, ...] = ()
     machines: Mapping[str, Domain] = field(default_factory=dict)
     pools: Pools = field(default_factory=dict)
+    shared_folders: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,6 +156,7 @@ class Offers:
                 read_bridges(bridges),
                 machines,
                 await self._read_pools(host),
+                read_shared_folders(await _output(host, ("cat", "--", "/proc/mounts"))),
             )
 
     async def _read_pools(self, host: Transport) -> Pools:

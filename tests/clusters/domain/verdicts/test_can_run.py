@@ -27,6 +27,7 @@ from vms.domain.hardware import Firmware, VirtualDisk
 from vms.domain.items import Power
 
 REAL = replace(WINDOWS, traits=(Trait.WINDOWS,))
+WITH_NFS = [offer(name, shared_folders=("/srv",)) for name in ("N1", "N2")]
 ALL_OWNERS = Resource("web.vm", "web", "web", possible_owners=("N1", "N2", "N3"))
 
 
@@ -55,6 +56,8 @@ CASES = {
     "a disk is on a file share": (cluster(with_disk("\\\\files\\vms\\web.vhdx")), "yes"),
     "a disk is on a volume that is not listed": (cluster(with_disk("c:\\clusterstorage\\New\\web.vhdx")), "yes"),
     "a folder may be mounted by hand": (cluster(PACEMAKER, with_disk("/srv/web.qcow2")), "unknown file-may-be-local"),
+    "both nodes have mounted it by NFS": (cluster(PACEMAKER, with_disk("/srv/web.qcow2"), *WITH_NFS), "yes"),
+    "only the owner has": (cluster(PACEMAKER, with_disk("/srv/web.qcow2"), WITH_NFS[0]), "unknown file-may-be-local"),
     "a DVD is on a local drive": (cluster(replace(MACHINE, dvd="C:\\setup.iso")), "unknown file-may-be-local"),
     "libvirt leaves a DVD out": (cluster(PACEMAKER, replace(MACHINE, dvd="/srv/setup.iso")), "yes"),
     "the hardware was not read": (
