@@ -97,7 +97,10 @@ async def move_group(run: Run, before: Role, target: str, name: str = "move") ->
 
 
 def moving(run: Run, before: Role, target: str, status: str = "") -> AbstractAsyncContextManager[None]:
-    """Show the role on its way during the block."""
+    """Show the role on its way during the block, and count its memory on the target.
+
+    Await nothing between `plan_move` and this: other moves would choose the same free memory meanwhile.
+    """
     return run.own_moves.showing(GroupMove(before.id, before.owner, target, status))
 
 

@@ -1,9 +1,11 @@
 """Starts, stops, moves and the power of machines: what waits, what fails, and where roles go."""
 
+import asyncio
 from collections import Counter
 
 import pytest
 
+from clustermgr.backends.windows.acting.run import Run
 from clusters.domain.commands import MoveCore, MoveRole, SetRole, StartRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.messages import say
@@ -17,9 +19,30 @@ from vms.domain.items import Power
 pytestmark = pytest.mark.simulation
 
 
-@pytest.mark.parametrize("kind", [MoveRole, commands.LiveMigrate])
-async def test_simultaneous_moves_spread_over_the_nodes(kind):
+@pytest.mark.parametrize("kind", [MoveRole, commands.LiveMigrate, commands.QuickMigrate])
+async def test_simultaneous_moves_spread_over_the_nodes(kind, monkeypatch):
     names = [VM, *(f"app{number}" for number in range(6))]
+    read = Run.read
+    group_name = Run.group_name
+    have_read = set()
+    all_have_read = asyncio.Event()
+
+    async def read_together(run, *reads, **options):
+        """Let all moves choose their targets at the same moment."""
+        view = await read(run, *reads, **options)
+        have_read.add(run)
+        if len(have_read) == len(names):
+            all_have_read.set()
+        await all_have_read.wait()
+        return view
+
+    async def name_after_others(run, group):
+        """Let the others go first, as while a reply is being interpreted."""
+        await asyncio.sleep(0)
+        return await group_name(run, group)
+
+    monkeypatch.setattr(Run, "read", read_together)
+    monkeypatch.setattr(Run, "group_name", name_after_others)
     async with controlled(lab_with("", f"vm {' '.join(names[1:])} on=N1 memory=8g")) as console:
         keys = [await console.begin(command(console, kind, name)) for name in names]
         await console.until(lambda: len(sent(console)) == len(names))

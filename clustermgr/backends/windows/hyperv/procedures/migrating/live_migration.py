@@ -45,8 +45,8 @@ async def live_migrate(run: Run, command: LiveMigrate) -> Message:
     if machine.power in OWNER_ONLY:  # P25
         await move_group(run, plan.before, plan.target)
         return NOTHING
-    migration = Migration(run, plan, await run.group_name(machine.id))
     async with moving(run, plan.before, plan.target):
+        migration = Migration(run, plan, await run.group_name(machine.id))
         logs = await MigrationLogs.opened(run, plan, machine)
         await send_migration(run, plan, "Live")
         async with run.cancellable(migration.cancel):
