@@ -80,9 +80,11 @@ class Administrator:
         while True:
             try:
                 self._visitor.post(f"/clusters/{cluster}/do/{action}?kind={kind}", key=key, **answers)
-            except HTTPError:
+            except HTTPError as refusal:
                 if time.monotonic() > until:
                     raise
+                with refusal:  # the dialog again, perhaps with a warning to accept
+                    answers |= re.findall(r'name="(effects-read)" value="(\w+)"', refusal.read().decode())
                 time.sleep(RETRY_SECONDS)
             else:
                 return
