@@ -42,6 +42,7 @@ class VirtualMachine(Observed):
     checkpoint = models.CharField(max_length=255, blank=True)
     memory_min_mb = models.IntegerField(default=0)
     memory_max_mb = models.IntegerField(default=0)
+    startup_mb = models.IntegerField(default=0)
     firmware = models.CharField(max_length=20, blank=True)
     boot_order = models.JSONField(default=_starts_from_disk, null=True)
     dvd = models.CharField(max_length=1024, blank=True, null=True)  # noqa: DJ001 (null: unknown)

@@ -144,6 +144,7 @@ class VirtualMachine(Named):
     remarks: tuple[Message, ...] = ()  # other information from its host: replication, running jobs
     warnings: tuple[Message, ...] = ()  # likewise, but somebody should look at it
     ip_addresses: tuple[str, ...] = ()  # as the guest reports them, after `usable_addresses`; empty: none are known
+    startup_mb: int = 0  # of dynamic memory on Hyper-V, where `memory_mb` of a running machine is what it uses
 
     @property
     def known_memory_mb(self) -> int:

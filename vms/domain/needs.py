@@ -97,8 +97,7 @@ class MachineNeeds:
             yield Lack(unread, say("host-unread"), is_certain=False)
 
     def _memory_of_next_start(self, machine: VirtualMachine) -> Iterator[Lack]:
-        text = dict(machine.pending).get("memory_mb", "")
-        needed_mb = int(text) if text.isdecimal() else 0
+        needed_mb = _next_start_mb(machine)
         others = (node for node in self._state.nodes() if node.id in self._nodes and node.id != machine.owner)
         tight = frozenset(node.id for node in others if node.memory and node.memory.free_mb < needed_mb)
         if tight and needed_mb > machine.known_memory_mb:
@@ -122,6 +121,36 @@ class MachineNeeds:
 
 def of_machines(state: State) -> LacksOf | None:
     return MachineNeeds(state) if state.kinds.get(VirtualMachine.kind) else None
+
+
+def startup_memory(state: State) -> dict[str, int]:
+    """After a failure, a machine boots with its startup memory. Hyper-V uses no Smart Paging for a failover."""
+    machines = state.all(VirtualMachine) if is_real(state) else ()
+    sizes = ((machine, _next_start_mb(machine)) for machine in machines if machine.startup_mb or machine.pending)
+    return {machine.id: size for machine, size in sizes if size > machine.known_memory_mb}
+
+
+def _next_start_mb(machine: VirtualMachine) -> int:
+    text = dict(machine.pending).get("memory_mb", "")
+    return int(text) if text.isdecimal() else machine.startup_mb
+
+
+def same_model(state: State) -> LacksOf | None:
+    """A running machine needs the features of its present processor. Only the model of each server is known."""
+    models = {node.id: node.hardware for node in state.nodes() if node.hardware}
+    if not is_real(state) or len(set(models.values())) < 2:
+        return None
+
+    @cache
+    def other_models(owner: str) -> Sequence[Lack]:
+        others = frozenset(node for node, model in models.items() if model != models.get(owner))
+        return (Lack(others, say("processor-may-differ"), is_certain=False),)
+
+    def lacks_of(role: Role) -> Sequence[Lack]:
+        machine = state.find(VirtualMachine, role.id)
+        return other_models(role.owner) if machine and not machine.processor_compatibility else ()
+
+    return lacks_of
 
 
 def refreshed_configuration(state: State) -> LacksOf:

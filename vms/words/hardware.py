@@ -41,7 +41,7 @@ FIELDS = {
     "start_delay_s": lazy("automatic start delay (s)"), "processor_compatibility": lazy("processor compatibility"),
     "integration_services": lazy("integration services"), "is_hardware_known": lazy("hardware was read"),
     "integration_version": lazy("version of the integration services"), "warnings": lazy("warnings"),
-    "macs": lazy("MAC address"),
+    "macs": lazy("MAC address"), "startup_mb": lazy("startup memory (MB)"),
 }  # fmt: skip
 
 

@@ -10,6 +10,7 @@ SENTENCES = Sentences({
     "switch-not-external-there": lazy("The virtual switch %(switch)s is not external. Clients may be cut off."),
     "too-few-processors-there": lazy("The machine needs a node with at least %(cpus)s logical processors."),
     "processors-unread": lazy("The number of processors has not been read."),
+    "processor-may-differ": lazy("The node is another model, so the machine may need processor compatibility."),
     "firmware-missing-there": lazy("The firmware %(firmware)s is missing."),
     "host-unread": lazy("The virtual switches and machines of the node have not been read."),
     "machine-hardware-unread": lazy("The disks and network adapters of the machine have not been read."),

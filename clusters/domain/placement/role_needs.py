@@ -1,7 +1,7 @@
 """The needs of all kinds of roles, and the tables to which other apps add those of theirs."""
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache
 from ipaddress import ip_address, ip_network
 
@@ -20,6 +20,8 @@ UNREAD_VOLUMES: Rows[Callable[[State], object]] = Rows()
 """Functions that return something true if the volumes of a running role are unknown."""
 MOVES_LIVE: Rows[Callable[[State, Role], bool]] = Rows()
 """Functions that return whether the cluster moves a running role without interrupting it."""
+STARTUP_MEMORY: Rows[Callable[[State], Mapping[str, int]]] = Rows()
+"""Functions that return, in MB, the memory of the running roles that need more to start than they use now."""
 
 NO_PATH = "NoDiskConnectivity"
 """The reason of an access that is redirected because the node has no path of its own."""

@@ -101,7 +101,11 @@ class _RoleBounds:
         capacity = self._capacity = failover.capacity
         self._accepting = frozenset(node.id for node in capacity.accepting_nodes)
         hosted = failover.hosted
-        loads = {node: sum([role.memory_mb or 0 for role in roles]) for node, roles in hosted.items()}
+        self._needed_mb = {
+            node: [failover.startup_mb.get(role.id, role.memory_mb or 0) for role in roles]
+            for node, roles in hosted.items()
+        }
+        loads = {node: sum(sizes) for node, sizes in self._needed_mb.items()}
         self._fullest = tuple(sorted(hosted, key=lambda node: (-loads[node], node)))
         self._displaced_mb = list(accumulate(loads[node] for node in self._fullest))
         self._displaced = list(accumulate(sorted(map(len, hosted.values()), reverse=True)))
@@ -114,9 +118,9 @@ class _RoleBounds:
     def bounds(self) -> Bounds:
         largest = defaultdict[tuple[int, int], dict[str, int]](dict)  # by the numbers of nodes, then by node
         for node, roles in self._failover.hosted.items():
-            for role in roles:
+            for role, needed_mb in zip(roles, self._needed_mb[node], strict=True):
                 sizes = largest[self._numbers_of_nodes(role, node)]
-                sizes[node] = max(sizes.get(node, 0), role.memory_mb or 0)
+                sizes[node] = max(sizes.get(node, 0), needed_mb)
         hoped = certain = len(self._fullest)
         unproven = set(self._unrecovered())
         for (may, can), sizes in largest.items():

@@ -1,7 +1,9 @@
 """May this role run on that node?"""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
 
+from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Disk, Role, VolumeAccess
 from clusters.domain.messages import Message, say
 from clusters.domain.placement import choice
@@ -38,6 +40,27 @@ def can_run_together(state: State, roles: Iterable[Role], node: str, way: Way, c
         verdicts.append(can_run(state, role, node, way, capacity))
         capacity.add_role(role, node)
     return join(verdicts)
+
+
+def judged_ranking(state: State, role: Role, exclude: Collection[str] = (), way: Way = Way.STARTS) -> choice.Ranking:
+    """Return the nodes in the order of `choice.rank`, each with the answer of `can_run`.
+
+    A role that is offline only gets another owner, so it needs neither its volumes nor a cluster that starts roles.
+    """
+    capacity = Capacity(state)
+    ranking = choice.rank(state, role.id, exclude, capacity, way)
+    if role.state in INACTIVE:
+        return ranking
+    candidates = []
+    refusals = []
+    for candidate in ranking.candidates:
+        verdict = can_run(state, role, candidate.node, way, capacity)
+        if verdict.reasons and candidate.node != role.owner:
+            refusals.append(choice.Refusal(candidate.node, verdict.reasons[0].message))
+        else:
+            notes = (*candidate.notes, *(reason.message for reason in verdict.missing), *verdict.remarks)
+            candidates.append(replace(candidate, notes=tuple(dict.fromkeys(notes)), is_certain=verdict.is_yes))
+    return choice.Ranking(tuple(candidates), (*refusals, *ranking.refusals))
 
 
 def limit_of(refusal: Message) -> Limit:

@@ -13,10 +13,11 @@ from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.needs import Way
 from clusters.domain.placement.preemption import MAY_PREEMPT_FROM, NEVER_PREEMPTED_FROM, preempt
 from clusters.domain.placement.recovery import by_priority, starts_by_itself
-from clusters.domain.placement.role_needs import way_of_drain
+from clusters.domain.placement.role_needs import STARTUP_MEMORY, way_of_drain
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleState
 from clusters.domain.text.name_lists import listed
+from clusters.domain.values.item_copies import updated
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.can_run import limit_of
 from clusters.domain.verdicts.outage import Manner, Outage
@@ -42,6 +43,7 @@ class Failover:
         self.state = state
         self.capacity = Capacity(state)
         self.moved: dict[str, str] = {}
+        self.startup_mb = {role: size for find in STARTUP_MEMORY for role, size in find(state).items()}
         self.unmanaged, self._blocked = recovery.held_roles(state)
         self.hosted: dict[str, list[Role]] = {node.id: [] for node in self.capacity.nodes}
         self.unmonitored = defaultdict[str, list[Role]](list)
@@ -75,7 +77,7 @@ class Failover:
             if outage.manner is Manner.DRAIN:
                 self._drain(role, source, unwanted, findings)
             else:
-                waiting += self._restart(role, source, findings)
+                waiting += self._restart(role, source, outage.manner, findings)
         while waiting:  # preempted roles try again last, and may preempt still less important ones
             role, *waiting = by_priority(waiting)
             waiting += self._start(role, findings)
@@ -134,10 +136,12 @@ class Failover:
             self._lose(role, findings, way, unwanted)
             self.hosted[source].append(role)
 
-    def _restart(self, role: Role, source: str, findings: _Findings) -> Collection[Role]:
+    def _restart(self, role: Role, source: str, manner: Manner, findings: _Findings) -> Collection[Role]:
         if role.target or role.id in self.capacity.affinity:
             # Rules are stricter for a role that starts than for one that moves. Copying each role would take too long.
             self.capacity.bookings.add_starting(role := _stopped(role, source), source, -1)
+        if manner is Manner.FAIL and role.id in self.startup_mb:  # otherwise it keeps its memory, and does not boot
+            role = updated(role, memory_mb=self.startup_mb[role.id])
         return self._start(role, findings)
 
     def _start(self, role: Role, findings: _Findings) -> Collection[Role]:

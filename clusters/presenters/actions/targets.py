@@ -18,6 +18,7 @@ from clusters.domain.placement.migration_slots import Slots
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
+from clusters.domain.verdicts.can_run import judged_ranking
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import states, values
 from clusters.presenters.words.names import names_of
@@ -56,7 +57,7 @@ def node_options(
         ]
         return (*best, *up)
     way = Way.LIVE if uses_migration_slot and role.state not in INACTIVE else Way.STARTS
-    ranking = placement.rank(state, role.id, exclude={role.owner}, way=way)
+    ranking = judged_ranking(state, role, exclude={role.owner}, way=way)
     names = names_of(state)
     nodes = {node.id: node for node in state.all(Node)}
     # A role that is not running only changes its owner, which needs no slot (P25).

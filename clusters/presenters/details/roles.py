@@ -13,6 +13,7 @@ from clusters.domain.items import Node, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.placement import choice as placement
 from clusters.domain.states import RoleType
+from clusters.domain.verdicts.can_run import judged_ranking
 from clusters.models import LogEntry
 from clusters.presenters.actions.critical_events import events_address
 from clusters.presenters.actions.links import properties_address
@@ -198,7 +199,7 @@ def _restarts(resource: Resource, subject: TabSubject) -> Cell:
 def possible_nodes(subject: TabSubject) -> FactTable:
     """Return every node, with the reason if the role cannot move there."""
     role: Role = subject.item
-    ranking = placement.rank(subject.state, role.id)
+    ranking = judged_ranking(subject.state, role)
     nodes = {node.id: node for node in subject.state.all(Node)}
     # All roles, as in the tree. The placement itself counts only those that use memory.
     role_counts = Counter(role.owner for role in shown_roles(subject.state))

@@ -46,7 +46,7 @@ def checks(subject: TabSubject, node: Node, drained: Operation | None = None) ->
     own = (*_node(node), *_roles(subject, node), *_disks(subject, node, drained))
     # The result is not shown before, and takes a while in a large cluster.
     is_shown = is_safe(own) or node.drain in (DrainState.DRAINED, DrainState.FAILED)
-    return (*own, *_outage(subject, node)) if is_shown else own
+    return (*own, *_outage(subject, node, is_empty=is_safe(own))) if is_shown else own
 
 
 def is_safe(results: tuple[Check, ...]) -> bool:
@@ -109,8 +109,8 @@ def _moved_disks(subject: TabSubject, node: Node, drained: Operation | None) -> 
             yield f"{disk.name} → {subject.names.get(disk.owner, disk.owner)}"
 
 
-def _outage(subject: TabSubject, node: Node) -> Iterator[Check]:
-    """Yield what the judge says about a restart. The check of the roles has said enough about these."""
+def _outage(subject: TabSubject, node: Node, *, is_empty: bool) -> Iterator[Check]:
+    """Yield what the judge says about a restart. Unless the node is empty, its own checks have named the roles."""
     state = subject.state
     is_present = moment_of(subject.cluster) is None
     restart = [ShutDownNode(node.id, restart=True)]
@@ -125,7 +125,8 @@ def _outage(subject: TabSubject, node: Node) -> Iterator[Check]:
             sentence(remark, subject.names) for remark in verdict.remarks if "disk" in dict(remark.params)
         )
         good[Limit.STORAGE] = (remarks, "warn") if remarks else _volumes(subject)
-    for limit, label in LABELS.items():
+    of_roles = {limit: lazy("Roles") for limit in Limit if is_empty and limit not in LABELS}
+    for limit, label in (LABELS | of_roles).items():
         reasons, missing = (_texts(found, limit, subject) for found in (verdict.reasons, verdict.missing))
         if reasons or missing:
             yield _check(False, str(label), reasons or missing, "crit" if reasons else "unk")

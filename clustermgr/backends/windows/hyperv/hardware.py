@@ -65,6 +65,7 @@ def _with_settings(machine: VirtualMachine, row: Record) -> VirtualMachine:
         machine, memory_mb=machine.memory_mb if is_in_use else row.megabytes("MemoryStartup") or machine.memory_mb,
         memory_min_mb=(row.megabytes("MemoryMinimum") or 0) if is_dynamic else 0,
         memory_max_mb=(row.megabytes("MemoryMaximum") or 0) if is_dynamic else 0,
+        startup_mb=(row.megabytes("MemoryStartup") or 0) if is_dynamic else 0,
         firmware=firmware, secure_boot=SecureBoot.OFF if firmware is Firmware.BIOS else machine.secure_boot,
         start_action=START_ACTIONS.get(row.code("AutomaticStartAction")),
         stop_action=STOP_ACTIONS.get(row.code("AutomaticStopAction")),

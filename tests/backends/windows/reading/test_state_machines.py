@@ -81,6 +81,14 @@ def test_a_volume_contains_only_paths_inside_its_folder():
     assert (web(observed).disk, web(observed).disks[0].volume) == (VOLUME, "")
 
 
+def test_a_running_machine_with_dynamic_memory_keeps_its_startup_memory_apart():
+    observed = Observed().take_everything()
+    in_use = web(observed).memory_mb
+    host = Recording("machines-of-node").change("hardware", "web 1", DynamicMemoryEnabled=True, MemoryStartup=2**34)
+    observed.take(Part.HOST, host, node="N1")
+    assert (web(observed).memory_mb, web(observed).startup_mb) == (in_use, 16384)
+
+
 def test_machines_outside_the_cluster_and_switches_are_listed():
     observed = Observed().take_everything()
     observed.take(Part.MACHINE, Recording("machine-generation-1"), node="N1", machine=guid("b1"))

@@ -5,12 +5,14 @@ from dataclasses import replace
 import pytest
 
 from clusters.domain.items import Interface, Network, Resource, Role
+from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.placement.choice import rank
 from clusters.domain.placement.needs import Way
 from clusters.domain.states import AccessState, NetworkState, RoleState, RoleType
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run
+from clusters.presenters.actions.targets import node_options
 from tests.clusters.domain.verdicts.small_cluster import (
     GB,
     MACHINE,
@@ -83,6 +85,25 @@ CASES = {
 def test_a_fact_gives_its_answer(case):
     state, expected = CASES[case]
     assert answer(state) == expected
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_the_dialog_of_a_move_gives_the_same_answer(case):
+    state, expected = CASES[case]
+    [option] = (one for one in node_options(state, [Key("role", "web")], optional=False) if one.value == "N2")
+    shown = "no" if option.refused else "unknown" if option.hint.startswith("Possible") else "yes"
+    assert shown == expected.split()[0]
+
+
+@pytest.mark.parametrize(
+    ("compatibility", "expected"),
+    [(True, "yes"), (False, "unknown processor-may-differ"), (None, "unknown processor-may-differ")],
+)
+def test_a_live_migration_to_another_model_may_need_processor_compatibility(compatibility, expected):
+    nodes = node("N1", hardware="R750"), node("N2", hardware="R630"), node("N3", hardware="R750")
+    state = cluster(REAL, ALL_OWNERS, *nodes, replace(MACHINE, processor_compatibility=compatibility))
+    assert (answer(state), answer(state, Way.LIVE)) == ("yes", expected)
+    assert can_run(state, WEB, "N3", Way.LIVE).is_yes
 
 
 def test_only_a_live_migration_needs_its_network():

@@ -9,6 +9,7 @@ from clusters.domain.items import Resource, key_of
 from clusters.domain.messages import say
 from clusters.domain.states import AccessState, NodeState, Priority, RoleState, WitnessState
 from clusters.domain.storage_pools import StoragePool, pool_has_quorum
+from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.margin import margin
 from clusters.domain.verdicts.of_commands import verdict_on
@@ -149,3 +150,17 @@ def test_the_margin_is_kept_only_after_changes_of_ignored_fields():
             is_ignored = name in IGNORED_FIELDS.get(item.kind, "").split()
             assert may_change_margin(state, changed) != is_ignored, name
             assert not is_ignored or margin(changed) == margin(state), name
+
+
+@pytest.mark.parametrize(("startup_gb", "lost", "spare"), [(21, 0, 2), (32, 0, 1), (33, 1, 0)])
+def test_machines_with_dynamic_memory_need_their_startup_memory_after_a_failure(startup_gb, lost, spare):
+    """Microsoft, "Hyper-V Dynamic Memory Overview": Smart Paging is not used for a failover."""
+    items = [replace(WINDOWS, traits=(Trait.WINDOWS,))]
+    for name in ("web", "mail", "files"):
+        items.append(replace(WEB, id=name, name=name))
+        items.append(replace(MACHINE, id=name, name=name, role=name, startup_mb=startup_gb * GB))
+        items.append(Resource(f"{name}.vm", name, name, possible_owners=("N1", "N2", "N3")))
+    state = cluster(*items)
+    assert len(loses(state, failure("N1")).lost_roles) == lost
+    assert margin(state, counts_votes=False).nodes == spare
+    assert loses(state, drain("N1")).is_yes

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 from django.test import Client
 
-from clusters.domain.items import Disk, Item, Node, Role, VolumeAccess
+from clusters.domain.items import Disk, Item, Node, Resource, Role, VolumeAccess
 from clusters.domain.state import State
-from clusters.domain.states import AccessState, DiskState, DrainState
+from clusters.domain.states import AccessState, DiskState, DrainState, RoleState
 from clusters.ledger import snapshots
 from clusters.models import Cluster
 from clusters.presenters.details.details import find_subject
@@ -36,6 +36,13 @@ def test_a_node_that_owns_a_disk_is_not_safe_to_reboot(drained: Cluster) -> None
     disk = next(iter(snapshots.current(drained.pk).state.all(Disk)))
     _replace_items(drained, replace(disk, owner=NODE))
     assert _conditions(drained)["Disks"] == f"The node still owns {disk.name}."
+
+
+def test_the_last_node_of_a_clone_is_not_safe_to_reboot(drained: Cluster, alice: Client) -> None:
+    instance = Resource("proxy:0", "proxy", "proxy", owner=NODE, possible_owners=(NODE,))
+    _replace_items(drained, Role("proxy", "proxy-clone", state=RoleState.ONLINE), instance)
+    assert "proxy-clone" in _conditions(drained)["Roles"]
+    assert "SAFE TO REBOOT" not in alice.get(f"/clusters/ams/nodes/{NODE}").content.decode()
 
 
 def test_a_node_that_the_quorum_needs_is_not_safe_to_reboot(drained: Cluster, alice: Client) -> None:
