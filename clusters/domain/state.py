@@ -4,14 +4,16 @@ States share the items that did not change, so comparing them is fast.
 """
 
 from abc import abstractmethod
-from collections.abc import Iterable, Iterator, Mapping
-from itertools import chain
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from itertools import chain, count
 from typing import TypeVar, cast
 
 from clusters.domain.items import ClusterInfo, Item, Node, Resource, Role, key_of
 from clusters.domain.keys import Key
 
 T = TypeVar("T", bound=Item)
+
+FINDS_BEFORE_INDEX = 500
 
 
 class SearchableItems(Mapping[Key, Item]):
@@ -91,6 +93,18 @@ class State(Mapping[Key, Item]):
     def find(self, kind: type[T], identity: str) -> T | None:
         """Return the item of that class with that id, or None."""
         return cast("T | None", self._kinds.get(kind.kind, {}).get(Key(kind.kind, identity)))
+
+    def finder(self, kind: type[T]) -> Callable[[str], T | None]:
+        """Return `find` for a caller that may ask for one item or for thousands. For these, it makes an index."""
+        index: dict[str, T] = {}
+        calls = count()
+
+        def find(identity: str) -> T | None:
+            if not index and next(calls) == FINDS_BEFORE_INDEX:
+                index.update({item.id: item for item in self.all(kind)})
+            return index.get(identity) if index else self.find(kind, identity)
+
+        return find
 
     def all(self, kind: type[T]) -> tuple[T, ...]:
         """Return all items of a class, in any order."""

@@ -30,7 +30,9 @@ class MachineNeeds:
 
     def __init__(self, state: State) -> None:
         self._state = state
+        self._find_machine = state.finder(VirtualMachine)
         self._nodes = accepting_ids(state)
+        self._cpus = {node.id: node.cpus for node in state.nodes()}
         self._offers = state.all(HostOffer)
         self._is_real = is_real(state)
         self._place_of = file_places(state)
@@ -43,7 +45,7 @@ class MachineNeeds:
         )
 
     def __call__(self, role: Role) -> Sequence[Lack]:
-        machine = self._state.find(VirtualMachine, role.id)
+        machine = self._find_machine(role.id)
         if machine is None:
             return ()
         lacks = [*self.of_host(machine.cpus, machine.firmware, machine.owner)]
@@ -80,7 +82,7 @@ class MachineNeeds:
         """Hyper-V does not start a machine with more processors than the node has. libvirt does."""
         if not is_windows(self._state.cluster):
             return
-        counts = {node.id: node.cpus for node in self._state.nodes()}
+        counts = self._cpus
         if cpus and (small := frozenset(node for node in self._nodes if 0 < (counts[node] or 0) < cpus)):
             yield Lack(small, say("too-few-processors-there", cpus=cpus))
         # A machine has at most as many as its present node.

@@ -89,9 +89,12 @@ class Capacity:
 
     def lacks(self, role: Role, way: Way = Way.STARTS) -> Lacks:
         """Return what nodes lack for the role."""
+        return self.needs(way).lacks(role)
+
+    def needs(self, way: Way = Way.STARTS) -> Needs:
         if way not in self._needs:
             self._needs[way] = Needs(self.state, (*NEEDS, *LIVE_NEEDS) if way is Way.LIVE else NEEDS)
-        return self._needs[way].lacks(role)
+        return self._needs[way]
 
     def free_mb(self, node: Node) -> int:
         """Return the memory that nothing is known to use. It means nothing if that of the node is unknown."""

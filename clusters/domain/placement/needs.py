@@ -67,7 +67,9 @@ class Needs:
         if not self._finders:
             return NO_LACKS
         if (known := self._by_role.get(role.id)) is None:
-            found = [lack for find in self._finders for lack in find(role)]
+            found: list[Lack] = []
+            for find in self._finders:
+                found += find(role)
             known = self._by_role[role.id] = self._share(tuple(found)) if found else NO_LACKS
         return known
 

@@ -14,7 +14,7 @@ from clusters.domain.affinity import RuleType, Strength
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.needs import NO_LACKS
+from clusters.domain.placement.needs import NO_LACKS, Lacks
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.can_run import limit_of
 from clusters.domain.verdicts.failover import Failover
@@ -101,9 +101,9 @@ class _RoleBounds:
         capacity = self._capacity = failover.capacity
         self._accepting = frozenset(node.id for node in capacity.accepting_nodes)
         hosted = failover.hosted
+        startup_mb = failover.startup_mb
         self._needed_mb = {
-            node: [failover.startup_mb.get(role.id, role.memory_mb or 0) for role in roles]
-            for node, roles in hosted.items()
+            node: [startup_mb.get(role.id, role.memory_mb or 0) for role in roles] for node, roles in hosted.items()
         }
         loads = {node: sum(sizes) for node, sizes in self._needed_mb.items()}
         self._fullest = tuple(sorted(hosted, key=lambda node: (-loads[node], node)))
@@ -113,14 +113,14 @@ class _RoleBounds:
         for (_node, name), count in capacity.bookings.classes.items():
             self._in_class[name] += count
         self._doubts: dict[Message, None] = {}
+        self._numbers: dict[tuple[frozenset[str], Lacks], tuple[int, int]] = {}
         self._narrowest: tuple[int, tuple[str, ...]] = len(hosted) + 1, ()
 
     def bounds(self) -> Bounds:
         largest = defaultdict[tuple[int, int], dict[str, int]](dict)  # by the numbers of nodes, then by node
-        for node, roles in self._failover.hosted.items():
-            for role, needed_mb in zip(roles, self._needed_mb[node], strict=True):
-                sizes = largest[self._numbers_of_nodes(role, node)]
-                sizes[node] = max(sizes.get(node, 0), needed_mb)
+        for node in self._failover.hosted:
+            for numbers, memory_mb in self._largest_roles(node).items():
+                largest[numbers][node] = memory_mb
         hoped = certain = len(self._fullest)
         unproven = set(self._unrecovered())
         for (may, can), sizes in largest.items():
@@ -135,25 +135,43 @@ class _RoleBounds:
         certain = 0 if any(reason.limit is Limit.RECOVERY for reason in missing) else min(certain, hoped)
         return Bounds(hoped, certain, missing, (self._narrowest[1], self._fullest), frozenset(unproven))
 
-    def _numbers_of_nodes(self, role: Role, node: str) -> tuple[int, int]:
-        """Return how many nodes may run the role, and how many can for certain."""
+    def _largest_roles(self, node: str) -> dict[tuple[int, int], int]:
+        """Return the memory of the node's largest role, by the numbers of nodes that may and certainly can run it."""
         capacity = self._capacity
-        lacks = capacity.lacks(role)
-        possible = capacity.bookings.possible.get(role.id)
-        allowed = self._accepting if possible is None else self._accepting & possible
+        accepting = self._accepting
+        lacks_of = capacity.needs().lacks
+        possible = capacity.bookings.possible
+        largest: dict[tuple[int, int], int] = {}
+        for role, needed_mb in zip(self._failover.hosted[node], self._needed_mb[node], strict=True):
+            owners = possible.get(role.id, accepting)
+            lacks = lacks_of(role)
+            may = can = len(owners)
+            # For most roles, counting the owners is enough.
+            if lacks is not NO_LACKS or may < self._narrowest[0] or not (owners is accepting or owners <= accepting):
+                may, can = self._numbers_of_nodes(owners, lacks, node)
+            if role.memory_mb is None:
+                self._doubts[say("memory-may-not-suffice")] = None
+                can = 0
+            has_rules = role.anti_affinity or role.apart_always or role.id in capacity.affinity
+            closed = self._closed_by_rules(role, capacity) if has_rules else 0
+            numbers = may - closed, can - closed
+            if needed_mb > largest.get(numbers, -1):
+                largest[numbers] = needed_mb
+        return largest
+
+    def _numbers_of_nodes(self, possible: frozenset[str], lacks: Lacks, node: str) -> tuple[int, int]:
+        """Return how many of the possible owners may run a role of the node, and how many can for certain."""
+        if known := self._numbers.get((possible, lacks)):
+            return known
+        allowed = possible & self._accepting
         may = can = len(allowed)
         if lacks is not NO_LACKS:
             allowed -= lacks.closed
             may, can = len(allowed), len(allowed - lacks.doubtful)
             self._doubts.update((lack.message, None) for lack in lacks.found if not lack.is_certain and can < may)
-        if role.memory_mb is None:
-            self._doubts[say("memory-may-not-suffice")] = None
-            can = 0
         if may < self._narrowest[0]:
             self._narrowest = may, (node, *sorted(allowed - {node}))
-        if role.anti_affinity or role.apart_always or role.id in capacity.affinity:
-            closed = self._closed_by_rules(role, capacity)
-            return may - closed, can - closed
+        self._numbers[possible, lacks] = may, can
         return may, can
 
     def _closed_by_rules(self, role: Role, capacity: Capacity) -> int:

@@ -14,11 +14,11 @@ from clusters.domain.verdicts.verdict import Limit, Verdict, no
 def places_of_clones(state: State, capacity: Capacity) -> dict[Role, frozenset[str]]:
     """Return the nodes on which each clone runs or may start, if it is not allowed on all."""
     accepting = frozenset(node.id for node in capacity.accepting_nodes)
-    limited = ((state.find(Role, role), possible) for role, possible in capacity.bookings.possible.items())
+    possible = capacity.bookings.possible
     return {
-        role: accepting & possible | {resource.owner for resource in state.resources_of(role.id) if resource.owner}
-        for role, possible in limited
-        if role and not role.owner and role.state not in INACTIVE and role.type not in INTERNAL_ROLES
+        role: accepting & possible[role.id] | {part.owner for part in state.resources_of(role.id) if part.owner}
+        for role in (state.all(Role) if possible else ())
+        if not role.owner and role.id in possible and role.state not in INACTIVE and role.type not in INTERNAL_ROLES
     }
 
 

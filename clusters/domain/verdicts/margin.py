@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import combinations
+from math import comb, perm
 
 from clusters.domain.items import Node, Role
 from clusters.domain.state import State
@@ -15,6 +16,10 @@ from clusters.domain.verdicts.verdict import YES, Limit, Reason, Verdict
 
 MAX_STEPS = 3_000
 """Roles that are placed in the trials with several nodes. Their number grows too fast to try all in a large cluster."""
+FEW_STEPS = 300
+"""Always allowed; also the most for trials that cannot cover all choices, and so can only find a loss by luck."""
+ROLES_FOR_A_STEP = 3
+"""Finding the bounds of so many roles takes about as long as placing one."""
 STEPS_FOR_A_NODE = 10
 """Preparing a trial takes about as long as placing so many roles."""
 FAILED_READS = Members({"volume-access-unknown", "memory-may-not-suffice", "verdict-witness-unknown"})
@@ -114,7 +119,8 @@ class _Search:
         self._known = known
         self._at_once = at_once
         self._nodes = _fullest_first(judge)
-        self._steps = 0
+        roles = sum(map(len, judge.failover.hosted.values()))
+        self._steps_left = max(MAX_STEPS - roles // ROLES_FOR_A_STEP, FEW_STEPS)
         self._tried_all: set[int] = set()
         self.missing: dict[Reason, None] = {}
         self._missing_of_trials: dict[Reason, None] = {}
@@ -140,6 +146,9 @@ class _Search:
 
     def _any_loss(self, count: int) -> Margin | None:
         self._missing_of_trials = {}
+        trials = (comb if self._at_once else perm)(len(self._nodes), count)
+        if count > 1 and trials * _steps(self._judge, self._nodes) > self._steps_left * len(self._nodes):
+            self._steps_left = min(self._steps_left, FEW_STEPS)
         if count == 1 and not self._known.missing:
             choices: Iterable[Sequence[str]] = ((node,) for node in self._nodes if node in self._known.unproven)
             found = next(filter(None, map(self._try, choices)), None)
@@ -153,6 +162,8 @@ class _Search:
         return found
 
     def _try(self, nodes: Sequence[str]) -> Margin | None:
+        if len(nodes) > 1 and _steps(self._judge, nodes) > self._steps_left:
+            raise _OutOfStepsError
         judge = self._judge.copy()
         verdict = YES
         for together in [nodes] if self._at_once else [(node,) for node in nodes]:
@@ -173,12 +184,16 @@ class _Search:
 
     def _suffer(self, judge: Judge, nodes: Sequence[str], count: int) -> Verdict:
         if count > 1:  # single failures are always tried
-            self._steps += sum(STEPS_FOR_A_NODE + len(judge.failover.hosted[node]) for node in nodes)
-            if self._steps > MAX_STEPS:
+            self._steps_left -= _steps(judge, nodes)
+            if self._steps_left < 0:
                 raise _OutOfStepsError
         verdict = judge.suffer(failure(*nodes))
         self._missing_of_trials.update(dict.fromkeys(verdict.missing))
         return verdict
+
+
+def _steps(judge: Judge, nodes: Iterable[str]) -> int:
+    return sum(STEPS_FOR_A_NODE + len(judge.failover.hosted[node]) for node in nodes)
 
 
 def _one_for_each_limit(reasons: Iterable[Reason]) -> Iterable[Reason]:
