@@ -127,6 +127,7 @@ def name_of(act):
     return next(one.view.__name__ for one in routes if re.fullmatch(re.sub(r"\{.*?\}", "[^/]+", one.path), path[8:]))
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:The default verify_top_origin")
 def test_every_address_that_accepts_changes_is_listed_and_records_wrong_input(root, cluster):
     accepting = {route.view.__name__ for route in CHANGING_ROUTES if "/actions/" not in route.path}
@@ -188,6 +189,7 @@ def test_actions_of_the_administration_have_entries(root, bob, cluster):
             assert found, (action, expected)
 
 
+@pytest.mark.slow
 def test_every_table_of_the_administration_records_refused_changes(bob):
     user = User.objects.get(username="bob")
     User.objects.filter(pk=user.pk).update(is_staff=True)

@@ -159,6 +159,7 @@ def test_nothing_is_sent_to_a_receiver_that_is_not_trusted():
     assert failure_of(read_all, certificate(["127.0.0.1"]).pem) is Failure.UNTRUSTED
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("status", "position"), [(204, 2), (302, 0), (401, 0)])
 def test_a_receiver_is_added_on_the_page_and_gets_json_lines_by_https(root, settings, tmp_path, status, position):
     settings.CREDENTIAL_KEYS_FILE, requests = tmp_path / "keys", []

@@ -64,6 +64,7 @@ CHANGES = dict.fromkeys("key event person way token address cluster subject sign
 CHANGES |= {"at": LONG_AGO, "sealed_at": LONG_AGO, "details": {"after": ["off"]}}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("field", CHANGES)
 def test_a_change_of_any_field_is_found(field):
     write(6)
@@ -75,6 +76,7 @@ def test_the_test_of_changes_knows_all_fields():
     assert {field.name for field in AuditEntry._meta.fields} == {*CHANGES, "id", "number"}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("number", range(1, 9))
 def test_a_removed_entry_is_found_at_any_place(number):
     write(8)
@@ -141,6 +143,7 @@ def test_a_moved_beginning_is_found():
     assert findings() == [SealFinding(SealFault.FORGED_END, 2, 2)]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("form", [formats.Format.SYSLOG, formats.Format.CEF, formats.Format.JSON])
 def test_an_older_state_of_the_database_is_found_with_a_copy(tmp_path, form):
     write(3)
@@ -160,6 +163,7 @@ def test_an_older_state_of_the_database_is_found_with_a_copy(tmp_path, form):
     assert "Entries 4 to 5: The copy has another seal." in checkaudit("--copy", copy)[1]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("form", SAVED)
 def test_a_copy_is_read_as_windows_saves_it(tmp_path, form):
     write(3)

@@ -1,5 +1,7 @@
 """What every backend guarantees for commands that it cannot carry out: a refusal with a reason, and no change."""
 
+import pytest
+
 from clusters.domain import commands as clusters
 from clusters.domain.commands import Command
 from clusters.domain.faults import Fault, FaultType
@@ -89,6 +91,7 @@ async def test_a_command_that_is_refused_in_general_is_refused_when_submitted(cl
     ] == []
 
 
+@pytest.mark.slow_variants
 @for_every_cluster
 async def test_commands_on_missing_objects_are_refused(cluster: ClusterUnderTest) -> None:
     before = await cluster.look()

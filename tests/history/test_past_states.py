@@ -54,6 +54,7 @@ def history(monkeypatch: pytest.MonkeyPatch) -> History:
     return History()
 
 
+@pytest.mark.slow
 def test_states_are_the_same_after_storing_and_cleaning_up(history: History) -> None:
     now = whole_second(timezone.now())
     states = {now - days * DAY: history.observe(now - days * DAY) for days in range(82, 0, -5)}

@@ -43,6 +43,7 @@ def _errors(node: Node) -> Iterator[Node]:
     yield from inner or ([node] if node.has_error else [])
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", FILES, ids=lambda path: str(path.relative_to(ROOT)))
 def test_file_has_a_valid_syntax(path):
     assert lines_with_errors(path.read_text(encoding="utf-8")) == []
@@ -55,6 +56,7 @@ def test_written_endpoint_has_a_valid_syntax(tmp_path):
     assert not any(errors.values()), errors
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("right", "wrong"),
     [

@@ -57,6 +57,7 @@ def attributes(module):
     return [node for node in ast.walk(module.tree) if isinstance(node, ast.Attribute)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LIBRARIES)
 def test_other_files_import_only_public_parts(name):
     library = LIBRARIES[name]
@@ -79,6 +80,7 @@ def test_no_file_names_a_module_of_these_libraries_in_a_text():
     ]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", LIBRARIES)
 def test_other_files_use_no_inner_attributes(name):
     inner = LIBRARIES[name].attributes.split()

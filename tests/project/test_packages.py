@@ -59,6 +59,7 @@ def test_no_package_is_fixed_to_one_version():
     assert not [package for package in RUNTIME + OPTIONAL if "==" in package]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("files", "wanted"),
     [

@@ -30,6 +30,7 @@ print(*sys.modules)
 """
 
 
+@pytest.mark.slow
 def test_a_console_with_simulated_clusters_starts_without_the_slow_libraries(tmp_path):
     environment = os.environ | {"CLUSTERMGR_VAR_DIR": str(tmp_path), "DJANGO_SETTINGS_MODULE": "clustermgr.settings"}
     command = [sys.executable, "-c", LOAD_THE_DEMO]

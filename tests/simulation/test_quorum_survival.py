@@ -32,11 +32,13 @@ def share(found: list[bool]) -> Fraction:
     return Fraction(sum(found), len(found))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("row", SURVIVAL, ids=str)
 def test_one_node_fails(row: Row) -> None:
     assert share([has_quorum_after(row, [[name]]) for name in names(row)]) == row.one
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("row", SURVIVAL, ids=str)
 def test_two_nodes_fail_at_the_same_time(row: Row) -> None:
     assert share([has_quorum_after(row, [pair]) for pair in combinations(names(row), 2)]) == row.two_at_once
@@ -48,6 +50,7 @@ def test_two_nodes_fail_one_after_another(row: Row) -> None:
     assert share([has_quorum_after(row, [[a], [b]]) for a, b in permutations(names(row), 2)]) == row.two_in_turn
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("nodes", "witness", "survived"), [(7, False, 3), (6, True, 3), (6, False, 2), (7, True, 3)])
 def test_static_votes_survive_this_number_of_failures(nodes: int, witness: bool, survived: int) -> None:
     row = Row(nodes, witness, Fraction(1), Fraction(1), Fraction(1))

@@ -71,7 +71,7 @@ def test_no_rule_is_broken_in_three_thousand_runs(seeds: range) -> None:
     assert not breaches(seeds)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", REPLAYED)
 def test_restarts_of_the_simulator_do_not_change_the_result(seed: int) -> None:
     scenario, chance = create_scenario(seed), Random(seed)

@@ -142,6 +142,7 @@ def test_without_a_company_sign_in_there_is_no_emergency(root: User) -> None:
     assert not AuditEntry.objects.filter(event="emergency-sign-in").exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("change", ["grant", "group", "superuser"])
 def test_changed_rights_give_a_new_session_key(erin: User, change: str) -> None:
     client, copy = enter_password(), Client()

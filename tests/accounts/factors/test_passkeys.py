@@ -47,6 +47,7 @@ def test_a_passkey_alone_signs_in_and_leads_only_to_own_pages(erin: User) -> Non
     assert (is_signed_in(client), client.session["way"]) == (True, "passkey")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("flaw", [*FLAWS, {"key": Device().key}])
 @pytest.mark.parametrize("address", [ALONE, SECOND])
 def test_a_wrong_answer_is_refused(erin: User, address: str, flaw: dict[str, object]) -> None:
@@ -101,6 +102,7 @@ def test_an_answer_works_once_in_its_own_browser_and_not_late(erin: User) -> Non
     assert other.post(ALONE, {"answer": answer}).status_code == 422
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("answer", ["", "[]", "null", "{}", '{"response": 1}', '{"response": {"userHandle": "MQ"}}'])
 def test_a_malformed_answer_is_refused(erin: User, answer: str) -> None:
     client = enter_password()
@@ -136,6 +138,7 @@ def test_the_name_of_a_passkey_stays_text_and_a_removed_one_is_refused(erin: Use
     assert device.use(Client(), ALONE).status_code == 422
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("host", "is_address"), [("127.0.0.1:8000", True), ("[::1]:8000", True), ("localhost", False)])
 def test_pages_say_that_passkeys_need_a_host_name(erin: User, host: str, is_address: bool) -> None:
     client = enter_password()

@@ -61,6 +61,7 @@ def test_only_one_process_uses_a_refresh_token(signer):
     assert access.works() == (True, True)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("change", ["refused", ["others"], None], ids=["removed", "left the group", "no claim"])
 def test_a_removed_person_loses_sessions_and_tokens_until_the_next_sign_in(signer, change):
     access = Access(signer)
@@ -85,6 +86,7 @@ def test_changed_groups_apply_also_without_an_id_token_and_others_stay(signer):
     assert {group.name for group in access.user.groups.all()} == {"B", "Manual"}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "failure", [requests.ConnectionError(), (503, {"error": "invalid_grant"}), (401, {"error": "invalid_client"})]
 )
@@ -126,6 +128,7 @@ def test_the_refresh_token_of_a_person_without_session_and_token_is_deleted(sign
     assert (OpenIdRenewal.objects.count(), Secret.objects.count()) == (0, 1)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("names", "remaining"),
     [({}, [False, False]), ({"sid": "one"}, [False, True]), ({"sid": "two", "sub": None}, [True, False])],

@@ -54,6 +54,7 @@ ENDINGS = {
 }
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("ending", ENDINGS)
 def test_the_token_is_revoked_when_its_use_ends(signer, root, ending):
     signer.signed_in()
@@ -101,6 +102,7 @@ def test_a_confirmation_asks_for_no_refresh_token_and_one_that_comes_is_revoked_
     assert unwanted in signer.revoked
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("failure", [requests.ConnectionError(), (503, None), (401, {"error": "invalid_client"})])
 @pytest.mark.parametrize(("days", "revoked"), [(1, ["old"]), (30, [])])
 def test_a_failed_revocation_is_repeated_for_30_days(signer, old_token, failure, days, revoked):

@@ -54,6 +54,7 @@ def is_confirmed(browser):
     return not signin.is_password_entry_old(browser.get(FACTORS).wsgi_request)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("set_up", [set_up_app, lambda browser: Device().add(browser)], ids=["app", "passkey"])
 def test_an_overdue_person_sets_up_the_first_factor_directly_after_a_sign_in(google, set_up):
     google.signed_in()
@@ -145,6 +146,7 @@ def test_a_sign_in_without_a_time_confirms_nothing_also_if_the_clock_is_set_back
     assert not ApiToken.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("age", [3600, None], ids=["old time", "max_age removed from the address"])
 def test_a_sign_in_without_a_question_adds_no_factor_if_the_provider_can_confirm(signer, age):
     browser = signer.signed_in()
@@ -153,6 +155,7 @@ def test_a_sign_in_without_a_question_adds_no_factor_if_the_provider_can_confirm
     assert not can_add_factor(browser)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("amr", [None, ["mfa"]], ids=["console asks", "provider reports a factor"])
 def test_a_new_sign_in_does_not_get_past_an_existing_factor(google, amr):
     browser = google.signed_in()

@@ -64,6 +64,7 @@ def test_no_address_of_allauth_registers_people(client, db):
     assert not [name for name in get_resolver().reverse_dict if "signup" in str(name)]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("target", ["https://elsewhere.example/", "//elsewhere.example", "/\\elsewhere.example"])
 def test_next_stays_in_the_console(signer, client, target):
     assert signer.visit(client, next=target).url == "/"
@@ -182,6 +183,7 @@ def test_a_disabled_account_stays_disabled(signer, client):
     assert_refused(signer.visit(client), Problem.DISABLED)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("failure", "document", "problem"),
     [

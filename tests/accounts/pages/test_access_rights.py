@@ -263,6 +263,7 @@ def test_the_last_local_administrator_stays(root, admin):
         assert is_working_administrator(admin)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("way", range(6))
 def test_another_local_administrator_can_be_removed(root, way):
     other = User.objects.create_superuser("other", password=PASSWORD)

@@ -35,6 +35,7 @@ def test_deleting_a_group_ends_what_its_mapping_gave(anna, admin_client):
     assert delete("readers") == (False, False)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("fields", [{"is_active": "on"}, {}], ids=["active", "not active"])
 def test_a_removed_person_stays_disabled_and_returns_only_if_active(anna, admin_client, fields):
     company_accounts.remove(CompanyAccount.objects.get(), timezone.now())

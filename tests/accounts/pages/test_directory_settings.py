@@ -118,6 +118,7 @@ def test_ordinary_spellings_are_accepted():
     assert configuration.search_password() == " secret "
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("field", "text"),
     [

@@ -61,6 +61,7 @@ def test_more_wrong_passwords_make_the_waiting_time_longer() -> None:
     assert "Try again in 10 minutes." in sign_in(Client(), RIGHT).content.decode()
 
 
+@pytest.mark.slow
 def test_wrong_passwords_from_another_address_do_not_block_a_user() -> None:
     guess(40, address="198.51.100.1")
     assert sign_in(Client(), RIGHT).status_code == 302
@@ -73,6 +74,7 @@ def test_wrong_passwords_from_many_addresses_delay_a_user_by_a_minute() -> None:
     assert 50 < int(sign_in(Client(), RIGHT)["Retry-After"]) <= 60
 
 
+@pytest.mark.slow
 def test_a_known_browser_is_not_delayed() -> None:
     browser = Client()
     sign_in(browser, RIGHT)
@@ -112,6 +114,7 @@ def test_addresses_of_one_ipv6_network_are_counted_together() -> None:
     assert sign_in(Client(), RIGHT, address="2001:db8::99").status_code == 429
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["ERIN", "Erin"])
 def test_letter_case_of_a_user_name_does_not_matter(name: str) -> None:
     guess(5, name=name)
@@ -187,6 +190,7 @@ def test_other_users_get_an_explanation_in_the_administration(erin: User) -> Non
     assert "You do not have access to the administration pages" in answer.content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", ["/accounts/password_change/", "/admin/password_change/"])
 def test_wrong_old_passwords_are_limited_when_changing_the_password(erin: User, path: str) -> None:
     browser = Client()
@@ -276,6 +280,7 @@ def change_password(browser: Client, **changed: str) -> str:
     return text(browser.post("/accounts/password_change/", values, follow=True))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", ["", "done/"])
 @pytest.mark.parametrize("site", ["accounts", "admin"])
 def test_the_password_pages_belong_to_the_console(browser: Client, site: str, path: str) -> None:

@@ -49,6 +49,7 @@ def test_an_outdated_form_gives_an_explanation_without_javascript(db: None) -> N
     assert "This page was opened before you signed in" in answer.content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("language", ["en", "nl"])
 def test_an_error_page_is_translated_and_contains_no_details(language: str, db: None) -> None:
     client = Client(headers={"Accept-Language": language})

@@ -194,6 +194,7 @@ def test_the_administration_ends_tokens_and_deletes_them_only_with_their_owner(e
     assert not ApiToken.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("choice", "status"), [({}, 200), ({"end_tokens": "on"}, 401)])
 def test_a_new_password_ends_tokens_only_on_request(erin, root, choice, status):
     (_own, secret), (_other, other_secret) = stored(erin.user), stored(root.user)

@@ -50,6 +50,7 @@ def test_menus_are_those_of_the_person(root, bob):
     assert text(root.get(address("menu"))) == text(bob.get(address("menu"))) != own
 
 
+@pytest.mark.slow
 def test_every_post_is_refused(as_alice):
     general = {**USER_ADDRESSES, **SUPERUSER_ADDRESSES}
     addresses = [reverse(name, args=args) for name, args in general.items() if name != "view-as-stop"]
@@ -103,6 +104,7 @@ def test_live_updates_have_the_permissions_of_the_person(root, bob, charlie):
     assert view() == own
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("name", "change"),
     [("alice", {"is_active": False}), ("alice", {"is_superuser": True}), ("root", {"is_superuser": False})],

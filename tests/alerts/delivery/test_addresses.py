@@ -18,6 +18,7 @@ WORKFLOW = (
 SLACK = "https://hooks.slack.com/services/T1JJ3T3L2/A1BRTD4JD/TIiajkdnlazkcOXrIdevi7FQ"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("service", "text", "url", "shown"),
     [

@@ -97,6 +97,7 @@ def test_a_message_is_given_up_after_days_and_can_still_be_repeated(desk, webhoo
     assert len(webhook.received) == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("ahead", [timedelta(hours=1), timedelta(days=100)])
 def test_messages_of_a_clock_that_was_ahead_are_sent(desk, webhook, ahead):
     wrong = timezone.now() + ahead
@@ -109,6 +110,7 @@ def test_messages_of_a_clock_that_was_ahead_are_sent(desk, webhook, ahead):
     assert sorted(message["title"] for message in webhook.received) == ["Being sent", "Failed", "New"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("status", [301, 302, 307])
 def test_a_message_that_ends_at_a_redirect_is_not_delivered(desk, webhook, status):
     webhook.status, webhook.location = status, "/sign-in"
@@ -182,6 +184,7 @@ def test_a_message_is_sent_although_the_database_failed_after_its_reservation(de
     assert len(webhook.received) == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("absent_s", "is_steady", "is_free"), [(31, True, True), (5, True, False), (31, False, False)])
 def test_the_message_of_another_computer_is_free_when_its_process_is_absent(desk, absent_s, is_steady, is_free):
     sender, now = add_process("other-machine.1.2.abcd", absent_s), timezone.now()

@@ -85,6 +85,7 @@ def test_what_ends_before_the_set_time_sends_nothing(console):
     assert console.report(1000) == []
 
 
+@pytest.mark.slow
 def test_a_flapping_node_sends_few_messages(console):
     for start in range(60, 60 + 10 * 600, 600):
         lose_node(console, at=start)

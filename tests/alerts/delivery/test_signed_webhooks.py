@@ -98,6 +98,7 @@ def test_an_address_gets_nothing_from_before_its_time_or_of_other_clusters(robot
     assert not AlertMessage.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", ["alert-address", "admin:clusters_alertaddress_change"])
 @pytest.mark.parametrize("before", [{"least_level": AlertAddress.Level.CRITICAL}, {"all_clusters": False}])
 def test_an_address_that_selects_more_gets_no_earlier_events(root, robot, page, before):
@@ -148,6 +149,7 @@ def test_an_empty_field_keeps_the_address_or_the_secret(root, robot, webhook):
     assert AlertAddress.objects.get().created_at < timezone.now() - timedelta(days=1)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "wrong", [{"secret": ""}, {"secret": "whsec_c2hvcnQ="}, {"secret": "whsec_é"}, {"url": "http://"}, {"url": "a.b/c"}]
 )

@@ -107,6 +107,7 @@ def test_the_decider_sees_the_settings(alice, olga):
     assert "To: AMS-HV06" in olga.get(PAGE).text
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("change", "text"),
     [

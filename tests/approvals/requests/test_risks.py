@@ -43,6 +43,7 @@ def hidden(answer, name):
     return {name: re.search(rf'name="{name}" value="(\w+)"', answer.text)[1]}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "body",
     [
@@ -149,6 +150,7 @@ def test_a_dialog_asks_for_the_name_if_the_answers_make_it_destructive(alice, cl
     assert (answer.status_code, 'name="typed"' in answer.text) == (status, not keep_as)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("address", ["do/set-machine", "properties/"])
 def test_a_form_says_what_its_answers_interrupt_before_it_requests_them(alice, rule, address):
     rule.delete()

@@ -110,6 +110,7 @@ def test_a_repetition_needs_its_own_approval(alice, olga):
     assert (Approval.objects.count(), Operation.objects.count()) == (2, 1)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("together", ["", "?together"])
 def test_an_undo_that_interrupts_needs_approval(alice, olga, together):
     alice.post(f"{SHUT_DOWN}&key=dc-01&key=dc-02")

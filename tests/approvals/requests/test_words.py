@@ -124,6 +124,7 @@ def state(cluster):
     return type(state).of([*state.values(), *more])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "nl"])
 def test_no_command_is_shown_with_names_or_numbers_of_the_code(state, language):
     samples = [*from_actions(state), *OF_PAGES]
@@ -151,6 +152,7 @@ def test_the_samples_fill_every_field(state):
     assert MACHINE_VALUES.keys() == READERS.keys()
 
 
+@pytest.mark.slow
 def test_different_commands_never_read_the_same(state):
     readings = {}
     for command in from_actions(state):
@@ -159,6 +161,7 @@ def test_different_commands_never_read_the_same(state):
         assert other == command
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("command", "lines"),
     [

@@ -49,6 +49,7 @@ def test_without_a_fencing_device_roles_say_why_they_do_not_start() -> None:
     assert all(role.placement_reasons[0].code == "no-fencing-device" for role in state.all(Role))
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(("options", "missing"), [
     ({}, True), ({"stonith-enabled": "off"}, False), ({"have-watchdog": "true"}, False),
@@ -59,6 +60,7 @@ def test_a_watchdog_can_replace_the_fencing_device(options: dict[str, str], miss
     assert lacks_device(read_view(cib, tmp_path)) is missing
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("value", ["no", "No", "off", "OFF", "0", "false", "n"])
 @pytest.mark.parametrize("name", ["stonith-enabled", "fencing-enabled"])
 def test_fencing_is_refused_for_every_spelling_of_disabled(name: str, value: str) -> None:

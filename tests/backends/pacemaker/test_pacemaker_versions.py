@@ -34,6 +34,7 @@ def displayed_state(name: str, output: str = "") -> State:
     return example_clusters.state_of(example_clusters.view(name, output))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("version", "name"), RECORDED_STATES)
 def test_the_same_configuration_has_the_same_state(version: str, name: str) -> None:
     assert displayed_state(name, text(f"{version}/{name}.crm_mon.xml")) == displayed_state(name)
@@ -54,6 +55,7 @@ async def read_forecast(question: str, output: str) -> Answer:
     return await backend.ask(Question("forecast", QUESTIONS[question][0], also=QUESTIONS[question][1:]))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("question", QUESTIONS)
 @pytest.mark.parametrize("version", VERSIONS)
 async def test_the_forecast_of_every_version_is_read(version: str, question: str) -> None:

@@ -29,7 +29,7 @@ def run(engine: Engine, seed: int, step_ms: int) -> Engine:
     return engine
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_length_of_steps_does_not_change_the_result(seed: int) -> None:
     small, large = run(cluster(), seed, 777), run(cluster(), seed, 600_000)
@@ -37,7 +37,7 @@ def test_the_length_of_steps_does_not_change_the_result(seed: int) -> None:
     assert small.journal == large.journal
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_restored_checkpoint_gives_the_same_result(seed: int) -> None:
     commands = plan(cluster(), Random(seed), asks=15)

@@ -59,6 +59,7 @@ def running(engine):
     return {(machine.name, machine.node) for machine in hosted_machines(engine.facts) if not machine.is_stopped}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("case", HARMFUL, ids=lambda case: case.name)
 async def test_a_command_that_would_stop_a_machine_is_refused(case):
     engine, command = script_of(case.before).cluster, case.command(Names())

@@ -17,6 +17,7 @@ from tests.clients.command_line.scripted_api import CLUSTER, SCHEMA
 from tests.support.source_code import imports, modules
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("line", "body"),
     [
@@ -38,6 +39,7 @@ def test_options_become_fields(run, scripted, line, body):
     assert scripted.received[0].body == {"objects": ["A"], **body}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("line", "cause"),
     [

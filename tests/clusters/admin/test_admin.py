@@ -50,6 +50,7 @@ def test_no_column_and_no_filter_shows_a_raw_value(root: Client, model: type[Mod
     assert not RAW.findall(table(root, model))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("model", "words"),
     [

@@ -58,6 +58,7 @@ def has_cluster(model):
     return model is Cluster or any(field.related_model is Cluster for field in model._meta.get_fields())
 
 
+@pytest.mark.slow
 def test_no_table_of_people_or_rights_names_a_hidden_cluster(staff):
     """tests/clusters/pages/access/test_cluster_visibility.py opens the tables of the clusters themselves."""
     tables = (User, Group, Cluster, Grant, GroupGrant, LimitedPermission, SavedQuery)

@@ -103,6 +103,7 @@ def test_a_hidden_cluster_looks_like_a_missing_one(cluster):
     assert b"dc-02" not in stranger.get("inventory").content.lower()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("query", ["yes", "YES", "on", "t", " yes", "no", "", "2", ["yes", "no"], ["no", "yes"]])
 def test_a_token_that_only_reads_requests_nothing_however_it_writes_the_check(api, query):
     before = Operation.objects.count()

@@ -95,6 +95,7 @@ async def test_a_comment_moves_the_client_past_other_kinds(lab, open_stream, mon
     assert await anext(await open_stream("since=first:1&kind=incident")) == b": alive\nid: first:2\n\n"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("code", "change"),
     [

@@ -2,6 +2,7 @@
 
 from uuid import uuid4
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 
 from clusters.contract.backend import Observation
@@ -24,6 +25,7 @@ def stored(cluster_id: int) -> list[tuple[object, ...]]:
     )
 
 
+@pytest.mark.slow
 @settings(max_examples=10, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(STEPS)
 def test_one_evaluation_gives_the_same_incidents_as_many(db: None, steps: list[list[Item | str]]) -> None:

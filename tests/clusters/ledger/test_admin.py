@@ -216,6 +216,7 @@ def test_a_cluster_that_is_added_here_has_a_ledger(admin: Client) -> None:
     assert Cluster.objects.get(slug="new").ledger.seq == 0
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("backend", "options", "message"),
     [

@@ -103,6 +103,7 @@ KEPT = {
 }
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("observations", REPLACED.values(), ids=REPLACED)
 def test_another_machine_gets_neither_permission_nor_protection(guarded, cluster, bob, observations):
     see(guarded, *observations)
@@ -112,6 +113,7 @@ def test_another_machine_gets_neither_permission_nor_protection(guarded, cluster
     assert not UnconfirmedRole.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("observations", KEPT.values(), ids=KEPT)
 def test_the_same_machine_keeps_both(guarded, cluster, bob, observations):
     see(guarded, *observations)
@@ -171,6 +173,7 @@ def test_a_service_keeps_its_protection_unless_it_is_certainly_new(books, cluste
     assert is_protected(cluster) is not in_console
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("observations", "is_same"), [([NEW], False), ([MISSING, UNREAD], False), ([UNREAD], True)])
 def test_undo_and_try_again_are_only_for_the_same_machine(books, cluster, alice, observations, is_same):
     see(books, OLD)
@@ -208,6 +211,7 @@ class Showing(FakeBackend):
         return Observation(after(60), State.of([INFO, N1, N2, *self.items]))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(
     ("status", "items", "result"),

@@ -31,6 +31,7 @@ def test_an_item_with_default_values_can_be_stored_and_read(table: mapping.Mappi
     assert list(table.items(table.model._default_manager.all())) == [item]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("table", mapping.mappings(), ids=lambda table: table.item.__name__)
 def test_more_items_than_a_statement_has_are_stored_and_replaced(table: mapping.Mapping, cluster: Cluster) -> None:
     filled = _filled(table.item)

@@ -86,6 +86,7 @@ async def test_a_change_is_sent(ledger: LedgerWriter, browser: Browser, connect:
     assert browser.position.endswith(f":{seq}")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("query", "has_lines"), [({"closed": "1"}, False), ({"closed": "0"}, True), ({}, True)])
 async def test_lines_below_closed_clusters_are_not_sent(reader: User, browser: Browser, connect, query, has_lines):
     other = await sync_to_async(LedgerWriter)("other", role("alpha"))
@@ -330,6 +331,7 @@ async def test_an_update_is_rendered_once_for_equal_pages(
     assert local_frames().rendered == rendered + 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_fast", [True, False])
 async def test_updates_are_written_immediately_to_a_fast_browser(
     is_fast: bool, ledger: LedgerWriter, browser: Browser, connect: Connect

@@ -112,6 +112,7 @@ async def test_pages_that_connected_at_different_moments_share_their_frames(
     assert late.received[-1] is early.received[-1]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("hangs", [False, True])
 async def test_pages_learn_that_the_console_waits_for_its_database(view, page, settings, monkeypatch, hangs):
     hub, is_asked, is_back = local_hub(), asyncio.Event(), asyncio.Event()
@@ -224,12 +225,14 @@ async def test_the_pause_begins_when_the_update_is_requested(
     assert group._pause.when() < times[0] + viewers.PACE_SECONDS
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("took", "pause"), [(0, 0.08), (0.03, 0.05), (0.1, 0.1), (0.5, 0.15)])
 def test_frames_are_requested_at_an_even_pace_unless_they_take_long(took: float, pause: float) -> None:
     assert viewers.PACE_SECONDS == 0.08
     assert viewers.pause_after(took) == pytest.approx(pause)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("took", "pause"), [(0.01, 0.07), (0.05, 0.2), (0.5, 1.0), (3, 3), (9, 5)])
 def test_pages_with_several_clusters_leave_most_of_the_time_to_other_work(took: float, pause: float) -> None:
     assert viewers.pause_after(took, is_overview=True) == pytest.approx(pause)

@@ -63,6 +63,7 @@ async def result(controlled, operation):
     return row.status, codec.decode(row.message).code
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("time", "ending"), [(SHORT, (Status.SUCCEEDED, "")), (LONG, ("failed", "overdue-not-sent"))])
 async def test_a_queued_operation_is_sent_only_after_a_short_outage(controlled, time, ending):
     operation = await controlled.request(MOVE)
@@ -72,6 +73,7 @@ async def test_a_queued_operation_is_sent_only_after_a_short_outage(controlled, 
     assert not await Claim.objects.aexists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("what", ["console", "connection"])
 @pytest.mark.parametrize(
     ("time", "ending"), [(SHORT, (Status.SUCCEEDED, "")), (LONG, (Status.UNKNOWN, "overdue-not-sent-again"))]
@@ -85,6 +87,7 @@ async def test_a_lost_command_is_sent_again_only_after_a_short_outage(controlled
     assert len(controlled.engine.received) == (2 if time == SHORT else 1)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("what", ["console", "connection"])
 async def test_a_drain_is_followed_to_its_end_but_the_next_one_does_not_begin(controlled, what):
     first, second = [
@@ -105,6 +108,7 @@ async def test_a_drain_may_wait_for_hours_behind_another_one_after_an_earlier_ou
     assert await result(controlled, last) == (Status.SUCCEEDED, "")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("was_observed_since", [False, True])
 def test_a_backend_with_journals_learns_that_an_operation_is_overdue(controlled, was_observed_since):
     services.request(controlled.cluster, MOVE, controlled.user)
@@ -135,6 +139,7 @@ def test_a_validation_moves_no_disk_after_a_long_outage(controlled):
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_reachable", [True, False])
 def test_a_planned_run_waits_for_a_person_after_the_console_was_off(controlled, is_reachable):
     look = controlled.engine.look

@@ -108,6 +108,7 @@ async def test_a_missing_forecast_gives_a_reason(requester: ForecastRequester) -
     assert (await requester.failure_reason(inquiry)).code == "request-not-supported"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("error", "code"),
     [(Unreachable(say("timeout")), "timeout"), (RuntimeError("a bug"), "backend-failed")],
@@ -192,6 +193,7 @@ async def test_the_forecast_is_stored_before_the_loss_of_one_more_node_is_known(
     assert await requester.findings(inquiry) == [FITS]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("result", [NOTHING, Unreachable(say("timeout")), RuntimeError("a bug")], ids=repr)
 async def test_the_forecast_stays_if_the_loss_of_one_more_node_is_unknown(
     requester: ForecastRequester, result: Message | Exception

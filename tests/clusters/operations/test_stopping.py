@@ -39,6 +39,7 @@ async def has_ended(running: "asyncio.Task[None]", notification: Notification, s
     return bool(ended)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("steps", [1, *range(4, 48, 4)])
 async def test_controllers_end_although_there_is_a_new_request(steps: int) -> None:
     """Also while they connect to Redis, where there is one."""

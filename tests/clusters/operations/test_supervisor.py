@@ -116,6 +116,7 @@ async def test_pages_check_their_clusters_when_one_is_added_but_not_when_a_proce
         told.assert_called_once()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("holder", "polls"), [("another", False), (processes.own_name(), True), ("", True)], ids=["other", "own", "free"]
 )

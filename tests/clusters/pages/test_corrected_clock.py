@@ -76,6 +76,7 @@ def root(cluster: Cluster) -> Client:
     return client
 
 
+@pytest.mark.slow_variants
 def test_users_can_sign_in(db: None, ahead: Ahead) -> None:
     User.objects.create_user("erin", password=RIGHT)
     ahead(True)
@@ -99,6 +100,7 @@ def test_a_password_is_not_valid_for_longer(alice: Client, ahead: Ahead) -> None
         assert 'type="password"' in answer.content.decode()
 
 
+@pytest.mark.slow_variants
 def test_a_screen_keeps_its_wall(root: Client, ahead: Ahead) -> None:
     screen = Client()
     pair(root, screen)
@@ -147,6 +149,7 @@ def test_silences_are_kept(cluster: Cluster, ahead: Ahead) -> None:
     assert Silence.objects.exists()
 
 
+@pytest.mark.slow_variants
 def test_forecasts_can_be_requested(cluster: Cluster, root: Client, ahead: Ahead) -> None:
     user = User.objects.get()
     ahead(True)
@@ -166,6 +169,7 @@ def test_a_ticket_for_a_screen_expires(cluster: Cluster, root: Client, ahead: Ah
     assert tickets.use(ticket, "a-session", cluster, "dc-01") is None
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("hours", "is_real"), [(0, True), (4, True), (4, False)])
 def test_a_patching_run_begins_after_its_delay(
     cluster: Cluster, alice: Client, ahead: Ahead, hours: int, is_real: bool

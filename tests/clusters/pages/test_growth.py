@@ -1,5 +1,6 @@
 """Pages need no more queries when there are more clusters, events, incidents or users."""
 
+import pytest
 from django.contrib.auth.models import User
 from django.db import connection
 from django.test import Client
@@ -29,6 +30,7 @@ def grow(cluster: Cluster, numbers: range) -> None:
     add_users(cluster, numbers)
 
 
+@pytest.mark.slow
 def test_the_number_of_queries_does_not_grow(cluster: Cluster, client: Client, settings: Settings) -> None:
     administrator = User.objects.create_superuser("administrator")
     client.force_login(administrator)

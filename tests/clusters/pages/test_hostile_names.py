@@ -58,6 +58,7 @@ def hostile_cluster(cluster: Cluster) -> Cluster:
     return cluster
 
 
+@pytest.mark.slow
 def test_names_are_escaped_on_every_page(alice: Client, hostile_cluster: Cluster) -> None:
     pages = [page for name in CLUSTER_ADDRESSES if not (page := alice.get(address(name))).streaming]
     assert not [found for page in pages if (found := dangerous_markup(page.content.decode()))]
@@ -71,6 +72,7 @@ def test_a_csv_file_is_never_opened_as_a_page(alice: Client, hostile_cluster: Cl
     assert headers["Content-Disposition"].startswith("attachment")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", ["/", "/find/?q=onload", f"/find/?q={HOSTILE}", f"/clusters/ams/roles/?q={HOSTILE}"])
 def test_search_texts_are_escaped(alice: Client, hostile_cluster: Cluster, path: str) -> None:
     assert dangerous_markup(alice.get(path).content.decode()) == []
@@ -116,6 +118,7 @@ def test_names_are_escaped_in_the_administration(root: Client) -> None:
             assert dangerous_markup(root.get(reverse(f"{path}_change", args=[row.pk])).content.decode()) == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("model", "actions"), [(VirtualMachine, MACHINE_ACTIONS), (Role, ROLE_ACTIONS)])
 def test_names_are_escaped_in_the_preview_of_bulk_actions(
     root: Client, model: type[Model], actions: tuple[str, ...]

@@ -19,6 +19,7 @@ ADDRESSES = (
 )
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("address", ADDRESSES)
 def test_an_address_with_a_nul_character_is_not_found(alice: Client, address: str) -> None:
     assert alice.get(address).status_code == 404

@@ -51,7 +51,7 @@ def addresses(alice: Client, cluster: Cluster) -> dict[str, str]:
     return {name: address(name, "ams") for name in CLUSTER_ADDRESSES} | stored
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("method", "pages"),
     [("get", {"cluster", "roles", "plan", "evacuation", "incident", "patching-run"}), ("post", {"quorum", "patching"})],

@@ -78,6 +78,7 @@ def test_a_user_without_access_sees_no_page(charlie: Client, page: str) -> None:
     assert b"SQL-PROD" not in answer.content
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", ["/", *PAGES])
 def test_a_page_asks_users_to_sign_in(cluster: Cluster, page: str) -> None:
     assert Client().get(page).headers["Location"].startswith("/accounts/login/")
@@ -128,6 +129,7 @@ def test_the_page_of_search_results_contains_them_once(alice: Client) -> None:
     assert 'role="option"' in alice.get("/find/?q=sql", headers={"hx-request": "true"}).content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("path", "expected"), [("roles", "owner node"), ("networks", "subnets"), ("events", "event IDs")]
 )
@@ -212,6 +214,7 @@ def test_a_disabled_cluster_is_hidden(alice: Client, cluster: Cluster) -> None:
     assert alice.get("/clusters/ams/roles/").status_code == 404
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("key", ["a\nb", "a b/../c?d#e", "%00", "<i>", "\u202etxt"])
 def test_an_object_with_any_key_has_a_link(alice: Client, cluster: Cluster, key: str) -> None:
     sample_cluster.store(cluster, instead=(Node(key, "odd"),))
@@ -219,6 +222,7 @@ def test_an_object_with_any_key_has_a_link(alice: Client, cluster: Cluster, key:
     assert alice.get(reverse("node", args=["ams", key])).status_code == 200
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("key", ["..", ".", "../x", "a/./b", "~..", "a/~~.", "..."])
 def test_a_key_of_dots_links_to_its_own_page(alice: Client, cluster: Cluster, key: str) -> None:
     sample_cluster.store(cluster, instead=(Node(key, "odd one"),))
@@ -227,6 +231,7 @@ def test_a_key_of_dots_links_to_its_own_page(alice: Client, cluster: Cluster, ke
     assert "odd one" in alice.get(link).content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("seen", ["[U+202E]gnp.exe", "DC[U+200B]-01", "a[U+000A]b", "a[U+2028]b"])
 def test_invisible_characters_in_names_are_shown(alice: Client, cluster: Cluster, seen: str) -> None:
     raw = re.sub(r"\[U\+(.{4})\]", lambda found: chr(int(found[1], 16)), seen)

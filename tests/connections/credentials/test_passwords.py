@@ -45,6 +45,7 @@ def test_the_refusal_of_a_former_password_does_not_block_the_new_one(stored):
     assert credentials.decrypt(stored, PASSWORD) == SECRET
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("first", "second", "password", "is_blocked"),
     [

@@ -14,6 +14,7 @@ from clusters.contract.ssh import keys
 from clusters.contract.ssh.keys import NoKey
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("algorithm", ["ssh-ed25519", "ecdsa-sha2-nistp256", "ssh-rsa"])
 @pytest.mark.parametrize("format_name", ["openssh", "pkcs8-pem"])
 def test_keys_in_every_usual_format_are_read(algorithm: str, format_name: str) -> None:
@@ -56,6 +57,7 @@ def test_an_encrypted_key_needs_its_passphrase(format_name, passphrase, code) ->
     assert caught.value.message.code == code
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("format_name", ["pkcs8-pem", "openssh"])
 def test_an_encrypted_key_is_read_with_its_passphrase(format_name) -> None:
     assert keys.read(encrypted_key(format_name), "right").fingerprint

@@ -236,6 +236,7 @@ def test_only_superusers_can_remove_or_test(real_cluster: Cluster) -> None:
     assert Cluster.objects.get().enabled
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("acts", "code"), [(False, "cluster-read-only"), (True, "")])
 async def test_a_read_only_cluster_refuses_actions(committed_cluster: Cluster, node: Node, acts, code) -> None:
     committed_cluster.options = {**committed_cluster.options, "acts": acts}
@@ -357,6 +358,7 @@ BROKEN: tuple[dict[str, str], ...] = (
 )
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("options", BROKEN)
 @pytest.mark.parametrize("path", ["", "menu/", "roles/", "connection/"])
 def test_invalid_stored_options_break_no_page(

@@ -120,6 +120,7 @@ def test_a_partition_without_quorum_is_a_warning(node: Node) -> None:
     assert verdicts(run_tests(node))["check-quorum"] is AccessVerdict.WARNING
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("who", "groups", "code"),
     [("root", "root", "account-root"), ("console", "haclient", "account-in-haclient"), ("me", "me", "account-plain")],

@@ -187,6 +187,7 @@ def test_command_ends_with_1_after_a_failed_test(cluster, script, tmp_path):
     assert (tmp_path / "file.json").read_text() == "{}"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("arguments", "error"),
     [

@@ -29,6 +29,7 @@ def wizard(superuser: Client) -> WizardClient:
 # who
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", ["/clusters/add/", "/clusters/add/name/", "/clusters/lab/connection/"])
 @pytest.mark.parametrize("staff", [False, True])
 def test_only_superusers_can_use_the_wizard(lab: Cluster, path: str, staff: bool) -> None:
@@ -87,6 +88,7 @@ def test_the_time_zone_of_the_console_is_read_from_its_link(tmp_path: Path, plac
     assert own_zone(tmp_path / "localtime") == zone
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("size", "message"),
     [
@@ -125,6 +127,7 @@ def test_an_invalid_slug_is_refused(wizard: WizardClient, slug: str) -> None:
     assert wizard.answer("name", name="Lab", slug=slug).status_code == 422
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", HOSTILE)
 def test_names_are_escaped_in_the_wizard(wizard: WizardClient, name: str) -> None:
     wizard.answer("", backend="pacemaker")
@@ -134,6 +137,7 @@ def test_names_are_escaped_in_the_wizard(wizard: WizardClient, name: str) -> Non
     assert "<script>alert" not in page
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("address", "a b c|host:ssh|host:0|host:99999|$(x)|-oProxy=1 x|[::1|a;b|h/".split("|"))
 def test_an_invalid_address_is_refused_and_kept_in_the_form(wizard: WizardClient, address: str) -> None:
     wizard.answer("", backend="pacemaker")
@@ -143,6 +147,7 @@ def test_an_invalid_address_is_refused_and_kept_in_the_form(wizard: WizardClient
     assert "node1" in answer.content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("user", ["-l root", "a b", "root;id", "", "ü", "a" * 65])
 def test_an_invalid_account_is_refused(wizard: WizardClient, user: str) -> None:
     wizard.answer("", backend="pacemaker")

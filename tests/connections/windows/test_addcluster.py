@@ -69,6 +69,7 @@ def test_authority_endpoint_and_a_password_file_from_powershell(add, windows, tm
     assert (options["authority"], options["endpoint"]) == (windows.authority.pem, "WsfcConsole")
 
 
+@pytest.mark.slow
 def test_http_with_another_address_and_a_prompt(add, windows, dns, monkeypatch):
     del dns["n2.contoso.test"]
     terminal, address = StringIO(), windows.nodes["N2"].address
@@ -118,6 +119,7 @@ def test_check_of_a_stored_cluster_sends_a_refused_password_once(stored, windows
     assert (windows.total("refused_logons"), credentials.first_error(stored).code) == (1, "password-blocked")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("arguments", "cause"),
     [

@@ -48,6 +48,7 @@ def test_actions_are_allowed_and_refused_again_without_the_password(superuser, w
     assert windows.total("logons") == 0
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("option", "checked"), [({}, "no"), ({"acts": False}, "no"), ({"acts": True}, "yes")])
 def test_a_change_of_the_connection_keeps_the_access(wizard, superuser, windows, option, checked):
     options = {name: value for name, value in windows.options().items() if name != "acts"}
@@ -58,6 +59,7 @@ def test_a_change_of_the_connection_keeps_the_access(wizard, superuser, windows,
     assert Cluster.objects.get().options == options | {"acts": checked == "yes"}
 
 
+@pytest.mark.slow
 def test_a_stored_password_is_refused_once_and_works_when_it_is_entered_again(wizard, superuser, windows):
     right, windows.password = windows.password, "while the account is locked"
     assert "Windows refused the account" in text(superuser.post(f"{PAGE}tests/"))

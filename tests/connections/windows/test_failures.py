@@ -68,6 +68,7 @@ def test_a_missing_endpoint(wizard):
     assert_says(text(wizard.access(session="endpoint")), "has no PowerShell endpoint WsfcConsole", "install.ps1")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("right", "remedy"),
     [("winrm", "Remote Management Users"), ("cluster", f"Grant-ClusterAccess -User '{USER}' -ReadOnly")],

@@ -104,6 +104,7 @@ def test_moments_may_be_exchanged_or_typed_in_the_time_of_the_cluster(history, b
     assert rows(bob.get(SHEET, period)) == rows(bob.get(SHEET, PERIOD))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("chosen", [{"q": " ALICE licence"}, {"show": "weaker"}, {"show": "settings"}])
 def test_filters_apply_to_page_and_file(history, bob, chosen):
     assert [row[1] for row in rows(bob.get(SHEET, PERIOD | chosen))[1:]] == ["DC-02"]
@@ -127,6 +128,7 @@ def test_what_changed_back_is_counted_below(cluster, change, bob):
     ) in page
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("period", "reason"),
     [
@@ -146,6 +148,7 @@ def test_a_beginning_before_the_history_is_its_first_moment(history, bob):
     assert "so the comparison begins there. 3 differences since 22 November, 13:00." in page
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("address", ["/clusters/ams/menu/cluster/self", "/find/?q=what+has+changed+since+friday"])
 def test_since_friday_is_one_click(bob, address):
     assert f"{PAGE}?from=friday" in text(bob.get(address))
@@ -189,6 +192,7 @@ def test_a_moment_without_a_response_is_named(alice, change):
     assert "The cluster did not respond on 22 November, 14:00." in words(alice.get(PAGE, PERIOD))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("command", "author"),
     [

@@ -127,6 +127,7 @@ def test_many_incidents_are_counted_by_the_database(client, lab, monkeypatch):
     assert "2 incidents" in bar(client, f"{ROLES}?bar=7d&at={at(1010)}")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("rest", ["bar=", "bar=+1H+", "bar=x&left=x", "left=1970-01-01", "left=8999-12-31&bar=90d"])
 def test_wrong_parameters_give_a_bar_with_the_moment(client, lab, rest):
     figures = dict(re.findall(r'data-(at|start|end)="(\d+)"', bar(client, f"{ROLES}?{rest}&at={at(1010)}")))
@@ -174,6 +175,7 @@ def test_an_incident_leads_to_the_moment_at_which_the_node_was_declared_down(cli
     assert query(href(bar(client, f"{ROLES}?at={at(5000)}"), "previous-incident"))["at"] == at(1000)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("rest", ["", "time=yesterday", "wall=2026-01-01", "time=0001-01-01T00:00Z"])
 def test_a_broken_link_says_so(client, lab, rest):
     answer = client.get(f"/clusters/lab/moment/?{rest}")

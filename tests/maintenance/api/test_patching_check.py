@@ -32,6 +32,7 @@ def refusals(client, node="AMS-HV01"):
     return [refusal["code"] for refusal in answer["refusals"]]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("spare_votes", [0, 3])
 def test_each_node_gets_the_refusal_of_the_plan(reader, cluster, spare_votes):
     change(cluster, profile="", votes_present=4 + spare_votes)
@@ -42,6 +43,7 @@ def test_each_node_gets_the_refusal_of_the_plan(reader, cluster, spare_votes):
     assert refusals(reader) == ([] if spare_votes else ["patching-costs-quorum"])
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("by", ["operation", "run"])
 def test_a_node_that_the_console_is_about_to_stop_counts_as_down(api, cluster, by):
     change(cluster, profile="", votes_present=5)
@@ -63,6 +65,7 @@ def test_old_data_is_a_refusal(reader):
     assert reader.get(f"{CHECK}nobody").status_code == 404
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("age", "is_running", "failing_for", "codes", "ask_again"),
     [

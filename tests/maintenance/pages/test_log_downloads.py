@@ -135,6 +135,7 @@ async def test_nodes_wait_for_a_slow_browser_and_stop_when_it_has_gone(alice, cl
     assert await sync_to_async(results)() == [("cancelled", "logs-browser-gone")]
 
 
+@pytest.mark.slow_variants
 @in_threads
 @pytest.mark.parametrize(
     "code", ["logs-cancelled", "cancelled-by-user", "logs-permission-ended", "logs-browser-stalled"]

@@ -49,6 +49,7 @@ def test_the_page_shows_a_run_and_the_last_report(alice, cluster):
     assert "Cluster-Aware Updating is already in progress." in html
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("updating", [None, replace(IDLE, error=say("updating-tools-missing"))])
 def test_what_was_not_read_is_unknown(alice, cluster, updating):
     observe(cluster, updating)

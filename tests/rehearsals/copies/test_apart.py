@@ -62,6 +62,7 @@ def search(browser, text, page):
     return browser.get(f"{target}{separator}q={text}", headers=headers).text
 
 
+@pytest.mark.slow
 def test_no_address_of_a_copy_offers_anything_on_another_cluster(copy, browser, root):
     for one in Cluster.objects.all():
         number = sample_incident.store(one, sample_incident.incident()).pk
@@ -131,6 +132,7 @@ def test_a_wall_shows_a_copy_that_it_selects(copy, browser):
     assert "Trial (copy)" in browser.get("/wall/course/").text
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("path", "model"), [(MACHINES, VirtualMachine), ("/admin/clusters/role/", Role)])
 def test_lists_with_bulk_edits_have_a_copy_only_on_request(copy, browser, path, model):
     def listed(query):

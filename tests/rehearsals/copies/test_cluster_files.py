@@ -63,6 +63,7 @@ def test_the_limit_is_that_of_scenarios_and_needs_no_process(monkeypatch):
     assert (refused.value.message.code, MAX_BYTES) == ("setup-file-too-large", backend_table.MAX_BYTES)
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_a_downloaded_copy_is_loaded_again():
     setup, taken_at = copies.setup_of(add_original(timezone.now()))

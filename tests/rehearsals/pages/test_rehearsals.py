@@ -134,6 +134,7 @@ def test_run_of_a_stopped_process_is_taken_over_but_not_without_end(cluster, ali
         assert expected in text(alice.get(PAGE))
 
 
+@pytest.mark.slow
 def test_worse_night_sends_one_alert_also_after_a_run_during_the_day(cluster, alice, nightly):
     assert night() == []
     observe(cluster, states.pinned(states.cluster()))
@@ -158,6 +159,7 @@ def test_night_without_a_result_does_not_hide_the_next_loss(cluster, nightly):
     assert len(night()) == 1
 
 
+@pytest.mark.slow
 def test_accepted_loss_sends_no_alert_until_it_grows(cluster, alice, nightly):
     night()
     observe(cluster, states.pinned(states.cluster()))

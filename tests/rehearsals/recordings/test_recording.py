@@ -23,6 +23,7 @@ CUT = InjectFault(Fault(FaultType.POWER, "N1"))
 fast = pytest.mark.usefixtures("in_this_process")
 
 
+@pytest.mark.slow
 def test_a_saved_scenario_passes_on_the_command_line(lab, tmp_path):
     lab.do(StopRole("build"))
     lab.switch("on")

@@ -42,6 +42,7 @@ def rehearse(lab: Rig, replace_names: bool = False) -> Recording:
     return row
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("replace_names", [False, True])
 def test_a_repetition_lists_what_ends_differently_with_the_real_names(lab, replace_names):
     row = rehearse(lab, replace_names)
@@ -60,6 +61,7 @@ def test_a_repetition_lists_what_ends_differently_with_the_real_names(lab, repla
     assert "Worse" in lab.browser.get(lab.address("recordings")).content.decode()
 
 
+@pytest.mark.slow
 def test_a_repetition_shows_an_improvement(lab):
     lab.do(*only_on("N1", "db"))
     row = rehearse(lab)
@@ -69,6 +71,7 @@ def test_a_repetition_shows_an_improvement(lab):
     assert "1 role would now be running afterwards." in page
 
 
+@pytest.mark.slow
 def test_a_repetition_shows_a_loss_of_quorum_and_a_refused_step(lab):
     row = rehearse(lab)
     lab.do(SetWitness("none"))

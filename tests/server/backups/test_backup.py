@@ -145,6 +145,7 @@ def test_a_restore_keeps_valid_tokens_and_revives_no_ended_one(tmp_path: Path) -
         tokens.check(leaked_text, "192.0.2.1", now)
 
 
+@pytest.mark.slow
 def test_a_second_restore_keeps_the_original_database(tmp_path: Path) -> None:
     User.objects.create_user("in-both-backups")
     manage("backup", tmp_path / "wrong")

@@ -88,6 +88,7 @@ def open_work(controlled):
     OpenIdLinkRequest.objects.create(provider=provider, subject="s", is_email_verified=True, requested_at=now)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_lost", [False, True], ids=["over the database", "database is gone"])
 def test_no_work_of_the_backup_continues(controlled, tmp_path, is_lost):
     open_work(controlled)

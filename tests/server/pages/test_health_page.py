@@ -162,6 +162,7 @@ def test_a_changed_library_of_the_web_server_is_named(root: Client, settings: Se
     assert re.fullmatch(r".* requests of any size .* Fault", shown["Size of requests"])
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("difference", "state"), [("COPY_DIFFERENCE", "Warning"), ("GUARD_DIFFERENCE", "Fault")])
 def test_a_changed_pypsrp_is_named_if_a_cluster_needs_it(root, controlled, monkeypatch, difference, state) -> None:
     monkeypatch.setattr(f"clustermgr.server.backend_table.real.{difference}", "a part is missing")

@@ -188,6 +188,7 @@ def test_more_clusters_need_no_more_queries(cluster: Cluster) -> None:
     assert count_queries() == few
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "name", [HOSTILE[:255], 'a"} 1\nb\\', "tab\tand\1control\r\u2028", "\N{RIGHT-TO-LEFT OVERRIDE}é 日本"]
 )

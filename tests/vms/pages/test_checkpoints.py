@@ -65,6 +65,7 @@ def test_the_page_shows_the_checkpoints_and_warns_of_old_ones(alice: Client) -> 
     assert page.count("Disks and memory") == 2
 
 
+@pytest.mark.slow_variants
 @pytest.mark.usefixtures("with_checkpoints")
 @pytest.mark.parametrize("name", ["apply", "rename", "delete"])
 def test_each_dialog_requests_its_action(alice: Client, name: str) -> None:

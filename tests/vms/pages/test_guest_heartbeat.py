@@ -8,6 +8,7 @@ from tests.support import sample_cluster
 from vms.domain.items import Heartbeat, Power, VirtualMachine
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("power", "heartbeat", "expected"),
     [

@@ -110,6 +110,7 @@ def test_readers_get_no_ticket(bob):
     assert "read-only access" in answer.json()["reason"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("end", ["permission", "session"])
 async def test_the_screen_closes_when_the_permission_or_the_session_ends(alice, screen, end):
     async with connected(alice, await ticket_of(alice)) as browser:
@@ -154,6 +155,7 @@ def test_other_roles_have_no_screen(alice):
     assert "menu-item-open-screen" not in alice.get(reverse("menu", args=["ams", "node", "ams-hv01"])).content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("power", "shown"),
     [("running", "Press Ctrl+Alt+Delete"), ("paused", "DC-01 is paused"), ("saved", "DC-01 is saved"), ("off", "off")],

@@ -122,6 +122,7 @@ def test_the_summary_says_what_the_cluster_would_refuse(alice: Client) -> None:
     assert "System" in page.partition('id="change-count"')[2].partition("</span>")[0]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.usefixtures("machine")
 @pytest.mark.parametrize(
     ("changes", "message"),
@@ -162,6 +163,7 @@ def test_a_stored_change_can_be_cancelled(alice: Client, cluster: Cluster, machi
     assert requested().values == (("cpus", "4"),)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["seen-memory", "seen-boot", "seen-priority", "seen-offline_action"])
 def test_a_damaged_hidden_field_is_ignored(alice: Client, machine: VirtualMachine, name: str) -> None:
     values = Fields(alice.get(PAGE).content.decode()).values

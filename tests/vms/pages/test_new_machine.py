@@ -51,6 +51,7 @@ def test_a_second_click_creates_no_second_machine(alice: Client) -> None:
     assert Operation.objects.count() == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("changes", "message"),
     [

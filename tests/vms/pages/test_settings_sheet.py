@@ -51,6 +51,7 @@ FORMS: dict[str, Callable[[], bytes]] = {
 }
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("form", FORMS)
 def test_a_file_is_read_as_programs_save_it(root: Client, form: str) -> None:
     page = upload(root, FORMS[form]())
@@ -93,6 +94,7 @@ def test_an_exported_file_changes_nothing(root: Client) -> None:
     assert "sheet-refused" not in upload(root, exported)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("raw", "message"),
     [

@@ -107,11 +107,13 @@ def test_the_key_opens_only_its_wall(root: Client, screen: Client) -> None:
         assert screen.post(path).status_code in (302, 403, 405), path
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("typed", ["{0}{1}", "{0} {1}", " {0}-{1} ", "{0}\u00a0{1}", "{0}.{1}", "{0}\t{1}\n"])
 def test_a_code_is_accepted_as_people_type_it(root: Client, screen: Client, typed: str) -> None:
     assert approve(root, typed.format(*shown_code(screen).split())).status_code == 302
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("typed", ["000 000", "12345", "1234567", "abcdef", "O12 345", "", HOSTILE, "٣٤٥"])
 def test_another_code_finds_no_screen(root: Client, screen: Client, typed: str) -> None:
     shown_code(screen)
@@ -234,6 +236,7 @@ def test_the_description_of_a_screen_is_escaped(root: Client) -> None:
     assert "&lt;img src=x" in page
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("person", ["alice", "charlie"])
 def test_only_administrators_approve_screens(
     root: Client, screen: Client, person: str, request: pytest.FixtureRequest

@@ -59,6 +59,7 @@ async def test_names_with_any_characters_are_written(tmp_path: Path) -> None:
     assert "console-apart" not in read_cib(node.file.read_text()).definitions["vm1"].meta
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize("names", ['Lager "Süd"', "Büro & Lager", "東京 <1>"])
 async def test_a_value_that_would_make_the_configuration_unreadable_is_refused(names: str, tmp_path: Path) -> None:
@@ -73,6 +74,7 @@ async def test_a_value_that_would_make_the_configuration_unreadable_is_refused(n
     assert read_cib(node.file.read_text()) == before
 
 
+@pytest.mark.slow
 @needs_pacemaker
 async def test_a_change_can_be_longer_than_a_command_line_argument(tmp_path: Path) -> None:
     node = NodeWithPrograms(tmp_path / "cib.xml")

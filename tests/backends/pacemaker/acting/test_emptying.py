@@ -69,6 +69,7 @@ def test_a_written_constraint_has_a_new_epoch(tmp_path: Path, present: Sequence[
     assert (written.version, written.node_bans) == ((0, 2, 0), (changed,))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("purpose", "programs"), [(Purpose.PAUSE, STANDBY), (Purpose.STOP, STOP)])
 def test_a_node_is_paused_or_stopped_when_its_roles_have_left(
     tmp_path: Path, purpose: Purpose, programs: list[tuple[str, ...]]

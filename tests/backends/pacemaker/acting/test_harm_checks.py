@@ -191,6 +191,7 @@ async def test_a_command_without_such_an_effect_is_sent(tmp_path, text, command)
     assert [argv for node in cluster.nodes for argv in node.changes()]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("on_node1", "reason"), [(set(), None), (None, STOPS_WEB)], ids=["gone", "no answer"])
 async def test_only_the_hypervisor_can_say_that_a_blocked_machine_is_gone(tmp_path, on_node1, reason):
     cluster = await observed(blocked(cib(ONLY_NODE3, **NODE3_PAUSED)), tmp_path, Hosts({"node1": on_node1}))
@@ -238,6 +239,7 @@ async def drained(tmp_path, hosts):
     return cluster
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("hosts", "code"),
     [

@@ -293,6 +293,7 @@ async def test_a_move_to_the_current_node_succeeds_without_a_change() -> None:
     assert (await backend.observe("")).tasks["op-1"].phase is Phase.SUCCEEDED
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("name", "role", "target", "code"),
     [

@@ -60,6 +60,7 @@ def fencing_attempts(*results: str) -> tuple[Fencing, ...]:
     )
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(("node", "fencings", "code"), [
     ("2", ("failed", "failed"), ""),

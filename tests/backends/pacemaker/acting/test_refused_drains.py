@@ -81,6 +81,7 @@ async def test_a_drain_begins_if_another_node_can_take_the_role(
 OFF = pacemaker_programs.meta("log", target_role="Stopped")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("resources", "running"), [
     (f'<group id="g">{dummy("web")}{dummy("log", OFF)}</group>', ["web"]),
     (dummy("web") + dummy("log", OFF), ["web", "log"]),

@@ -71,6 +71,7 @@ def test_starting_a_role_that_stays_blocked_names_the_failure() -> None:
     assert (type(task), task.message.code) == (Stalled, "resource-failed-because")
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(("cib", "reasons"), [
     (build_cib(dummy("web"), NOWHERE), [f"why-node-forbidden {node}" for node in NODES]),

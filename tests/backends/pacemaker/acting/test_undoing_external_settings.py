@@ -40,6 +40,7 @@ def is_reached(command: Command, view: View) -> bool:
     return commands.HANDLERS[type(command)].task(command, view).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("role", "cib"), [
     ("a", build_cib(dummy("a", meta("a", is_managed="false")))),
     ("a", build_cib(dummy("a", meta("a", is_managed="No")))),
@@ -59,6 +60,7 @@ def test_a_role_is_unmanaged_although_its_resources_say_otherwise(tmp_path: Path
     assert is_reached(ManageRole("c", False), view_after(ManageRole("c", False), clone, tmp_path))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("command", "attribute"), [
     (ResumeNode("1", Failback.NONE), "standby"), (MaintainNode("1", False), "maintenance"),
 ])  # fmt: skip
@@ -82,6 +84,7 @@ def test_a_standby_caused_by_a_failure_ends_with_a_clean_up(tmp_path: Path) -> N
     assert commands.HANDLERS[ResumeNode].against("1", view).code == "node-standby-after-failure"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("scores", [("", ""), ('score="5"', 'score="5"'), ('score="1"', 'score="9"')])
 def test_of_two_attribute_sets_the_effective_one_is_changed(scores: tuple[str, str], tmp_path: Path) -> None:
     sets = "".join(

@@ -79,6 +79,7 @@ async def test_the_command_runs_once_as_a_list_of_arguments(site: Site) -> None:
     assert site.node.commands.count(LINE) == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("finished", "message"), [
     (Finished(100, "Reading…\n", "\x1b[31mE: <b>No\tspace</b>\r\n\n"),
      say("patch-command-failed", node="node1", exit=100, output="[U+001B][31mE: <b>No space</b>")),
@@ -98,6 +99,7 @@ def test_long_output_is_cut_at_its_beginning() -> None:
     assert f"99999 {'x' * 300}" in output
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("ending", ["connection", "session"])
 async def test_a_node_that_restarts_during_the_command_has_carried_it_out(site: Site, ending: str) -> None:
     site.node.answers[LINE] = None if ending == "connection" else Finished(NO_EXIT_CODE, "", "")

@@ -151,6 +151,7 @@ async def test_a_disk_grows_in_the_format_of_its_definition(simulation: LibvirtS
     assert read(path.with_name("noble.img")) == "500\n"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("marks", "expected"), [((), "qcow2"), (("is-raw",), "raw"), (("needs",), "image-incomplete")])
 async def test_the_content_of_an_unused_image_shows_its_format(
     simulation: LibvirtSimulation, marks: tuple[str, ...], expected: str
@@ -164,6 +165,7 @@ async def test_the_content_of_an_unused_image_shows_its_format(
     assert len(definition(simulation).hardware.disks) == (1 if task.message else 2)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("command", "code"), [
     (SetMachine("web", (("protected_network", "lan"),)), "setting-not-with-pacemaker"),
     (SetMachine("web", (("notes", "new"),), macs=(("a", "0A0000000001"),)), "setting-only-on-windows"),

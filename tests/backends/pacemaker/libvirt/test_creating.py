@@ -137,6 +137,7 @@ async def test_the_folder_of_another_machine_is_neither_used_nor_discarded(simul
     assert (folder / "web.qcow2").read_text() == "the only copy"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("command", "code"), [
     (CreateMachine("a b", size_mb=1), "name-not-valid-for-role"),
     (CreateMachine("vm1", size_mb=1), "name-used-in-cluster"),

@@ -163,6 +163,7 @@ async def test_a_machine_that_libvirt_refuses_can_be_corrected_but_not_changed_o
     as_libvirt_reads(file)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("switch", "vlan", "port"), [("br0", 0, ""), ("default", 0, ""), ("trunk", 20, "openvswitch")])
 async def test_only_open_vswitch_keeps_the_port_and_vlan_of_an_adapter(tools, switch, vlan, port):
     file = tools.add_definition("db", NUMA)

@@ -96,6 +96,7 @@ async def test_a_file_of_the_same_name_is_not_overwritten(simulation: LibvirtSim
     assert disks(simulation) == ["one/web", "one/data"]
 
 
+@pytest.mark.slow
 async def test_a_volume_is_evacuated_machine_by_machine(simulation: LibvirtSimulation) -> None:
     simulation.add_machine("db")
     task = await simulation.do(EvacuateVolume("one"))

@@ -94,6 +94,7 @@ PLACES = {
 QUICK = {("pool", "role"), ("link", "running"), ("base of base", "defined"), ("other mount", "file")}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "place"), [
     pytest.param(name, place, marks=() if (name, place) in QUICK else THOROUGH) for name in NAMES for place in PLACES
 ])  # fmt: skip
@@ -130,6 +131,7 @@ DOUBTS = {
 }
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("doubt", DOUBTS)
 async def test_a_disk_stays_if_the_console_cannot_tell(tools, data, monkeypatch, doubt):
     DOUBTS[doubt](tools, monkeypatch)
@@ -279,6 +281,7 @@ async def test_deleting_a_checkpoint_does_not_change_what_another_machine_reads(
     assert has_later_data(clone)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("doubt", [
     "libvirt fails", "unknown pool",
     *(pytest.param(doubt, marks=THOROUGH) for doubt in ("late answers", "no definition", "unreadable image")),
@@ -294,6 +297,7 @@ async def test_a_disk_and_a_saved_state_are_unchanged_if_the_console_cannot_tell
     assert saved.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_unclean", [True, False])
 async def test_a_silent_node_prevents_nothing_if_the_cluster_knows_that_it_is_down(
     tools, data, checkpoint, saved, is_unclean
@@ -339,6 +343,7 @@ async def test_a_checkpoint_with_memory_is_not_applied_to_a_disk_that_was_given_
     assert task.message == say("checkpoint-of-needed-disk", file=logs, machines="other")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_its_memory", [True, False])
 async def test_a_saved_state_stays_if_another_machine_needs_its_file(tools, saved, is_its_memory):
     tools.add_definition("other", domain("web", "") if is_its_memory else domain("other", by_file(saved)))

@@ -102,6 +102,7 @@ def simulation(tmp_path: Path) -> LibvirtSimulation:
     return made
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("baseline", "model"), [
     (Finished(0, "<cpu><model>EPYC</model></cpu>", ""), "EPYC"),
     (Finished(0, "<cpu><model>qemu64</model></cpu>", ""), "x86-64-v2"),  # nodes with processors of AMD and Intel

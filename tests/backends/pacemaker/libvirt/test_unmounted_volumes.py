@@ -79,6 +79,7 @@ def refuses_deletion(state):
     return bool(protections.refusal(protected, DeleteMachine("vm1")))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_reported", [True, False])
 @pytest.mark.parametrize("mounted", [NODES[1:], NODES[2:], NODES[:2], ()])
 async def test_nothing_is_lost_while_nodes_are_without_the_volume(cluster, mounted, is_reported):

@@ -93,6 +93,7 @@ async def test_a_running_machine_is_added_without_a_stop_and_its_host_definition
     assert 'name="target-role" value="Started"' in line
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("file", "node_answers", "code"), [
     ("no xml", {}, "no-domain-there"),
     ("<domain><uuid>1</uuid></domain>", {}, "no-domain-there"),

@@ -155,6 +155,7 @@ async def test_a_machine_that_is_missing_on_its_owner_node_is_unknown() -> None:
     assert machine(observation, "vm1").power is Power.UNKNOWN
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("state", "reason", "word"),
     [

@@ -137,6 +137,7 @@ async def test_the_uptime_is_unknown_after_a_migration_that_was_not_observed() -
     assert machine(await backend.observe(""), "vm1").started_at is None
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("state", "reason", "has_uptime"), [(3, 1, True), (1, 5, True), (1, 3, True), (3, 3, False)])
 async def test_a_pause_keeps_the_uptime_and_a_save_ends_it(state: int, reason: int, has_uptime: bool) -> None:
     backend, nodes = cluster("healthy", HEALTHY)

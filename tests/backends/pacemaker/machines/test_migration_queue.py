@@ -147,6 +147,7 @@ async def test_waiting_moves_are_queued_again_after_a_restart_of_the_console() -
         assert changes_made(nodes) == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("command", "waits"),
     [

@@ -135,6 +135,7 @@ ONE_NODE = "".join(
 )  # fmt: skip
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(("setting", "attribute", "states"), [
     ("apart_always", "console_never_together", ["offline", "online"]),

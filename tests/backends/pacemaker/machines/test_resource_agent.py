@@ -118,6 +118,7 @@ def test_a_stop_runs_the_offline_action(
         assert is_saved(folder) is is_kept
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("word", ["", "save", "Save", "SHUTDOWN", "turn-off"])
 def test_an_unknown_offline_action_is_save_for_agent_and_console(folder: Path, word: str) -> None:
     machine = Definition("vm", "ocf:console:VirtualMachine", {"offline_action": word}, {}, {}, None)
@@ -137,6 +138,7 @@ def test_memory_is_saved_beside_the_definition_by_default(folder: Path) -> None:
     assert (folder / "elsewhere/vm.state").exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("disk", ["ext4", "xfs", "btrfs", "tmpfs", "overlay", "fuseblk", "a new one", ""])
 def test_memory_is_not_saved_on_a_local_disk(folder: Path, disk: str) -> None:
     # Another node would boot the guest without its memory, and this one would later restore it with newer disks.
@@ -166,6 +168,7 @@ def test_parameters_of_the_wrapped_agent_for_saving_are_ignored(folder: Path) ->
     assert inner_call.startswith("stop VirtualDomain snapshot= force= wait=")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("scripts", ["true", "false"])
 @pytest.mark.parametrize(("state", "is_kept"), [("running", False), ("paused", False), ("crashed", False), ("", True)])
 def test_an_outdated_saved_state_is_deleted_when_the_machine_stops(
@@ -220,6 +223,7 @@ def test_a_partly_saved_state_does_not_prevent_a_start(folder: Path) -> None:
     assert is_saved(folder)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("grace", "seconds"),
     [("0", 5), ("20", 25), ("10s", 15), ("08", 15), ("-3", 15), ("x[$(id)]", 15), ("9" * 30, 15), ("3600", 60)],

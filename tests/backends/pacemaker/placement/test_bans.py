@@ -60,6 +60,7 @@ def test_a_ban_is_one_placement_reason_until_it_expires(end: str, reasons: list[
     assert [message.code for message in role.placement_reasons] == reasons
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("end", "state"), [(FUTURE, RoleState.ONLINE), (PAST, RoleState.PARTIAL)])
 def test_a_clone_is_incomplete_once_a_ban_on_it_has_expired(end: str, state: RoleState, tmp_path: Path) -> None:
     role = cluster_state(cib_with_ban(tmp_path, "cl", CLONE, end, "node1", "node2"), tmp_path).find(Role, "cl")

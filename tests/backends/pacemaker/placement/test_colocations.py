@@ -101,6 +101,7 @@ TAGS = "".join(
 )
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("constraint", "pairs"), [
     (colocation(facts='rsc="tag" with-rsc="c" score="INFINITY"'), "ac bc"),
     (colocation(facts='rsc="c" with-rsc="tag" score="INFINITY"'), "ca cb"),
@@ -173,6 +174,7 @@ def test_a_colocation_of_a_promoted_instance_does_not_place_the_clone(tmp_path: 
     assert placement_reasons("a", cib, tmp_path) == ["why-apart x"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "constraint", [colocation(resource_set("abc")), colocation(resource_set("ab", UNORDERED) + resource_set("cd"))]
 )

@@ -63,6 +63,7 @@ def owners_after(cib: str, folder: Path, *lost: str) -> dict[str, str]:
     return dict(re.findall(r"\* (\w+)\s.*Started (\w+)", revised))
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(
     ("lost", "owner"), [((), "node1"), (("node1",), "node3"), (("node1", "node3"), "node2"), (("node2",), "node1")]
@@ -142,6 +143,7 @@ def starts(cib: str, folder: Path) -> list[str]:
     return re.findall(r"Resource action: (\w+)\s+start on", plan)
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(("state", "order"), [("Started", "db db ap we"), ("Stopped", "db ap we")])
 def test_sets_start_one_after_another(state: str, order: str, tmp_path: Path) -> None:
@@ -177,6 +179,7 @@ def test_pacemaker_has_no_delay_between_sets(tmp_path: Path) -> None:
     assert not against_set(start_set("A", "a"), view)
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize("site", ["Utrecht 2", "Köln"])
 def test_the_site_of_a_node_is_an_attribute(site: str, tmp_path: Path) -> None:

@@ -29,6 +29,7 @@ def is_placement_reason(constraint: str, role: str = "lone") -> bool:
     return len(reasons(role, state(RULES, cib=with_constraint))) > len(reasons(role))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("end", "shown"), [(PAST, False), (FUTURE, True)])
 @pytest.mark.parametrize(
     "constraint",

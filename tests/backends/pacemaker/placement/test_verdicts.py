@@ -146,6 +146,7 @@ CASES = {
 }  # fmt: skip
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize("case", CASES)
 def test_a_fact_gives_its_answer(case, tmp_path):
@@ -169,6 +170,7 @@ async def planned(text, command, folder):
     return state, compare(state, answer.state, methods_of(answer.transitions), leaving)
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(
     ("case", "answer"),

@@ -72,6 +72,7 @@ def test_a_resource_with_a_missing_attribute_is_unknown(attribute: str) -> None:
     assert {role.status for role in roles} == {"unknown"}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("attribute", ["online", "unclean", "standby", "maintenance", "pending"])
 def test_a_node_with_a_missing_attribute_is_unknown(attribute: str) -> None:
     changed = dict(_without_each_attribute(text("healthy.crm_mon.xml")))
@@ -189,6 +190,7 @@ def test_a_document_that_is_nested_too_deeply_is_refused() -> None:
     assert parse_xml("<a>" * MAX_DEPTH + "</a>" * MAX_DEPTH, "a") is not None
 
 
+@pytest.mark.slow
 def test_a_very_large_cluster_is_read() -> None:
     one = (
         '<resource id="x{0}" resource_agent="ocf:heartbeat:VirtualDomain" role="Started" active="true" '

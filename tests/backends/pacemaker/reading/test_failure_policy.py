@@ -45,6 +45,7 @@ def shown_codes(role: str, cib: str, folder: Path) -> list[str]:
     return codes(found.failing)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("inside", "options", "expected"), [
     ("", {}, ["fails-restarts-on-node", "fails-moves-at-start", "failures-never-expire"]),
     ("", {"start-failure-is-fatal": "false"},
@@ -97,6 +98,7 @@ def test_a_group_shows_the_policy_that_its_resources_share(tmp_path: Path) -> No
     assert codes(inside.failing)[0] == "fails-restarts-on-node"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("on_fail", ["ignore", "block", "stop", "standby", "fence", "restart"])
 def test_the_consequence_of_a_failed_monitor_is_shown(on_fail: str, tmp_path: Path) -> None:
     watch = f'<operations><op id="m" name="monitor" interval="10s" on-fail="{on_fail}"/></operations>'
@@ -114,6 +116,7 @@ def cib_with_failed_start(threshold: object, count: object) -> str:
     )
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("threshold", "count", "consequence", "leaves"), [
     ("INFINITY", "INFINITY", "fails-moves-at-start", True),
     ("0", "INFINITY", "fails-never-moves", False),

@@ -30,6 +30,7 @@ def _text(incident: Incident) -> str:
     return f"{incident.rule} {incident.name}" + (f": {roles}" if roles else "")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("name", "incidents"),
     [

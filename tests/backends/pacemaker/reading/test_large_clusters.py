@@ -103,6 +103,7 @@ async def test_usual_changes_are_read_without_the_records_that_are_known(node: F
     assert excerpt.count('id="vm4_last_0"') == 2  # on its owner, and on the restarted node
 
 
+@pytest.mark.slow
 async def test_a_wrong_guess_about_deleted_records_is_corrected(node: FileNode) -> None:
     cib, large = ChangingCib(NODES, MACHINES), LargeCluster(NODES)
     await assert_same_view(large, node)
@@ -125,6 +126,7 @@ async def test_random_changes_are_read_as_by_the_complete_reading(node: FileNode
         await assert_same_view(large, node)
 
 
+@pytest.mark.slow
 async def test_a_configuration_that_changes_after_the_stamp_is_read_again(node: FileNode) -> None:
     cib, large = ChangingCib(NODES, MACHINES), LargeCluster(NODES)
     await assert_same_view(large, node)
@@ -183,6 +185,7 @@ async def test_a_busy_node_is_not_read_completely(node: FileNode) -> None:
         await LargeCluster(NODES).read(node, read_stamp((await node.run(STAMP, 1)).out))
 
 
+@pytest.mark.slow
 async def test_the_records_of_a_connection_to_a_remote_node_are_kept(node: FileNode) -> None:
     text = node.file.read_text()
     machine = '<primitive id="vm1" class="ocf" provider="heartbeat" type="VirtualDomain"'

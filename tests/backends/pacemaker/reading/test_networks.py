@@ -49,6 +49,7 @@ def state_from_links(**outputs: str | None) -> State:
     return build_state(chosen, views, "", State())
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", [candidate for candidate in NAMES if text(f"{candidate}.rings.txt")])
 def test_the_links_of_every_recording_are_read(name: str) -> None:
     assert network_states(state(name)) == EXPECTED.get(name, (UP, UP))

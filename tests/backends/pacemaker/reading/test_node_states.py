@@ -43,6 +43,7 @@ def node_and_role(folder: Path, resources: str = "", **facts: Any) -> tuple[Node
     return node, role
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("facts", "state", "drain", "information", "status"), [
     ({}, NodeState.UP, DrainState.NONE, "", "running"),
     ({"nodes": node_attributes(standby="on")}, NodeState.PAUSED, DrainState.DRAINING, "", "running"),

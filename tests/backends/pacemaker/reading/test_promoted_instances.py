@@ -40,6 +40,7 @@ def read_constraints(constraints: str, folder: Path) -> View:
     return read_view(build_cib(CLONE, constraints, running=EVERYWHERE), folder)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("constraint", "promoted"), [
     *((location_constraint("node3", "-INFINITY", role), True) for role in ("Promoted", "Master")),
     *((location_constraint("node3", "-INFINITY", role), False) for role in ("Started", "Unpromoted", "Slave")),

@@ -91,6 +91,7 @@ def shown(*views: View) -> tuple[State, str]:
     return build_state(chosen, {view.node: view for view in views}, "", State()), chosen.reason.code
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize(("policy", "fencing", "reason", "roles"), [
     ("ignore", "false", "", {"web": RoleState.ONLINE, "db": RoleState.OFFLINE}),

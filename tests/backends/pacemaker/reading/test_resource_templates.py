@@ -78,6 +78,7 @@ def test_a_changed_stop_keeps_the_timeout_of_the_template(tmp_path: Path) -> Non
     assert (facts.get("CRM_meta_timeout"), facts.get("CRM_meta_x")) == ("300000", "save")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("own", "template"), [(0, 0), (5, 10), (10, 5), (5, 5)])
 def test_the_attribute_set_with_the_highest_score_applies(own: int, template: int, tmp_path: Path) -> None:
     def scored(owner: str, score: int) -> str:

@@ -94,6 +94,7 @@ def test_times_without_a_time_zone_are_unknown(name: str) -> None:
     assert chosen_view(name, without_time).view.monitor.at is None
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", NAMES)
 def test_unknown_times_never_improve_a_state(name: str) -> None:
     def running_roles(recorded: State) -> set[tuple[str, str]]:
@@ -104,6 +105,7 @@ def test_unknown_times_never_improve_a_state(name: str) -> None:
     assert running_roles(state(name, without_time)) <= running_roles(state(name))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("change", [without_time, without_dates])
 @pytest.mark.parametrize("name", NAMES)
 def test_a_failure_without_a_known_time_is_reported_once(name: str, change: Callable[[str], str]) -> None:
@@ -149,6 +151,7 @@ def pacemaker_time(date: str, tz: str) -> datetime:
     return datetime.fromtimestamp(int(process.stdout.split()[-1]), UTC)
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize("tz", TZ_VALUES)
 @pytest.mark.parametrize("name", ["rules-and-tickets", "migration-failed-default"])
@@ -179,6 +182,7 @@ def ban(end: str) -> str:
     return text("healthy.cib.xml").replace("</constraints>", f"{rule}</constraints>")
 
 
+@pytest.mark.slow_variants
 @needs_pacemaker
 @pytest.mark.parametrize("end", [
     "2026-11-22 13:00:00 +01:00", "2026-11-22 12:00:00Z", "2026-11-22T12:00:00Z", "2026-11-22T13:00:00 +01:00",

@@ -63,6 +63,7 @@ def after_failure(engine, node):
     return outcome(engine)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_copy_fails_over_as_the_original(seed):
     original = at_moment(seed)
@@ -75,6 +76,7 @@ def test_the_copy_fails_over_as_the_original(seed):
     assert after_failure(copy, busiest) == after_failure(original, busiest)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_copy_continues_from_any_moment_with_and_without_its_names(seed):
     original = at_moment(seed)

@@ -51,12 +51,14 @@ def renamed(state, change):
     return State.of(with_texts(item, change) for item in state.values())
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("seed", range(3))
 def test_hostile_names_ids_and_notes_are_copied(seed):
     original = renamed(ORIGINALS["amsterdam"](), lambda text: Random(f"{seed}{text}").choice(HOSTILE) + text)
     assert not unlisted(original, copy_of(original))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", HOSTILE)
 def test_all_objects_can_have_the_same_name(name):
     state = ORIGINALS["utrecht"]()
@@ -66,6 +68,7 @@ def test_all_objects_can_have_the_same_name(name):
     assert not unlisted(original, copy_of(original))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("state", [ORIGINALS["amsterdam"], windows, lambda: recordings.state("rules-and-tickets")])
 def test_no_text_of_the_original_is_left_when_names_are_replaced(state):
     original = renamed(state(), lambda text: f"secret{text}")

@@ -44,6 +44,7 @@ def codes(state):
     return {found.what.code for found in differences(state)}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ORIGINALS)
 def test_a_copy_is_equal_to_its_original_and_to_its_own_copy(name):
     original = ORIGINALS[name]()
@@ -53,6 +54,7 @@ def test_a_copy_is_equal_to_its_original_and_to_its_own_copy(name):
     assert text_of(copy) == text_of(copy_of(copy))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", recordings.NAMES)
 def test_every_recording_of_pacemaker_is_copied(name):
     original = recordings.state(name)

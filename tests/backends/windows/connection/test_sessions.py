@@ -112,6 +112,7 @@ async def test_a_proxy_of_the_environment_is_not_used(server, servers, monkeypat
     assert servers[0].opened_connections == 0
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("outputs", "kind", "code"),
     [
@@ -129,6 +130,7 @@ async def test_a_reply_that_is_not_complete_and_free_of_errors_is_not_used(serve
     assert await failure(options(server), kind) == code
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("fault", "value", "code"),
     [
@@ -166,6 +168,7 @@ async def test_no_password_is_sent_to_a_changed_certificate(server):
     assert server.logons == server.refused_logons == 0
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("name", "is_signed", "days", "code"),
     [
@@ -184,6 +187,7 @@ async def test_without_a_fingerprint_the_certificate_must_be_valid(server, name,
     assert "end" in await read(given)
 
 
+@pytest.mark.slow_variants
 @TRANSPORTS
 async def test_a_wrong_password_is_sent_once_until_one_is_saved(servers, transport, monkeypatch):
     monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_SECONDS", 600)
@@ -247,6 +251,7 @@ async def test_open_sessions_send_a_changed_password_once_after_their_connection
     assert server.refused_logons == 1
 
 
+@pytest.mark.slow_variants
 @TRANSPORTS
 @pytest.mark.parametrize("loss", ["drop_connections", "lose_sessions"])
 async def test_a_session_that_was_lost_while_idle_is_replaced(server, transport, loss):

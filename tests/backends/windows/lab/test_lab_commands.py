@@ -39,6 +39,7 @@ def test_the_table_of_refusals_has_present_codes_of_the_simulator():
     assert codes.isdisjoint(RENAMED)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("before", "kind", "name", "step", "expected"),
     [

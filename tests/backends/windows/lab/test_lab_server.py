@@ -31,6 +31,7 @@ def test_ntlm_logs_on(server, transport):
         assert (server.logons, server.refused_logons, len(server.sessions), len(server.connections)) == (1, 0, 1, 1)
 
 
+@pytest.mark.slow_variants
 @TRANSPORTS
 def test_a_wrong_password_counts_as_one_refused_logon(server, transport):
     with pytest.raises(AuthenticationError), session(server, password="wrong", **transport):

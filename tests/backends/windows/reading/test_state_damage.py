@@ -93,6 +93,7 @@ def assert_fits_its_table(item):
             assert 0 <= value < 2 ** BITS[type(field)], (item, column)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "seed", [*range(6), *(pytest.param(seed, marks=pytest.mark.simulation) for seed in range(6, 100))]
 )

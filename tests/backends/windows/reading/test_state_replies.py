@@ -45,6 +45,7 @@ def test_a_change_replaces_only_its_items():
     assert [key for key, item in observed.state.items() if item is not before[key]] == [Key("role", OLD)]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("parts", list(permutations((Part.CLUSTER, Part.STORAGE, Part.MACHINES, Part.ROLES)))[::2])
 def test_a_restart_changes_nothing_and_the_order_of_first_replies_does_not_matter(parts):
     last_seen = Observed().take_everything().state
@@ -109,6 +110,7 @@ def test_a_resource_is_in_one_role_only():
     assert observed.find(Resource, guid("77")).role == OLD
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("part", "table"),
     [(Part.CLUSTER, "quorum"), (Part.CLUSTER, "sets"), (Part.CLUSTER, "rules"), (Part.CLUSTER, "migration"),

@@ -35,6 +35,7 @@ def test_nothing_private_survives_in_the_output_of_the_module():
     assert not re.search(r"\b10\.[01]\.[012]\.\d", text)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("secret", ["Payroll", "20481234", "203.0.113.77", "Åkesson", "Online"])
 def test_a_secret_in_any_column_is_replaced_unless_the_column_allows_its_form(secret):
     columns = {(table.name, column) for table in real_tables() for column in table.columns} | {("new", "Column")}

@@ -40,6 +40,7 @@ async def test_migration_during_the_test_is_recorded(winlab):
     assert codes(measurements)[""]["migration-status"] == "self-test-migration-seen"
 
 
+@pytest.mark.slow
 async def test_notifications_of_a_change_are_counted(winlab):
     lab = winlab(nodes=2, machines=2)
     measurements = await measure(lab, lambda: lab.run("stop VM-0001 VM-0002\nsettle"), endpoint="")

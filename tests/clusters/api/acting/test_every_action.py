@@ -70,6 +70,7 @@ def test_every_action_becomes_an_operation_with_its_name(api, without_conditions
     assert {name: found for name, found in shown.items() if found != name} == {"set-resource-failures": "set-policies"}
 
 
+@pytest.mark.slow
 def test_exactly_the_actions_that_destroy_need_that_scope_and_a_confirmation():
     for name, action in ACTIONS.items():
         scope = schema()["paths"][f"/api/v1/clusters/{{cluster}}/actions/{name}"]["post"]["x-scope"]

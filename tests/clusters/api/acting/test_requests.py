@@ -40,6 +40,7 @@ def test_one_request_can_have_changed_unchanged_and_refused_objects(api):
     assert Operation.objects.get(status="refused").subject == "ca-01"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("action", "body", "code"),
     [
@@ -59,6 +60,7 @@ def test_what_a_page_does_not_offer_is_refused_also_by_the_check(api, action, bo
     assert not Operation.objects.exclude(status="refused").exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("action", "body", "code", "field"),
     [
@@ -80,6 +82,7 @@ def test_a_wrong_value_names_its_field(api, action, body, code, field):
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("action", "body", "values"),
     [

@@ -74,6 +74,7 @@ def test_wrong_periods_are_refused() -> None:
         TimePeriod("", "2026-12-20", "2026-12-19").bounds(NOON)
 
 
+@pytest.mark.slow
 def test_every_event_has_one_source_and_one_task_category() -> None:
     codes = 1135, 1069, 5120, 20418, 18500, 90001, 99999
     categories = ["nodes", "roles", "volumes", "migrations", "machines", "fencing", "other"]

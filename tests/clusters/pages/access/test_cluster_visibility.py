@@ -71,6 +71,7 @@ def text_of(client: Client, path: str, **query: str) -> str:
     return text(client.get(path, query))
 
 
+@pytest.mark.slow
 def test_no_page_of_a_cluster_shows_another_one(alice: Client, other: Cluster) -> None:
     assert [name for name in CLUSTER_ADDRESSES if SECRET in text_of(alice, address(name))] == []
 
@@ -83,11 +84,13 @@ def test_the_start_page_counts_only_accessible_clusters(alice: Client, other: Cl
     assert before.count('class="cluster-row') == text_of(alice, "/").count('class="cluster-row')
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("query", [SECRET, "hv", "dc-0", "1135"])
 def test_a_search_finds_only_accessible_clusters(alice: Client, other: Cluster, query: str) -> None:
     assert f"/clusters/{SECRET}/" not in text_of(alice, "/find/", q=query)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["", "roles/", "operations/", "events/", "break/"])
 def test_live_updates_contain_only_accessible_clusters(
     cluster: Cluster, alice: Client, other: Cluster, name: str
@@ -211,6 +214,7 @@ def queries(module: Module) -> Iterator[ast.Call]:
             yield call
 
 
+@pytest.mark.slow
 def test_every_query_for_a_page_names_its_cluster() -> None:
     """Clusters are read by `selectors`, which need an audience."""
     assert not [

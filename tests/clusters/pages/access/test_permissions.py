@@ -155,6 +155,7 @@ def test_the_table_contains_every_address() -> None:
 # Each test requests all addresses, because storing the cluster takes longer than all requests.
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("method", ["get", "post"])
 def test_every_address_needs_a_signed_in_user(cluster: Cluster, method: str) -> None:
     fields = FIELDS if method == "post" else None
@@ -163,7 +164,7 @@ def test_every_address_needs_a_signed_in_user(cluster: Cluster, method: str) -> 
     assert [name for name in accepted if not answers[name].headers["Location"].startswith("/accounts/login/")] == []
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("method", ["get", "post"])
 def test_a_cluster_without_a_grant_looks_like_a_missing_one(charlie: Client, method: str) -> None:
     for name in CLUSTER_ADDRESSES:
@@ -194,6 +195,7 @@ def test_an_operator_of_one_cluster_has_no_access_to_another(alice: Client, othe
     assert Operation.objects.count() == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("slug", ["ams", "utr"])
 def test_an_operation_of_another_cluster_cannot_be_cancelled(alice: Client, other: Cluster, slug: str) -> None:
     operation = Operation.objects.get()

@@ -83,6 +83,7 @@ def test_a_get_request_starts_no_action(alice: Client, address: str) -> None:
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", ["nodes/ams-hv01", "roles/dc-02", "disks/?sel=csv-03", ""])
 def test_every_action_opens_a_dialog_or_a_page(alice: Client, path: str) -> None:
     pane = alice.get(f"/clusters/ams/{path}").content.decode()

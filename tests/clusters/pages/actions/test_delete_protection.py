@@ -186,6 +186,7 @@ def test_the_protection_of_a_missing_object_can_be_switched_off(alice, cluster):
     assert not is_protected(cluster)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("key", [CLUSTER, MACHINE])
 def test_a_cluster_with_a_protection_stays(root, cluster, operator, key):
     protecting.switch_on(cluster, key, operator)

@@ -158,6 +158,7 @@ def test_only_witnesses_of_the_version_are_offered(alice: Client, cluster: Clust
     assert re.findall(r'name="type" value="(\w+)"', offered) == ["none", "disk", "share"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("share", ["", "server", r"\\server"])
 def test_a_file_share_witness_needs_a_path(alice: Client, share: str) -> None:
     dialog = _submit_invalid(alice, "set-witness", "cluster", "self", type="share", share=share)

@@ -127,6 +127,7 @@ def test_moves_between_other_nodes_are_not_counted(alice: Client) -> None:
     assert "1 role can return when the node is resumed" in shown
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("finding", "shown"),
     [

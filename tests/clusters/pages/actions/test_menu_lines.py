@@ -47,6 +47,7 @@ def test_the_line_power_names_the_first_possible_actions(alice: Client) -> None:
     assert "<small>Shut down, Save</small>" in alice.get(MACHINE).content.decode()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", ["node/ams-hv01", "role/sofs-01", "disk/csv-02", "network/net-1"])
 def test_other_objects_have_at_most_ten_lines(alice: Client, path: str) -> None:
     assert 1 < len(lines_of(alice.get(f"/clusters/ams/menu/{path}").content.decode())) <= 10

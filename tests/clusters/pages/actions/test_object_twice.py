@@ -21,6 +21,7 @@ def request(cluster, *commands):
     return {token: operation.message["code"] for token, operation in refused.items()}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind", COMMANDS)
 def test_the_second_command_is_refused_and_later_ones_are_requested(alice, cluster, kind):
     commands = [COMMANDS[kind](role) for role in ("dc-02", "dc-02", "mon-01")]

@@ -43,6 +43,7 @@ def commands() -> list[object]:
     return [codec.decode(command) for command in Operation.objects.order_by("pk").values_list("command", flat=True)]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("kind", "key"),
     [("role", "dc-02"), ("role", "sofs-01"), ("node", "ams-hv01"), ("resource", "dc-01-vm"), ("cluster", "self")],

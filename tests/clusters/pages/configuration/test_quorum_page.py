@@ -65,6 +65,7 @@ def test_all_settings_are_applied_with_one_command(alice: Client) -> None:
     assert Operation.objects.get().reason == "Storage is replaced"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("changes", "message"),
     [

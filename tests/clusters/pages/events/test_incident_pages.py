@@ -140,6 +140,7 @@ def test_incidents_that_nobody_acknowledged_come_first(bob: Client, cluster: Clu
     assert page.index("AMS-HV03 is down") < page.index("AMS-HV06 is down")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("query", "is_found"), [("hv03", True), ("sql-prod", True), ("HV03 vdi", True), ("hv04", False)]
 )

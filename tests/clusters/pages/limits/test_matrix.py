@@ -251,7 +251,7 @@ def with_role(cluster, role, world):
     return Examination(cluster, Person(role), stored(Person(role), cluster), world)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("limit", "action_set"), [("tag", "operate-machines"), ("node", "operate")])
 def test_a_sample_of_actions_agrees_with_the_oracle(cluster, limit, action_set):
     random = Random(3)
@@ -277,6 +277,7 @@ def test_everything_agrees_with_the_oracle(cluster, who, record_property):
     assert not [wrong for examination in done for wrong in examination.wrong], person
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("scope", "only", "status"),
     [(Scope.ACT, None, 202), (Scope.ACT, 0, 202), (Scope.READ, None, 403), (Scope.ACT, 1, 404)],

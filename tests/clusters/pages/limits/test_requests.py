@@ -57,6 +57,7 @@ def end_all(status):
     Claim.objects.all().delete()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "address",
     [
@@ -106,6 +107,7 @@ def test_expiry_is_checked_when_the_permission_is_used(browser):
     assert do(browser, "shut-down", OWN).status_code == 404
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("way", ["page", "api"])
 @pytest.mark.parametrize(("name", "status"), [("cancel", None), ("undo", Status.SUCCEEDED), ("again", Status.FAILED)])
 def test_follow_ups_need_the_permission_for_their_command(cluster, user, browser, root, way, name, status):

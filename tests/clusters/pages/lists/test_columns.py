@@ -54,6 +54,7 @@ def test_a_choice_can_be_reset(bob: Client) -> None:
     assert HiddenColumns.objects.count() == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_name_column_cannot_be_hidden(bob: Client, kind: str) -> None:
     choose_columns(bob, kind)

@@ -40,6 +40,7 @@ def moved(cluster: Cluster, cause: str, minutes: int, before: str = "ams-hv01") 
     )  # fmt: skip
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_list_can_be_downloaded(bob: Client, kind: str) -> None:
     lines = sheet(bob, f"/clusters/ams/sheets/{kind}.csv")

@@ -35,6 +35,7 @@ def first(client: Client, text: str, page: str = "/", language: str = "en") -> s
     return (results(client, text, page, language) or ["nothing"])[0]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -50,6 +51,7 @@ def test_an_action_with_an_object_is_offered_first(alice: Client, text: str, exp
     assert first(alice, text).startswith(expected)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -137,6 +139,7 @@ def test_a_setting_shows_its_present_value(alice: Client) -> None:
     assert "Witness OK" in first(alice, "quorum")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("text", "expected"), [("drian ams-hv02", "Drain AMS-HV02"), ("sql-prd-01", "SQL-PROD-01"), ("snapshto", "Create")]
 )
@@ -151,6 +154,7 @@ def test_an_error_is_found_by_its_description_and_its_object(cluster: Cluster, a
     assert "The drain of node AMS-HV02 stopped because some roles could not leave." in found[0]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("text", "expected"),
     [

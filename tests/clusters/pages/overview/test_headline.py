@@ -26,6 +26,7 @@ def waiting(name):
     return replace(WEB, id=name, name=name, state=RoleState.OFFLINE, status="waiting", severity=2)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", PAGES)
 def test_a_pinned_machine_is_named_with_its_limit(bob, cluster, page):
     show(cluster, PINNED)
@@ -34,6 +35,7 @@ def test_a_pinned_machine_is_named_with_its_limit(bob, cluster, page):
     assert "If N1 fails: web would stay offline." in shown
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", PAGES)
 def test_roles_that_wait_are_down(bob, cluster, page):
     show(cluster, *map(waiting, "ABCDE"))
