@@ -17,6 +17,7 @@ from clustermgr.maintenance.domain.validation.roles import room_after_loss
 from clustermgr.rehearsals.domain.comparison import by_key
 from clusters.domain.commands import MoveRole
 from clusters.domain.forecast import compare
+from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.observing.move_methods import methods_of
 from clusters.domain.requests.judged_forecasts import judged
@@ -30,10 +31,11 @@ from tests.simulation.weak_clusters import COMMANDS, nodes_in_service, serving, 
 from tests.support.responses import text
 from vms.domain.commands import LiveMigrate
 
+IN_CI = (*range(1, 6), 52, 54)  # 52 drains a machine that is off; 54 preempts one with No Auto Start
 SEEDS = [
     0,
-    *(pytest.param(seed, marks=pytest.mark.simulation) for seed in range(1, 8)),
-    *(pytest.param(seed, marks=pytest.mark.storm) for seed in range(8, 120)),
+    *(pytest.param(seed, marks=pytest.mark.simulation) for seed in IN_CI),
+    *(pytest.param(seed, marks=pytest.mark.storm) for seed in range(1, 120) if seed not in IN_CI),
 ]
 ACTIONS = {Manner.DRAIN: "pause-drain", Manner.STOP: "stop-node", Manner.RESTART: "shut-down-node"}
 WORDS = {"yes": True, "no": False, "unknown": None}
@@ -126,9 +128,10 @@ class Promises:
             yield "validation", False if "failed" in results else None if results else True, self.survives_any
 
     def reboots(self, stored):
+        """Only an empty node is promised to be safe to reboot."""
         for node in self.nodes if Manner.DRAIN in self.manners else ():
             drained, is_stuck = self.ends[node, Manner.DRAIN]
-            if not is_stuck and not drained.facts.role_ids_on(node):
+            if not is_stuck and all(disk.owner != node for disk in drained.facts.all(Disk)):
                 observe(stored, drained.state())
                 page = self.browser.get(f"/clusters/ams/nodes/{node}")
                 is_unknown = re.search(r"does not read whether|is unknown", text(page))

@@ -85,7 +85,7 @@ def suffer(engine, outage):
     settle(later)
     facts = engine.facts
     if outage.manner is Manner.DRAIN:
-        return later, any(later.facts.role(role).owner in outage.nodes for role in serving(engine))
+        return later, any(later.facts.role_ids_on(node) for node in outage.nodes)
     lost = serving(engine) - serving(later)
     if outage.manner is Manner.FAIL:
         here = (role for role in facts.all(Role) if role.owner in outage.nodes)

@@ -87,6 +87,12 @@ class Capacity:
         other._rooms = None
         return other
 
+    def without_needs(self) -> "Capacity":
+        """Return a view for a role that stays offline, and so needs no switch or file of its node. Do not change it."""
+        other = copy(self)
+        other._needs = dict.fromkeys(Way, Needs(self.state, ()))
+        return other
+
     def lacks(self, role: Role, way: Way = Way.STARTS) -> Lacks:
         """Return what nodes lack for the role."""
         return self.needs(way).lacks(role)

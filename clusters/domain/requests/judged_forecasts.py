@@ -25,7 +25,11 @@ def judge_after(state: State, commands: Sequence[Command]) -> Judge:
 def next_loss_after(state: State, predicted: State, commands: Sequence[Command]) -> Message:
     """Return what the loss of one more node would mean; NOTHING unless one node goes, and the cluster still runs."""
     nodes = remaining_nodes(predicted, commands) if predicted.cluster.has_quorum else ()
-    return judged_next_loss(judge_after(state, commands), nodes) if nodes else NOTHING
+    if not nodes:
+        return NOTHING
+    judge = judge_after(state, commands)
+    not_emptied = (node for node in state.nodes() if node.id in judge.drained and judge.failover.hosted[node.id])
+    return judged_next_loss(judge, (*nodes, *not_emptied))
 
 
 def judged(forecast: Forecast, state: State, commands: Sequence[Command]) -> Forecast:

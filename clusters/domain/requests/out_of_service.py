@@ -125,10 +125,11 @@ def _without(state: State, nodes: Collection[str]) -> State:
 def stranded_roles(state: State, node: str) -> tuple[Role, ...]:
     """Return the running roles of the node that no other node takes, or only by taking other roles offline."""
     judge = Judge(state, counts_votes=False)
+    running = {role.id for role in judge.failover.hosted.get(node, ())}
     stopped = judge.copy().suffer(stop(node))
     preempts = any(remark.code == "verdict-roles-preempted" for remark in stopped.remarks)
     lost = judge.suffer(drain(node)).lost_roles + stopped.lost_roles if stopped.reasons or preempts else ()
-    return tuple(role for role in state.roles_on(node) if role.id in lost)
+    return tuple(role for role in state.roles_on(node) if role.id in lost and role.id in running)
 
 
 def is_emptied(state: State, node: Node) -> bool:

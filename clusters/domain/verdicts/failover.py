@@ -47,6 +47,7 @@ class Failover:
         self.unmanaged, self._blocked = recovery.held_roles(state)
         self.hosted: dict[str, list[Role]] = {node.id: [] for node in self.capacity.nodes}
         self.unmonitored = defaultdict[str, list[Role]](list)
+        self._offline = defaultdict[str, list[Role]](list)
         for role in state.all(Role):
             if role.type in INTERNAL_ROLES or role.owner not in self.hosted:
                 continue
@@ -54,6 +55,8 @@ class Failover:
                 self.hosted[role.owner].append(role)
             elif role.state is RoleState.UNKNOWN:
                 self.unmonitored[role.owner].append(role)
+            else:
+                self._offline[role.owner].append(role)
         self._lowest_priority = min((role.priority for roles in self.hosted.values() for role in roles), default=0)
 
     def copy(self) -> "Failover":
@@ -81,7 +84,17 @@ class Failover:
         while waiting:  # preempted roles try again last, and may preempt still less important ones
             role, *waiting = by_priority(waiting)
             waiting += self._start(role, findings)
+        if outage.manner is Manner.DRAIN and windows_version(self.state.cluster):
+            self._drain_offline_roles(nodes, unwanted, findings)
         return _verdict(findings, outage.manner)
+
+    def _drain_offline_roles(self, nodes: Iterable[str], unwanted: Collection[str], findings: _Findings) -> None:
+        """On Windows, a role that is offline needs another owner, too. Otherwise the drain fails."""
+        limits = self.capacity.without_needs()
+        for role in (updated(role, memory_mb=0) for node in nodes for role in self._offline.get(node, ())):
+            if not choice.fits(role, limits, unwanted):
+                why = choice.why_nowhere(role, limits, unwanted)
+                findings.lost[limit_of(why), why].append(role)
 
     def _leaving(self, node: str, manner: Manner, findings: _Findings) -> list[Role]:
         """Take the roles from the node, and return those that the cluster tries to place."""

@@ -43,7 +43,7 @@ def with_plan(verdict: Verdict, forecast: Forecast, state: State, commands: Sequ
 def _planned_losses(forecast: Forecast, outcomes: Iterable[ForecastOutcome]) -> Iterator[Verdict]:
     if QUORUM_LOST in forecast.findings:
         yield no(Limit.QUORUM, QUORUM_LOST)
-    elif lost := [outcome for outcome in outcomes if outcome.priority]:  # 0 is No Auto Start
+    elif lost := [one for one in outcomes if one.priority or one.effect is RoleEffect.STAYS]:  # 0 is No Auto Start
         names = ", ".join(outcome.name for outcome in lost[:MAX_REASONS]) + (", …" if lost[MAX_REASONS:] else "")
         yield no(Limit.OWNERS, say("verdict-plan-loses-roles", roles=names), (outcome.role for outcome in lost))
 

@@ -55,7 +55,7 @@ def verdict(forecast: Forecast, subject: ForecastSubject) -> tuple[str, str]:
     if not subject.node:
         return "", ""
     if subject.lost:
-        return _failure_answer(forecast), _restart_summary(forecast)
+        return _failure_answer(forecast, subject.node), _restart_summary(forecast)
     return _drain_answer(forecast, subject.node), _drain_summary(forecast, subject.node)
 
 
@@ -92,10 +92,13 @@ def _depends_on_unknown_memory(forecast: Forecast) -> bool:
     return is_unknown and any(outcome.memory_mb != 0 for outcome in forecast.outcomes)
 
 
-def _failure_answer(forecast: Forecast) -> str:
+def _failure_answer(forecast: Forecast, node: str) -> str:
     if any(finding.code == "forecast-quorum-lost" for finding in forecast.findings):
         return _("The cluster would stop.")
-    as_set = sum(outcome.effect is RoleEffect.STOPS and not outcome.priority for outcome in forecast.outcomes)
+    # On another node, a role with No Auto Start stops because it is preempted.
+    as_set = sum(
+        one.effect is RoleEffect.STOPS and not one.priority and one.source == node for one in forecast.outcomes
+    )
     if down := forecast.count(RoleEffect.STOPS) + forecast.count(RoleEffect.UNWATCHED) - as_set:
         text = ngettext(
             "%(count)s role would not restart on another node.",

@@ -164,8 +164,9 @@ def _move_role(engine: Engine, drain: Drain, role: Role, capacity: Capacity) -> 
     placed = role if role.state not in INACTIVE or role.persistent_online else replace(role, memory_mb=0)
     # If no node is fit for a live migration, Windows tries one, and reports why it fails.
     target = drain.target or placement.best(placed, capacity, {drain.node}, way)
-    target = target or placement.best(placed, capacity, {drain.node})
-    refused = placement.refusal(placed, target, capacity) if target else placement.why_nowhere(placed, capacity)
+    limits = capacity if placed is role else capacity.without_needs()
+    target = target or placement.best(placed, limits, {drain.node})
+    refused = placement.refusal(placed, target, limits) if target else placement.why_nowhere(placed, limits)
     if refused:
         _role_left(engine, drain, role.id, refused)
         return

@@ -7,6 +7,7 @@ import pytest
 from clusters.domain.commands import PauseNode, ShutDownNode
 from clusters.domain.items import Resource, key_of
 from clusters.domain.messages import say
+from clusters.domain.requests.judged_forecasts import next_loss_after
 from clusters.domain.states import AccessState, NodeState, Priority, RoleState, WitnessState
 from clusters.domain.storage_pools import StoragePool, pool_has_quorum
 from clusters.domain.values.traits import Trait
@@ -34,6 +35,7 @@ DOWN = node("N3", state=NodeState.DOWN, current_vote=0)
 STATIC = replace(WINDOWS, dynamic_quorum=False)
 POOL = StoragePool("pool", "pool")
 PINNED = Resource("web.vm", "web", "web", possible_owners=("N1",))
+OFFLINE = replace(WEB, state=RoleState.OFFLINE)
 UNMANAGED = Resource("web.vm", "web", "web", locked=True)
 ONE_PATH = [access(name, state=AccessState.BLOCK_REDIRECTED, reason="NoDiskConnectivity") for name in ("N1", "N3")]
 FULL = [node(name, memory_mb=4 * GB) for name in ("N2", "N3")]
@@ -47,6 +49,8 @@ CASES = {
     "nothing is wrong": (cluster(), failure("N1"), "yes"),
     "one possible owner": (cluster(PINNED), failure("N1"), "no owners"),
     "one possible owner in a drain": (cluster(PINNED), drain("N1"), "no owners"),
+    "an offline role stops a drain, too": (cluster(PINNED, OFFLINE), drain("N1"), "no owners"),
+    "but needs no room": (cluster(*FULL, OFFLINE), drain("N1"), "yes"),
     "no room": (cluster(*FULL), failure("N1"), "no memory"),
     "No Auto Start stays off": (cluster(*FULL, replace(WEB, priority=Priority.NO_AUTO_START)), failure("N1"), "yes"),
     "fixed votes, one node down": (cluster(STATIC, node("N3", state=NodeState.DOWN)), restart("N2"), "no quorum"),
@@ -164,3 +168,8 @@ def test_machines_with_dynamic_memory_need_their_startup_memory_after_a_failure(
     assert len(loses(state, failure("N1")).lost_roles) == lost
     assert margin(state, counts_votes=False).nodes == spare
     assert loses(state, drain("N1")).is_yes
+
+
+def test_the_next_failure_may_be_that_of_a_drained_node_which_a_role_could_not_leave():
+    state = cluster(PINNED)
+    assert next_loss_after(state, state, [PauseNode("N1")]) == say("forecast-next-failure", count=1, node="N1")
