@@ -11,7 +11,7 @@ from clustermgr.maintenance.presenters.patching.page import present_run
 from clustermgr.maintenance.presenters.validation.report import present_report
 from clusters.ledger.changes_since import SOURCE
 from clusters.live.page_views import ONLY_STRIP, LivePage, PageContent, report_page
-from clusters.live.regions import GONE, PageRegion, Region, by_name, presented, stored_row
+from clusters.live.regions import EVERY_KIND, GONE, PageRegion, Region, by_name, presented, stored_row
 
 
 def _patching_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageContent:
@@ -31,7 +31,7 @@ _patching = stored_row("run", PatchingRun.objects, present_run)
 _validation = stored_row("report", ValidationRun.objects, present_report)
 
 REGIONS = by_name(
-    Region("patching", "maintenance/patching/_run.html", frozenset({"patching", "node"}), _patching, otherwise=GONE),
+    Region("patching", "maintenance/patching/_run.html", EVERY_KIND, _patching, otherwise=GONE),
     Region(
         "updating",
         "maintenance/patching/_updating.html",

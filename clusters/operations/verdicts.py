@@ -8,18 +8,17 @@ from django.db.models import QuerySet
 
 from clusters.domain import codec
 from clusters.domain.commands import Command, ShutDownNode
-from clusters.domain.messages import say
 from clusters.domain.operations import OPEN
 from clusters.domain.requests.open_commands import verdict_beside
 from clusters.domain.state import State
 from clusters.domain.values.tables import Rows
+from clusters.domain.verdicts.age import OLD_DATA
 from clusters.domain.verdicts.forecasts import with_plan
-from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, unknown
+from clusters.domain.verdicts.verdict import YES, Verdict, join
 from clusters.ledger.sources import MAIN, has_current_data
 from clusters.models import Operation, Source
 from clusters.operations import inquiries
 
-OLD_DATA = unknown(Limit.DATA, say("state-is-outdated"))
 NODES_IN_WORK: Rows[Callable[[int], Iterable[str]]] = Rows()
 """Functions that return the nodes of a cluster which may restart at any moment without an open operation."""
 

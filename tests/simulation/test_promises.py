@@ -6,6 +6,7 @@ No answer may be false. Then no two can contradict each other either. `-s` print
 import re
 from collections import Counter
 from datetime import UTC
+from itertools import islice
 
 import pytest
 
@@ -15,11 +16,13 @@ from clustermgr.backends.simulator.machines.rehearsals import MACHINES
 from clustermgr.backends.simulator.rehearsals.series import run_all
 from clustermgr.maintenance.domain.validation.roles import room_after_loss
 from clustermgr.rehearsals.domain.comparison import by_key
-from clusters.domain.commands import MoveRole
+from clusters.domain.actions.definition import ActionContext
+from clusters.domain.commands import MoveRole, StartRole
 from clusters.domain.forecast import compare
-from clusters.domain.items import Disk
+from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.observing.move_methods import methods_of
+from clusters.domain.placement.balancing import ProcessorUse, recommend
 from clusters.domain.requests.judged_forecasts import judged
 from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.presenters.actions.targets import node_options
@@ -29,6 +32,7 @@ from tests.fixtures.pages import alice, cluster, pretend  # noqa: F401
 from tests.rehearsals.pages.test_rehearsals import observe
 from tests.simulation.weak_clusters import COMMANDS, nodes_in_service, serving, settle, suffer, weak_cluster
 from tests.support.responses import text
+from vms.domain.balancing import movable
 from vms.domain.commands import LiveMigrate
 
 IN_CI = (*range(1, 6), 52, 54)  # 52 drains a machine that is off; 54 preempts one with No Auto Start
@@ -115,6 +119,22 @@ class Promises:
                     is_unknown = option.hint.startswith("Possible")
                     yield "fits", None if is_unknown else not option.refused, has_arrived
 
+    def starts(self):
+        for role in sorted({role.id for role in self.state.all(Role)} - serving(self.engine))[:2]:
+            check = self.api.post("clusters/ams/actions/start-role", {"objects": [role]}, check="yes").json()
+            if check["changed"]:
+                later = checkpoint.fork(self.engine)
+                later.submit("start", StartRole(role))
+                settle(later)
+                yield "start", WORDS[check["verdict"]["answer"]], serving(later) == {role, *serving(self.engine)}
+
+    def balancing(self):
+        for move in islice(recommend(self.state, ProcessorUse({}, {}), movable(ActionContext(self.state))), 1):
+            later = checkpoint.fork(self.engine)
+            later.submit("move", LiveMigrate(move.role, move.target))
+            settle(later)
+            yield "balancing", True, later.facts.role(move.role).owner == move.target
+
     def rehearsals(self):
         outcomes = by_key(run_all(self.state, self.engine.moment(), UTC, MACHINES, lambda percent: None).outcomes)
         for node in self.nodes:
@@ -146,7 +166,7 @@ def test_no_promise_is_false(seed, cluster, alice, reader, tally):  # noqa: F811
     read = Promises(engine, alice, reader)
     answers = [
         *read.headline(), *read.capacity(), *read.checks(), *read.patching(), *read.dialogs(), *read.targets(),
-        *read.rehearsals(), *read.validation(), *read.reboots(cluster),
+        *read.starts(), *read.balancing(), *read.rehearsals(), *read.validation(), *read.reboots(cluster),
     ]  # fmt: skip
     tally.update((name, {True: "yes", False: "no", None: "unknown"}[answer]) for name, answer, _truth in answers)
     assert [(name, answer) for name, answer, truth in answers if answer not in (truth, None)] == []

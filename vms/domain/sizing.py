@@ -13,6 +13,7 @@ from clusters.domain.states import DiskState, DiskUse, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.margin import margin, single_failures
 from clusters.domain.verdicts.verdict import YES, Verdict
+from clusters.domain.verdicts.votes import at_present
 from vms.domain.items import UnclusteredMachine
 
 NUMBER_AT_END = re.compile(r"(.*?)(\d+)", re.DOTALL)
@@ -62,13 +63,14 @@ def fit(state: State, role: Role, node: str = "") -> Fit:
     refusals = {refusal.node: refusal.reason for refusal in ranking.refusals}
     target = node or ranking.best
     refusal = refusals.get(target, NOTHING) if node else ranking.reason
+    in_doubt = [missing.message for missing in at_present(state).missing]
     rooms = []
     for member in capacity.nodes:
         used = capacity.bookings.memory_mb[member.id] + capacity.other_machines_mb[member.id]
         added = role.known_memory_mb if member.id == target and not refusal else 0
         reason = refusals.get(member.id, NOTHING)
         is_unknown = member.id in capacity.unknown_memory or (member.is_memory_unknown and member.state in IN_SERVICE)
-        doubts = () if reason else placement.doubts(stopped, member.id, capacity)
+        doubts = () if reason else (*in_doubt, *placement.doubts(stopped, member.id, capacity))
         all_mb = member.memory.all_mb if member.memory else 0
         rooms.append(NodeRoom(member.id, member.name, all_mb, used, used + added, reason, is_unknown, doubts))
     if refusal or not target:

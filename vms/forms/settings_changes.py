@@ -9,6 +9,7 @@ from django.forms import BoundField
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions.command_risks import content_effects
+from clusters.domain.verdicts.age import OUTDATED, is_marked_as_old
 from clusters.domain.versions.features import not_in_version
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
@@ -181,5 +182,7 @@ def _fit(form: MachineSettingsForm) -> str:
     if fit.refusal:
         return sentence(fit.refusal, names_of(form.state))
     room = next(room for room in fit.rooms if room.node == fit.node)
+    if is_marked_as_old(form.state):
+        return sentence(OUTDATED, names_of(form.state))
     figures = {"node": room.name, "free": values.exact_memory(max(0, room.memory_mb - room.after_mb))}
     return _("Yes. %(node)s then has %(free)s of memory left.") % figures

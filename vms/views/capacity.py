@@ -7,6 +7,8 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from clusters.domain.verdicts.age import is_marked_as_old
+from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
 from clusters.views.visit import Visit
 from vms.forms.capacity import CapacityForm
@@ -21,11 +23,14 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     snapshot = visit.snapshot
     query = request.GET.copy()
     query.pop("version", None)
+    state = state_with_age(cluster)
     # Without the answer itself, because it takes up to a second to calculate for thousands of machines.
-    version = sha256(repr((snapshot.epoch, snapshot.seq, query.urlencode())).encode()).hexdigest()[:16]
+    version = sha256(
+        repr((snapshot.epoch, snapshot.seq, is_marked_as_old(state), query.urlencode())).encode()
+    ).hexdigest()[:16]
     if request.htmx and version == request.GET.get("version"):
         return HttpResponse(status=204)
-    form = CapacityForm(snapshot.state, query)
+    form = CapacityForm(state, query)
     context = {"cluster": cluster, "form": form, "capacity": present_capacity(cluster.slug, form), "version": version}
     if not request.htmx:
         return render_page(request, visit, "vms/capacity.html", (Crumb(_("Capacity planning")),), context)

@@ -13,6 +13,7 @@ from clusters.domain.items import Node
 from clusters.domain.requests.form_tokens import form_token
 from clusters.ledger import notify
 from clusters.operations import services
+from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.as_command import commands_context
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
@@ -28,13 +29,13 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the form (GET), or request the machine (POST)."""
     if request.method != "POST":
         node = visit.state.find(Node, request.GET.get("node", ""))
-        form = NewMachineForm(visit.state)
+        form = NewMachineForm(state_with_age(visit.cluster))
         form.initial["node"] = node.id if node else ""
         if form.is_windows:
             notify.role_opened(visit.cluster.pk, "")  # lists the files again, for the next visit
         return _show(request, visit, form)
     visit.require_operator()
-    form = NewMachineForm(visit.state, request.POST)
+    form = NewMachineForm(state_with_age(visit.cluster), request.POST)
     if not form.is_valid():
         return _show(request, visit, form, status=422)
     try:
@@ -52,7 +53,7 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
 def summary(request: UserRequest, visit: Visit) -> HttpResponse:
     """Return what the page shows beside the form, for the values that are entered now."""
     visit.require_operator()
-    form = NewMachineForm(visit.state, request.POST)
+    form = NewMachineForm(state_with_age(visit.cluster), request.POST)
     new = present_new_machine(visit.cluster.slug, form)
     if not request.POST.get("name", "").strip():
         form.errors.pop("name", None)  # not entered yet, and no mistake: the page says "Enter a name."

@@ -15,6 +15,7 @@ from clusters.domain.limits import Refusals
 from clusters.domain.requests.form_tokens import form_token
 from clusters.ledger import notify
 from clusters.operations import services
+from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words import states
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
@@ -90,7 +91,7 @@ def _form(visit: Visit, key: str, data: QueryDict | None = None) -> MachineSetti
     vm, role = _machine(visit, key)
     if unknown_settings(vm):
         raise Http404
-    return MachineSettingsForm(visit.state, vm, role, data)
+    return MachineSettingsForm(state_with_age(visit.cluster), vm, role, data)
 
 
 def _crumbs(visit: Visit, vm: VirtualMachine) -> tuple[Crumb, ...]:

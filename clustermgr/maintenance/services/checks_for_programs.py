@@ -2,12 +2,16 @@
 
 from collections.abc import Iterable
 from datetime import datetime
+from functools import cache
 
 from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN, against_node
 from clustermgr.maintenance.services.patching import against_other_updates, nodes_in_work
 from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
+from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.operations import OPEN
+from clusters.domain.requests.judged_forecasts import judge_after
+from clusters.domain.requests.open_commands import beyond_the_judge, possible_states
 from clusters.domain.requests.out_of_service import patching_verdict, refusal
 from clusters.domain.state import State
 from clusters.domain.verdicts.loses import Judge
@@ -15,7 +19,7 @@ from clusters.domain.verdicts.verdict import Verdict, join
 from clusters.ledger import clocks, notify
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Operation
-from clusters.operations.verdicts import age_verdict
+from clusters.operations.verdicts import age_verdict, commands_of, expected_restarts, open_operations
 
 STOPPING_ACTIONS = (PatchNode.name, ShutDownNode.name, StopNode.name)
 
@@ -30,11 +34,24 @@ def refusals(cluster: Cluster, snapshot: Snapshot, node: str, now: datetime) -> 
 
 
 def verdicts(cluster: Cluster, state: State, nodes: Iterable[str], now: datetime) -> dict[str, Verdict]:
-    """Return for each node whether it is safe to drain and restart it now. `now` is wall time."""
-    judge = Judge(state)
-    leaving = _leaving(cluster)
+    """Return for each node whether it is safe to drain and restart it now, beside the open operations of others.
+    `now` is wall time."""
     age = age_verdict(cluster.pk, now)
-    return {node: join((age, patching_verdict(state, node, leaving - {node}, judge))) for node in nodes}
+    expected = [*commands_of(open_operations(cluster.pk)), *expected_restarts(cluster.pk, ())]
+
+    @cache
+    def judges_without(node: Key | None) -> list[Judge]:
+        others = [command for command in expected if command.subject != node]
+        return [judge_after(possible, others) for possible in possible_states(state, others)]
+
+    def verdict_on(node: str) -> Verdict:
+        restart = ShutDownNode(node, restart=True)
+        is_busy = any(command.subject == restart.subject for command in expected)
+        judges = judges_without(restart.subject if is_busy else None)
+        judged = (patching_verdict(judge.state, node, judge=judge) for judge in judges)
+        return join((age, *judged, *beyond_the_judge(state, [restart], expected)))
+
+    return {node: verdict_on(node) for node in nodes}
 
 
 def _leaving(cluster: Cluster) -> set[str]:

@@ -1,5 +1,7 @@
 """Finds the roles that stop or move together with another role, because their placement rules depend on it."""
 
+from collections.abc import Set
+
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
@@ -10,18 +12,23 @@ DEPENDENCY_CODES = frozenset({"why-after-must", "why-together-must"})  # codes o
 
 
 def dependent_roles(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the running roles that depend on this one, directly or through others."""
+    """Return the message that names the running roles which depend on this one, if there are any."""
+    names = sorted(role.name for role in depending_on(state, {key.id}))
+    return (say("dependent-roles-move", roles=", ".join(names)),) if names else ()
+
+
+def depending_on(state: State, roles: Set[str]) -> tuple[Role, ...]:
+    """Return the other running roles that depend on these, directly or through others."""
     running = {role.id: role for role in state.all(Role) if role.state not in INACTIVE}
     needs = {role.id: needed for role in running.values() if (needed := _needed(role))}
     if not needs:
         return ()
     role_of_resource = {resource.id: resource.role for resource in state.all(Resource)}
     needs = {role: {role_of_resource.get(identity, identity) for identity in needed} for role, needed in needs.items()}
-    affected = {key.id}
+    affected = set(roles)
     while more := {role for role, needed in needs.items() if role not in affected and needed & affected}:
         affected |= more
-    names = sorted(running[role].name for role in affected - {key.id})
-    return (say("dependent-roles-move", roles=", ".join(names)),) if names else ()
+    return tuple(running[role] for role in sorted(affected - roles))
 
 
 def _needed(role: Role) -> set[str]:

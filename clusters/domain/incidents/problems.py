@@ -27,12 +27,11 @@ from clusters.domain.states import (
 )
 from clusters.domain.values.node_states import LOST
 from clusters.domain.values.replication import UNHEALTHY, ReplicationHealth
+from clusters.domain.verdicts.recovery import UNCLEAN
 
 Thresholds = Mapping[str, int]
 """By rule. Rules that are missing have their default."""
 
-UNCLEAN = frozenset({"node-unclean", "node-unclean-online"})
-"""Messages of nodes that Pacemaker is going to fence."""
 REPORTED = frozenset(
     {RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REHEARSAL_WORSE}
 )

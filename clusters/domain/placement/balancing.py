@@ -13,6 +13,7 @@ from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.messages import Message, say
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.choice import NodeCandidate, rank
+from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 from clusters.domain.versions.profiles import number
@@ -171,7 +172,7 @@ class _Plan:
         }
         if not fitting:
             return ""
-        ranking = rank(self._state, role.id, {role.owner}, self._capacity)
+        ranking = rank(self._state, role.id, {role.owner}, self._capacity, Way.LIVE)
         # To break a rule would be worse than a full node (C12).
         allowed = (candidate.node for candidate in ranking.candidates if not _breaks_rule(candidate))
         return next((node for node in allowed if node in fitting), "")
@@ -189,7 +190,7 @@ def _loads(capacity: Capacity, processors: ProcessorUse, at: BalancerLevel) -> t
     cpus = {node.id: float(node.cpus or 0) for node in nodes}
     busy = {node: share * cpus[node] for node, share in processors.nodes.items() if node in cpus}
     total_mb = {node.id: float(memory.all_mb) for node in nodes if (memory := node.memory)}
-    used_mb = {node: float(capacity.bookings.memory_mb[node]) for node in total_mb}
+    used_mb = {node: float(capacity.bookings.memory_mb[node] + capacity.other_machines_mb[node]) for node in total_mb}
     return (
         _Load("memory", total_mb, used_mb, lambda role: role.known_memory_mb, at),
         _Load("processors", cpus, busy, lambda role: processors.roles.get(role.id, 0), at),

@@ -20,20 +20,18 @@ from clusters.domain.verdicts.verdict import Limit, Verdict, join, no, unknown
 
 def verdict_beside(state: State, requested: Sequence[Command], open_commands: Sequence[Command]) -> Verdict:
     """Return whether the requested commands are safe, whenever the open ones are carried out."""
-    verdicts = [verdict_on(state, requested, open_commands), *_beyond_the_judge(state, requested, open_commands)]
-    if changed := [
-        *changed_items(open_commands, state),
-        *_paused(open_commands, state),
-        *_placed(open_commands, state),
-    ]:
-        later = state.with_changes((key_of(item), item) for item in changed)
-        verdicts.append(verdict_on(later, requested, open_commands))
-    return join(verdicts)
+    judged = (verdict_on(possible, requested, open_commands) for possible in possible_states(state, open_commands))
+    return join((*judged, *beyond_the_judge(state, requested, open_commands)))
 
 
-def _beyond_the_judge(
-    state: State, requested: Sequence[Command], open_commands: Sequence[Command]
-) -> Iterator[Verdict]:
+def possible_states(state: State, open_commands: Sequence[Command]) -> tuple[State, ...]:
+    """Return the state before the open changes, moves and starts, and the one after them if there are any."""
+    changed = [*changed_items(open_commands, state), *_paused(open_commands, state), *_placed(open_commands, state)]
+    return (state, state.with_changes((key_of(item), item) for item in changed)) if changed else (state,)
+
+
+def beyond_the_judge(state: State, requested: Sequence[Command], open_commands: Sequence[Command]) -> Iterator[Verdict]:
+    """Yield what speaks against the requested commands, and is no outage that the judge could try."""
     faults = (command for command in requested if isinstance(command, commands.InjectFault))
     if not all(outages_of(fault, state) for fault in faults):
         yield unknown(Limit.REQUEST, say("verdict-fault-not-judged"))

@@ -13,7 +13,6 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.quorum import MEMBER_STATES
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
-from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.loses import Judge, loses
 from clusters.domain.verdicts.outage import drain, restart, stop
@@ -47,10 +46,8 @@ def patching_verdict(state: State, node: str, leaving: Collection[str] = (), jud
 
 
 def against_restart(state: State, node: str, leaving: Collection[str] = ()) -> Message:
-    """Return what the rest of the cluster would lose without this node and the `leaving` ones, or NOTHING."""
-    verdict = loses(state, restart(node), after=[restart(*leaving)])
-    reasons = tuple(reason for reason in verdict.reasons if not _is_about_roles(reason))
-    return _first_reason(state, node, replace(verdict, reasons=reasons))
+    """Return what the cluster would lose without this node and the `leaving` ones, or NOTHING."""
+    return _first_reason(state, node, loses(state, restart(node), after=[restart(*leaving)]))
 
 
 def _is_about_roles(reason: Reason) -> bool:
@@ -78,17 +75,9 @@ def _first_reason(state: State, node: str, verdict: Verdict) -> Message:
     return first.message
 
 
-def against_restart_now(state: State, node: Node) -> Message:
-    """Return why a drained node must not be restarted by a person now, or NOTHING."""
-    if node.state not in IN_SERVICE:
-        return NOTHING  # it is restarting already
-    return against_restart(state, node.id) if node.paused else say("patching-resumed", node=node.id)
-
-
-def doubt_about_restart(state: State, node: Node) -> Message:
-    """Return a missing fact that `against_restart_now` does not wait for, or NOTHING."""
-    missing = loses(state, restart(node.id)).missing if node.state in IN_SERVICE else ()
-    return missing[0].message if missing else NOTHING
+def against_restart_now(state: State, node: Node, verdict: Verdict) -> Message:
+    """Return why a person must not restart a drained node now, or NOTHING. `verdict` is that on its restart."""
+    return _first_reason(state, node.id, verdict) if node.paused else say("patching-resumed", node=node.id)
 
 
 def against_start(state: State, nodes: Collection[str]) -> Message:

@@ -20,6 +20,7 @@ from clusters.domain.verdicts.can_run import limit_of
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import Manner
+from clusters.domain.verdicts.overfilling import MEMORY_IGNORED
 from clusters.domain.verdicts.verdict import Limit, Reason
 from clusters.domain.versions.windows_versions import windows_version
 
@@ -130,9 +131,10 @@ class _RoleBounds:
             unproven.update(() if count else sizes)
         if self._capacity.unknown_memory and any(self._displaced_mb):
             self._doubts[say("memory-may-not-suffice")] = None
-        missing = (*self._recovery_doubts(), *(Reason(limit_of(doubt), doubt) for doubt in self._doubts))
+        of_cluster = tuple(self._doubts_about_cluster())
+        missing = (*of_cluster, *(Reason(limit_of(doubt), doubt) for doubt in self._doubts))
         hoped = 0 if unproven else hoped
-        certain = 0 if any(reason.limit is Limit.RECOVERY for reason in missing) else min(certain, hoped)
+        certain = 0 if of_cluster else min(certain, hoped)
         return Bounds(hoped, certain, missing, (self._narrowest[1], self._fullest), frozenset(unproven))
 
     def _largest_roles(self, node: str) -> dict[tuple[int, int], int]:
@@ -222,9 +224,14 @@ class _RoleBounds:
             if is_held or recovery.against_recovery(failover.state, node, Manner.FAIL):
                 yield node.id
 
-    def _recovery_doubts(self) -> Iterator[Reason]:
+    def _doubts_about_cluster(self) -> Iterator[Reason]:
+        """Yield why it is unknown what the cluster does, already at the first failure."""
         for node in self._capacity.nodes:
             if doubt := recovery.doubt_about_recovery(node, Manner.FAIL):
                 yield Reason(Limit.RECOVERY, doubt)
+        if self._failover.doubt_about_starts:
+            yield Reason(Limit.RECOVERY, self._failover.doubt_about_starts)
+        if self._failover.may_overfill:
+            yield Reason(Limit.MEMORY, MEMORY_IGNORED)
         if any(self._failover.unmonitored.values()):
             yield Reason(Limit.RECOVERY, say("verdict-role-state-unknown"))

@@ -13,7 +13,7 @@ from clusters.domain.placement.role_needs import NO_PATH, needed_volumes
 from clusters.domain.state import State
 from clusters.domain.states import USABLE_ACCESS, DiskState
 from clusters.domain.verdicts import recovery, votes
-from clusters.domain.verdicts.verdict import Limit, Verdict, join, no, remark, unknown
+from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
 
 OF_MEMORY = frozenset(
     {"not-enough-memory", "not-enough-memory-anywhere", "not-enough-memory-where-allowed", "memory-may-not-suffice"}
@@ -28,8 +28,7 @@ def can_run(state: State, role: Role, node: str, way: Way = Way.STARTS, capacity
     if refusal := choice.refusal(role, node, capacity, way):
         return no(limit_of(refusal), refusal, [role.id])
     doubts = (unknown(limit_of(doubt), doubt, [role.id]) for doubt in choice.doubts(role, node, capacity, way))
-    blocked = [no(Limit.RECOVERY, why, [role.id]) for why in [recovery.against_starts(state)] if why]
-    return join((votes.at_present(state), *blocked, *doubts, *_volumes(state, role, node)))
+    return join((votes.at_present(state), _starts(state, role), *doubts, *_volumes(state, role, node)))
 
 
 def can_run_together(state: State, roles: Iterable[Role], node: str, way: Way, capacity: Capacity) -> Verdict:
@@ -42,12 +41,14 @@ def can_run_together(state: State, roles: Iterable[Role], node: str, way: Way, c
     return join(verdicts)
 
 
-def judged_ranking(state: State, role: Role, exclude: Collection[str] = (), way: Way = Way.STARTS) -> choice.Ranking:
+def judged_ranking(
+    state: State, role: Role, exclude: Collection[str] = (), way: Way = Way.STARTS, capacity: Capacity | None = None
+) -> choice.Ranking:
     """Return the nodes in the order of `choice.rank`, each with the answer of `can_run`.
 
     A role that is offline only gets another owner, so it needs neither its volumes nor a cluster that starts roles.
     """
-    capacity = Capacity(state)
+    capacity = capacity or Capacity(state)
     ranking = choice.rank(state, role.id, exclude, capacity, way)
     if role.state in INACTIVE:
         return ranking
@@ -66,6 +67,13 @@ def judged_ranking(state: State, role: Role, exclude: Collection[str] = (), way:
 def limit_of(refusal: Message) -> Limit:
     """Return the limit that a refusal or a doubt of `choice` belongs to."""
     return Limit.MEMORY if refusal.code in OF_MEMORY else Limit.STORAGE if refusal.code in OF_STORAGE else Limit.OWNERS
+
+
+def _starts(state: State, role: Role) -> Verdict:
+    if refusal := recovery.against_starts(state):
+        return no(Limit.RECOVERY, refusal, [role.id])
+    doubt = recovery.doubt_about_starts(state)
+    return unknown(Limit.RECOVERY, doubt, [role.id]) if doubt else YES
 
 
 def _volumes(state: State, role: Role, node: str) -> Iterator[Verdict]:

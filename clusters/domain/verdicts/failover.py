@@ -21,6 +21,7 @@ from clusters.domain.values.item_copies import updated
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.can_run import limit_of
 from clusters.domain.verdicts.outage import Manner, Outage
+from clusters.domain.verdicts.overfilling import MEMORY_IGNORED, roles_that_may_overfill
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict
 from clusters.domain.versions.profiles import number
 from clusters.domain.versions.windows_versions import windows_version
@@ -45,6 +46,8 @@ class Failover:
         self.moved: dict[str, str] = {}
         self.startup_mb = {role: size for find in STARTUP_MEMORY for role, size in find(state).items()}
         self.unmanaged, self._blocked = recovery.held_roles(state)
+        self.doubt_about_starts = recovery.doubt_about_starts(state)
+        self.may_overfill = roles_that_may_overfill(self.capacity)
         self.hosted: dict[str, list[Role]] = {node.id: [] for node in self.capacity.nodes}
         self.unmonitored = defaultdict[str, list[Role]](list)
         self._offline = defaultdict[str, list[Role]](list)
@@ -103,7 +106,7 @@ class Failover:
         if unmonitored := self.unmonitored.get(node):
             findings.doubted[Limit.RECOVERY, say("verdict-role-state-unknown")] += unmonitored
         refusal = recovery.against_recovery(self.state, member, manner)
-        if roles and (doubt := recovery.doubt_about_recovery(member, manner)):
+        if roles and (doubt := self.doubt_about_starts or recovery.doubt_about_recovery(member, manner)):
             findings.doubted[Limit.RECOVERY, doubt] += roles
         leaving = []
         for role in roles:
@@ -195,6 +198,8 @@ class Failover:
         if doubts and not self._has_certain_node(role, way):
             for doubt in doubts:
                 findings.doubted[limit_of(doubt), doubt].append(role)
+        if role.id in self.may_overfill:
+            findings.doubted[Limit.MEMORY, MEMORY_IGNORED].append(role)
         self.capacity.add_role(role, target)
         self._record(replace(role, state=RoleState.ONLINE, owner=target) if role.state in INACTIVE else role, target)
 

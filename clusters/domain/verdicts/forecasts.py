@@ -20,18 +20,20 @@ from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.margin import margin_of
 from clusters.domain.verdicts.of_commands import outages_of
 from clusters.domain.verdicts.outage import restart
+from clusters.domain.verdicts.overfilling import MEMORY_IGNORED, without_room
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join, no
 
 QUORUM_LOST = say("forecast-quorum-lost")
 NOT_SAFE = "forecast-not-safe"
 SAFETY_UNKNOWN = "forecast-safety-unknown"
 LOSSES = frozenset({RoleEffect.STOPS, RoleEffect.UNWATCHED, RoleEffect.STAYS})
+DECIDED_BY_PLAN = frozenset({*NOT_UNDERSTOOD, LACKS_CAPACITY, MEMORY_IGNORED.code})
 MAX_REASONS = 4
 
 
 def with_plan(verdict: Verdict, forecast: Forecast, state: State, commands: Sequence[Command]) -> Verdict:
     """Return the verdict with what only the planner knows. It decides on the constraints of its cluster."""
-    missing = tuple(one for one in verdict.missing if one.cause.code not in (*NOT_UNDERSTOOD, LACKS_CAPACITY))
+    missing = tuple(one for one in verdict.missing if one.cause.code not in DECIDED_BY_PLAN)
     has_outage = any(outages_of(command, state) for command in commands)
     known = set(verdict.lost_roles)
     unseen = (outcome for outcome in forecast.outcomes if outcome.role not in known and outcome.effect in LOSSES)
@@ -50,15 +52,20 @@ def _planned_losses(forecast: Forecast, outcomes: Iterable[ForecastOutcome]) -> 
 
 def _wrong_targets(forecast: Forecast, state: State) -> Iterator[Verdict]:
     """Yield the roles that the planner sends to a node which lacks something. Pacemaker knows no switches."""
-    moves = [one for one in forecast.outcomes if one.effect is RoleEffect.MOVES and one.method is not Method.OWNER]
-    capacity = Capacity(state) if moves else None
-    for move in moves:
-        if capacity and (role := state.find(Role, move.role)):
-            lacks = capacity.lacks(role, Way.LIVE if move.method is Method.LIVE else Way.STARTS)
-            why = lacks.refusal(move.target)
+    if not any(one.effect in (RoleEffect.MOVES, RoleEffect.STARTS) for one in forecast.outcomes):
+        return
+    capacity = Capacity(state)
+    for outcome, why in (*_lacking(forecast, capacity), *without_room(forecast, capacity)):
+        message = say("verdict-wrong-target", role=outcome.role, node=outcome.target, why=to_parameter([why]))
+        yield no(limit_of(why), message, [outcome.role])
+
+
+def _lacking(forecast: Forecast, capacity: Capacity) -> Iterator[tuple[ForecastOutcome, Message]]:
+    for move in (one for one in forecast.outcomes if one.effect is RoleEffect.MOVES and one.method is not Method.OWNER):
+        if role := capacity.state.find(Role, move.role):
+            why = capacity.lacks(role, Way.LIVE if move.method is Method.LIVE else Way.STARTS).refusal(move.target)
             if why and why not in role.failed_nodes:  # these are the planner's own business
-                message = say("verdict-wrong-target", role=move.role, node=move.target, why=to_parameter([why]))
-                yield no(limit_of(why), message, [move.role])
+                yield move, why
 
 
 def joined(forecast: Forecast, verdict: Verdict) -> Forecast:

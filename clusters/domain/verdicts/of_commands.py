@@ -1,9 +1,10 @@
-"""The verdict on commands: what the cluster loses in their outages, and whether moved roles can run."""
+"""The verdict on commands: what their outages cost, whether moved and started roles can run, and what stops too."""
 
 from collections.abc import Iterable, Sequence
 from itertools import groupby
 
 from clusters.domain import commands
+from clusters.domain.actions.dependents import depending_on
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command
 from clusters.domain.faults import FaultType
@@ -14,6 +15,7 @@ from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
+from clusters.domain.text.name_lists import listed
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run, limit_of
 from clusters.domain.verdicts.loses import Judge
@@ -22,6 +24,7 @@ from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 
 MOVES = {"move-role": Way.STARTS, "quick-migrate": Way.STARTS, "live-migrate": Way.LIVE}
 """By the name of the command."""
+STOPS = frozenset({"stop-role", "save-vm", "shut-down-vm", "turn-off-vm"})
 
 
 def outages_of(command: Command, state: State) -> tuple[Outage, ...]:
@@ -56,12 +59,39 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
         return no(Limit.QUORUM, say("verdict-cluster-stops"))
     outages = together(requested, state)
     moves = [command for command in requested if command.name in MOVES]
-    if not (outages or moves):
-        return YES
+    starts = [command for command in requested if isinstance(command, commands.StartRole)]
+    stops = _stopping_too(requested, state)
+    if not (outages or moves or starts):
+        return stops
     judge = Judge(state)
     for earlier in together(open_commands, state):
         judge.suffer(earlier)
-    return join((*map(judge.suffer, outages), *(_move(command, state, judge.failover.capacity) for command in moves)))
+    return join((
+        stops,
+        *map(judge.suffer, outages),
+        *(_move(command, state, judge.failover.capacity) for command in moves),
+        *(_start(command, state, judge.failover.capacity) for command in starts),
+    ))  # fmt: skip
+
+
+def _stopping_too(requested: Iterable[Command], state: State) -> Verdict:
+    stopped = {command.subject.id for command in requested if command.name in STOPS}
+    others = depending_on(state, stopped) if stopped else ()
+    if not others:
+        return YES
+    return no(Limit.OWNERS, say("verdict-dependents-stop", roles=listed(others)), (role.id for role in others))
+
+
+def _start(command: Command, state: State, capacity: Capacity) -> Verdict:
+    """Return whether the role can run on its owner node or on another one, and book it there."""
+    role = state.find(Role, command.subject.id)
+    if role is None or role.state not in INACTIVE:
+        return YES
+    target = choice.best(role, capacity) if choice.refusal(role, role.owner, capacity) else role.owner
+    if not target:
+        why = choice.why_nowhere(role, capacity)
+        return no(limit_of(why), why, [role.id])
+    return _booked(role, target, Way.STARTS, capacity)
 
 
 def _move(command: Command, state: State, capacity: Capacity) -> Verdict:
@@ -74,7 +104,11 @@ def _move(command: Command, state: State, capacity: Capacity) -> Verdict:
     if not target:
         why = choice.why_nowhere(role, capacity, {role.owner}, way)
         return no(limit_of(why), why, [role.id])
-    verdict = can_run(state, role, target, way, capacity)
+    return _booked(role, target, way, capacity)
+
+
+def _booked(role: Role, target: str, way: Way, capacity: Capacity) -> Verdict:
+    verdict = can_run(capacity.state, role, target, way, capacity)
     if not verdict.reasons:
         capacity.add_role(role, target)
     return verdict

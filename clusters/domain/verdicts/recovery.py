@@ -6,8 +6,10 @@ from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.outage import Manner
 
-NOTHING_STARTS = frozenset({"cluster-maintenance-mode", "no-fencing-device", "why-all-stopped"})
+NOTHING_STARTS = frozenset({"cluster-maintenance-mode", "no-fencing-device", "why-all-stopped", "node-fencing-failed"})
 """Codes of the hint and the remarks of a cluster."""
+UNCLEAN = frozenset({"node-unclean", "node-unclean-online"})
+"""Information of a node that Pacemaker is going to fence. No role starts anywhere before that has succeeded."""
 NOT_FENCEABLE = "node-not-fenceable"
 """Among the remarks of a node: no fencing device can cut its power."""
 FENCING_UNKNOWN = ("node-fencing-unknown", "node-fencing-device-failed")
@@ -20,6 +22,11 @@ def against_starts(state: State) -> Message:
     """Return why the cluster starts no role anywhere, or NOTHING."""
     notes = (state.cluster.hint, *state.cluster.remarks)
     return next((note for note in notes if note.code in NOTHING_STARTS), NOTHING)
+
+
+def doubt_about_starts(state: State) -> Message:
+    """Return why it is unknown when the cluster starts roles again, or NOTHING."""
+    return next((node.information for node in state.nodes() if node.information.code in UNCLEAN), NOTHING)
 
 
 def against_recovery(state: State, node: Node, manner: Manner) -> Message:

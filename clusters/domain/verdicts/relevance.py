@@ -15,7 +15,7 @@ from clusters.domain.values.tables import Members, Table
 IGNORED_KINDS = Members({ActiveFault.kind, Limits.kind, Protection.kind})
 IGNORED_FIELDS = Table({
     ClusterInfo.kind: "speed alive updating current_host",
-    Node.kind: "drain_done drain_total until information",
+    Node.kind: "drain_done drain_total until",
     Disk.kind: "used_mb owner information",
     Witness.kind: "checked_at",
     Role.kind: "status severity progress information failovers failing home ip_addresses replication_health",

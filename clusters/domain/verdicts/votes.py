@@ -10,6 +10,7 @@ from clusters.domain.quorum import Ballot, QuorumResult
 from clusters.domain.state import State
 from clusters.domain.states import WitnessKind, WitnessState
 from clusters.domain.values.tables import Rows
+from clusters.domain.verdicts.age import OLD_DATA, is_marked_as_old
 from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, unknown
 from clusters.domain.versions.windows_versions import windows_version
@@ -23,6 +24,8 @@ def at_present(state: State) -> Verdict:
     """Return whether the cluster runs."""
     if not state.nodes():
         return unknown(Limit.DATA, say("verdict-never-observed"))
+    if is_marked_as_old(state):
+        return OLD_DATA
     if state.cluster.has_quorum is None:
         return unknown(Limit.QUORUM, say("verdict-quorum-unknown"))
     return YES if state.cluster.has_quorum else no(Limit.QUORUM, say("no-quorum"))

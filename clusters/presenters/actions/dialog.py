@@ -20,7 +20,7 @@ from clusters.models import Cluster
 from clusters.presenters.actions import raised_risks
 from clusters.presenters.actions.fields import Field, dialog_field, is_asked
 from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS, action_title, command_address, forecast_address
-from clusters.presenters.current_state import state_of
+from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words import counts
 from clusters.presenters.words.actions import ACTIONS
 from clusters.presenters.words.names import name_of, names_of
@@ -78,7 +78,7 @@ def dialog(
     answers: Mapping[str, str] | None = None,
 ) -> Dialog:
     """Return the dialog of an action: objects, cluster, effects and possible losses, also those of its `answers`."""
-    state = state_of(cluster)
+    state = state_with_age(cluster)
     entry = registry.check_action(action, state, keys, rights)
     names = names_of(state)
     titles = {key: name_of(state, key) for key in keys}

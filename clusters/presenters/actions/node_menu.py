@@ -14,7 +14,7 @@ from clusters.domain.keys import Key
 from clusters.models import Cluster
 from clusters.presenters.actions.links import BEST, action_title, address, refusal_text
 from clusters.presenters.actions.targets import TargetOption, node_options
-from clusters.presenters.current_state import state_of
+from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words import values
 
 
@@ -41,7 +41,7 @@ class NodeMenu:
 
 def node_menu(cluster: Cluster, action: Action, key: Key, rights: Rights) -> NodeMenu | None:
     """Return the nodes to move the role to; None if the role no longer exists."""
-    state = state_of(cluster)
+    state = state_with_age(cluster)
     role = state.find(Role, key.id)
     if role is None:
         return None

@@ -21,7 +21,7 @@ from clusters.domain.verdicts.verdict import Limit
 from clusters.models import Cluster
 from clusters.presenters.actions.links import action_title, address
 from clusters.presenters.actions.targets import TargetOption, node_options
-from clusters.presenters.current_state import state_of
+from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words import counts, values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -52,7 +52,7 @@ class Answers:
 
 def present_answers(cluster: Cluster, ids: Sequence[str], rights: Rights) -> Answers | None:
     """Return whether these roles can move to each node; None if none of them exists any more."""
-    state = state_of(cluster)
+    state = state_with_age(cluster)
     roles = [role for role in (state.find(Role, identity) for identity in ids) if role]
     if not roles:
         return None

@@ -9,6 +9,7 @@ from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.choice import first_preferred_owner
+from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.domain.values.tables import Rows
@@ -38,7 +39,8 @@ def return_offer(state: State, slug: str, role: Role) -> ReturnOffer | None:
         return None
     key = key_of(role)
     action = next((ACTIONS[name] for name in MOVES if ACTIONS[name].applies(state, key)), None)
-    target = state.find(Node, first_preferred_owner(role, Capacity(state)))
+    way = Way.LIVE if action and action.uses_migration_slot else Way.STARTS
+    target = state.find(Node, first_preferred_owner(role, Capacity(state), way=way))
     if action is None or target is None:
         return None
     href = f"{address(action, slug, [key])}&{urlencode({'target': target.id})}"

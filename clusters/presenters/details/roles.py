@@ -21,6 +21,7 @@ from clusters.presenters.details.details import TabSpec, TabSubject, restricted_
 from clusters.presenters.details.history import history
 from clusters.presenters.details.tables import TABLE
 from clusters.presenters.details.why import last_move
+from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import Fact, Facts, FactTable, Meter, Note, TableRow, percent
 from clusters.presenters.lists.stored_conditions import about
@@ -199,7 +200,7 @@ def _restarts(resource: Resource, subject: TabSubject) -> Cell:
 def possible_nodes(subject: TabSubject) -> FactTable:
     """Return every node, with the reason if the role cannot move there."""
     role: Role = subject.item
-    ranking = judged_ranking(subject.state, role)
+    ranking = judged_ranking(state_with_age(subject.cluster), role)
     nodes = {node.id: node for node in subject.state.all(Node)}
     # All roles, as in the tree. The placement itself counts only those that use memory.
     role_counts = Counter(role.owner for role in shown_roles(subject.state))

@@ -7,18 +7,16 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clusters.domain.commands import ShutDownNode
 from clusters.domain.items import Disk, Node
 from clusters.domain.quorum import survives_without
-from clusters.domain.requests.open_commands import verdict_beside
 from clusters.domain.states import DiskState, DiskUse, DrainState
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
+from clusters.domain.verdicts.age import OLD_DATA
+from clusters.domain.verdicts.verdict import Limit, Reason, Verdict
 from clusters.models import Operation, Transition
-from clusters.operations.verdicts import OLD_DATA, commands_of, expected_restarts, open_operations
-from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSubject
-from clusters.presenters.lists.summary import contact_of, shown_roles
+from clusters.presenters.forecasts.present_verdicts import verdict_on_restart
+from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.past_records import happened
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
@@ -112,15 +110,10 @@ def _moved_disks(subject: TabSubject, node: Node, drained: Operation | None) -> 
 def _outage(subject: TabSubject, node: Node, *, is_empty: bool) -> Iterator[Check]:
     """Yield what the judge says about a restart. Unless the node is empty, its own checks have named the roles."""
     state = subject.state
-    is_present = moment_of(subject.cluster) is None
-    restart = [ShutDownNode(node.id, restart=True)]
-    others = open_operations(subject.cluster.pk).exclude(subject=node.id)
-    expected = [*commands_of(others), *expected_restarts(subject.cluster.pk, restart)] if is_present else []
-    verdict = verdict_beside(state, restart, expected)
-    if contact_of(subject.cluster).old:
-        verdict = join((OLD_DATA, verdict))
-    good = {Limit.QUORUM: _spare_votes(subject, node)}
-    if any(disk.use is DiskUse.SHARED_VOLUME for disk in state.all(Disk)) and not _has_lost_quorum(verdict):
+    verdict = verdict_on_restart(subject.cluster, node.id)
+    is_old = OLD_DATA.missing[0] in verdict.missing
+    good = {} if is_old else {Limit.QUORUM: _spare_votes(subject, node)}
+    if good and any(disk.use is DiskUse.SHARED_VOLUME for disk in state.all(Disk)) and not _has_lost_quorum(verdict):
         remarks = " ".join(
             sentence(remark, subject.names) for remark in verdict.remarks if "disk" in dict(remark.params)
         )

@@ -210,12 +210,16 @@ def _consequence(state: State, option: SetWitness) -> tuple[str, str]:
     count = quorum.survives(votes)
     if votes.model is QuorumModel.DISK_ONLY:
         text = ngettext(
-            "can lose %(count)s node, but not the disk", "can lose %(count)s nodes, but not the disk", count
+            "keeps quorum if %(count)s node fails, but not if the disk fails",
+            "keeps quorum if %(count)s nodes fail, but not if the disk fails",
+            count,
         )
         return text % {"count": count}, "crit"
     if not count:
         return _("the next node failure stops the cluster"), "warn"
-    text = ngettext("can lose %(count)s node", "can lose %(count)s nodes at the same time", count) % {"count": count}
+    text = ngettext(
+        "keeps quorum if %(count)s node fails", "keeps quorum if %(count)s nodes fail at the same time", count
+    ) % {"count": count}
     return text, "" if count >= quorum.survives(expected_votes(state, recommended_settings(state))) else "warn"
 
 
@@ -224,11 +228,11 @@ def _compare(before: Ballot, after: Ballot) -> tuple[str, str]:
     now = quorum.survives(before)
     then = quorum.survives(after)
     if then < now:
-        text = _("The cluster survives fewer node failures than now: %(after)s instead of %(now)s at the same time.")
+        text = _("The quorum survives fewer node failures than now: %(after)s instead of %(now)s at the same time.")
     elif then > now:
-        text = _("The cluster survives more node failures than now: %(after)s instead of %(now)s at the same time.")
+        text = _("The quorum survives more node failures than now: %(after)s instead of %(now)s at the same time.")
     else:
-        text = _("The cluster survives as many node failures as now.")
+        text = _("The quorum survives as many node failures as now.")
     text %= {"now": now, "after": then}
     # The dependence on one disk matters more than the number of nodes.
     if after.model is QuorumModel.DISK_ONLY:

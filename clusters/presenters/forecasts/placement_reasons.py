@@ -11,12 +11,14 @@ from django.utils.translation import gettext as _
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.forecast import Forecast, ForecastOutcome
 from clusters.domain.items import Role
-from clusters.domain.placement import choice as placement
+from clusters.domain.observing.move_methods import Method
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.choice import NodeCandidate
+from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
+from clusters.domain.verdicts.can_run import judged_ranking
 from clusters.models import Cluster
-from clusters.presenters.current_state import state_of
+from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words import values
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.sentences import sentence
@@ -42,12 +44,14 @@ class PlacementReasons:
 
 def placement_reasons(cluster: Cluster, forecast: Forecast, role: str) -> PlacementReasons | None:
     """Return every node except the current one; None if the role is not in the forecast or no longer exists."""
-    state = state_of(cluster)
+    state = state_with_age(cluster)
     outcome = next((outcome for outcome in forecast.outcomes if outcome.role == role), None)
-    if outcome is None or state.find(Role, role) is None:
+    moving = state.find(Role, role)
+    if outcome is None or moving is None:
         return None
     capacity = _room_before(state, forecast, outcome)
-    ranking = placement.rank(state, role, {outcome.source}, capacity)
+    way = Way.LIVE if outcome.method is Method.LIVE else Way.STARTS
+    ranking = judged_ranking(state, moving, {outcome.source}, way, capacity)
     names = names_of(state)
     possible = [_possible(candidate, outcome, names) for candidate in ranking.candidates]
     refused = [
@@ -77,7 +81,7 @@ def _possible(candidate: NodeCandidate, outcome: ForecastOutcome, names: Names) 
     is_known = candidate.free_after_mb is not None
     figures = {"free": values.free_memory(candidate.free_after_mb)}
     free = _("%(free)s free afterwards") % figures if outcome.memory_mb and is_known else ""
-    verdict = _("Would fit") if is_known else _("Possible")
+    verdict = _("Would fit") if is_known and candidate.is_certain else _("Possible")
     selected = candidate.node == outcome.target != outcome.source
     text = " · ".join(part for part in (_("Chosen") if selected else verdict, *notes, free) if part)
     return NodeReason(StateMark("good" if selected else "running", "good" if selected else "calm", name), text)

@@ -20,10 +20,10 @@ from clusters.domain.messages import NOTHING, say
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.age import OLD_DATA
 from clusters.domain.verdicts.margin import Margin, NodeFailure, margin, single_failures
 from clusters.domain.verdicts.verdict import YES, Verdict, join
 from clusters.domain.verdicts.votes import Votes, witness_nodes
-from clusters.operations.verdicts import OLD_DATA
 from clusters.presenters.words.names import names_of
 from vms.domain import capacity
 from vms.forms.capacity import DEFAULT_MEMORY_MB, MAX_MACHINES
@@ -155,10 +155,11 @@ def _survives(state: State, survived: Margin | None, stale: bool) -> Survives:
 def _plan(state: State, count: int, memory_mb: int, lost: set[str], age: Verdict) -> CapacityPlan:
     failing = [node.id for node in state.nodes() if node.id in lost and node.state in IN_SERVICE]
     plan = capacity.plan(state, count, memory_mb, failing)
+    verdict = join((age, plan.verdict))
     names = names_of(state)
     return {
-        "keeps_running": plan.verdict.is_yes,
-        "verdict": verdict_json(join((age, plan.verdict)), names),
+        "keeps_running": verdict.is_yes,
+        "verdict": verdict_json(verdict, names),
         "added": plan.added,
         "refusal": message_or_null(plan.refusal, names),
         "has_quorum": plan.votes.quorum,

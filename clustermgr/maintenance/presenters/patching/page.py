@@ -112,7 +112,7 @@ def present_run(cluster: Cluster, row: PatchingRun) -> RunDetails:
         begins_at=None if has_ended or _has_begun(run) or run.paused or run.stopping else run.begins_at,
         done=steps_done(run),
         total=len(run.nodes) * STEPS,
-        questions=tuple(present_question(run, work, state, buttons) for work in asking),
+        questions=tuple(present_question(cluster, run, work, buttons) for work in asking),
         buttons=() if has_ended else tuple(map(buttons.button, choices.for_run(run))),
         nodes=tuple(_line(run, work, cluster.slug, buttons, has_ended) for work in run.nodes),
         updates=present_updates(run, names),

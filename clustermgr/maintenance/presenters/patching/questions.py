@@ -9,8 +9,11 @@ from django.utils.translation import gettext_lazy as lazy
 from clustermgr.maintenance.domain.patching.choices import for_node
 from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 from clusters.domain.items import Node
-from clusters.domain.requests.out_of_service import against_restart_now, doubt_about_restart
-from clusters.domain.state import State
+from clusters.domain.requests.out_of_service import against_restart_now
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.models import Cluster
+from clusters.presenters.current_state import state_of
+from clusters.presenters.forecasts.present_verdicts import verdict_on_restart
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark, node_mark
@@ -66,11 +69,11 @@ class Buttons:
         return f"{self.href}?{urlencode({'decision': decision, 'node': node})}"
 
 
-def present_question(run: Run, work: NodeWork, state: State, buttons: Buttons) -> Question:
+def present_question(cluster: Cluster, run: Run, work: NodeWork, buttons: Buttons) -> Question:
     """Return what the run needs to know about a node that waits for a person."""
-    node = state.find(Node, work.node)
+    node = state_of(cluster).find(Node, work.node)
     if work.stage is PatchingStage.DRAINED:
-        return _return_or_confirm(work, node, buttons) if run.stopping else _install(work, node, state, buttons)
+        return _return_or_confirm(work, node, buttons) if run.stopping else _install(cluster, work, node, buttons)
     return Question(
         _("%(node)s needs a decision") % {"node": buttons.names.get(work.node, work.node)},
         sentence(work.message, buttons.names),
@@ -79,18 +82,22 @@ def present_question(run: Run, work: NodeWork, state: State, buttons: Buttons) -
     )
 
 
-def _install(work: NodeWork, node: Node | None, state: State, buttons: Buttons) -> Question:
+def _install(cluster: Cluster, work: NodeWork, node: Node | None, buttons: Buttons) -> Question:
     text = _(
         "No role runs on this node. Confirm when the updates are installed. The run continues when the node is up "
         "again."
     )
-    mark = StateMark("good", "calm", _("Safe to restart"))
-    if node and (reason := against_restart_now(state, node)):
-        text = sentence(reason, buttons.names)
-        mark = StateMark("warn", "warn", _("Do not restart yet"))
-    elif node and (doubt := doubt_about_restart(state, node)):
-        text = f"{sentence(doubt, buttons.names)} {text}"
-        mark = StateMark("unknown", "unk", _("Unknown"))
+    mark = _mark(node)  # of a node that is restarting already
+    if node and node.state in IN_SERVICE:
+        verdict = verdict_on_restart(cluster, node.id)
+        if reason := against_restart_now(state_of(cluster), node, verdict):
+            text = sentence(reason, buttons.names)
+            mark = StateMark("warn", "warn", _("Do not restart yet"))
+        elif verdict.missing:
+            text = f"{sentence(verdict.missing[0].message, buttons.names)} {text}"
+            mark = StateMark("unknown", "unk", _("Unknown"))
+        else:
+            mark = StateMark("good", "calm", _("Safe to restart"))
     title = _("Install the updates on %(node)s and restart it") % {"node": buttons.names.get(work.node, work.node)}
     choices = buttons.button("confirm", work.node, is_primary=True), buttons.button("skip", work.node)
     return Question(title, text, mark, choices)

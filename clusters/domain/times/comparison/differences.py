@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from clusters.domain.items import Item, Role, key_of
+from clusters.domain.items import Item, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.observing.changes import ItemChange, between
 from clusters.domain.observing.identities import parts_of
@@ -61,6 +61,8 @@ def differences(old: State, new: State) -> list[FieldDifference]:
     for difference in found:
         if difference.field == "possible_owners" and difference.before is None and everywhere <= set(difference.after):
             continue  # Windows lists them all once they are read
+        if difference.field == EXISTENCE and _is_instance_of_clone(difference.item, new):
+            continue  # it comes and goes with its node
         is_shared = difference.field in ("possible_owners", "name")
         values = (difference.subject, difference.field, difference.before, difference.after)
         distinct.setdefault(values if is_shared else difference, difference)
@@ -78,6 +80,11 @@ def with_replaced(old: State, new: State, ended: Iterable[str]) -> tuple[State, 
     if parts := [part for role in replaced for part in parts_of(role.id, old) if part in old]:
         old = old.with_changes(dict.fromkeys(parts).items())
     return old, [*(FieldDifference(role, EXISTENCE, True, False) for role in replaced), *differences(old, new)]
+
+
+def _is_instance_of_clone(item: Item, state: State) -> bool:
+    role = state.find(Role, item.role) if isinstance(item, Resource) and item.owner else None
+    return role is not None and not role.owner and "@" in item.id
 
 
 def _follows(difference: FieldDifference, nodes: set[Key]) -> bool:

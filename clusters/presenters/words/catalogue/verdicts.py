@@ -22,6 +22,8 @@ OUTAGES = {
     "weaker-owner-not-possible": lazy("The present owner node would be no possible owner of %(roles)s."),
     "weaker-roles-stranded": lazy("If %(node)s fails after this change, %(roles)s would stay offline. %(why)s"),
     "weaker-margin": lazy("After this change, the number of nodes that can fail is %(count)s instead of %(before)s."),
+    "verdict-dependents-stop": lazy("Roles that depend on the stopped ones would stop too: %(roles)s."),
+    "verdict-memory-ignored": lazy("The cluster does not consider memory, and may choose a node without room."),
     "verdict-cluster-stops": lazy("The cluster would stop with all its roles."),
     "verdict-quorum-changes": lazy("The quorum settings are being changed."),
     "verdict-updating-runs": lazy("Cluster-Aware Updating is running, and may restart another node."),

@@ -1,5 +1,6 @@
 """The verdict on the failure of a Pacemaker node, from Pacemaker Explained, and beside Pacemaker's own scheduler."""
 
+from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
@@ -13,12 +14,15 @@ from clusters.contract.backend import Question
 from clusters.domain.commands import InjectFault, PauseNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.forecast import RoleEffect, compare
-from clusters.domain.items import Role
+from clusters.domain.items import Role, key_of
+from clusters.domain.messages import say
 from clusters.domain.observing.move_methods import methods_of
+from clusters.domain.times.comparison.differences import differences
 from clusters.domain.verdicts.can_run import can_run
 from clusters.domain.verdicts.forecasts import with_plan
 from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.margin import margin
+from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.outage import drain, failure
 from tests.backends.pacemaker import example_clusters
 from tests.backends.pacemaker.acting.test_harm_checks import blocked, cib
@@ -188,3 +192,49 @@ async def test_a_cloned_volume_is_not_interrupted_by_a_drain(tmp_path):
     _state, plan = await planned(cib(), PauseNode("1"), tmp_path)
     assert [(outcome.role, outcome.effect) for outcome in plan.outcomes] == [("web", RoleEffect.MOVES)]
     assert plan.interrupted == 0
+
+
+def with_memory(state, small):
+    """Give `web` 32 GB, the node `small` 4 GB, and the others 64 GB."""
+    nodes = [replace(node, memory_mb=(4 if node.id == small else 64) * 1024) for node in state.nodes()]
+    changed = [*nodes, replace(state.find(Role, "web"), memory_mb=32 * 1024)]
+    return state.with_changes((key_of(item), item) for item in changed)
+
+
+@pytest.mark.slow_variants
+@needs_pacemaker
+@pytest.mark.parametrize("command", [POWER_CUT, PauseNode("1")], ids=["power cut", "drain"])
+async def test_only_the_plan_shows_whether_a_machine_is_sent_to_a_node_without_room(command, tmp_path):
+    """Pacemaker Explained, "Utilization and Placement Strategy": the default strategy ignores capacities."""
+    state, plan = await planned(with_web(), command, tmp_path)
+    chosen = plan.outcomes[0].target
+    [other] = {"2", "3"} - {chosen}
+    for small, answer in (chosen, "no"), (other, "yes"):
+        sized = with_memory(state, small)
+        assert verdict_on(sized, [command]).answer == margin(sized).for_one_node.answer == "unknown"
+        assert with_plan(verdict_on(sized, [command]), plan, sized, [command]).answer == answer
+    assert verdict_on(with_memory(state, small=""), [command]).is_yes
+
+
+@needs_pacemaker
+def test_nothing_starts_while_a_lost_node_is_not_fenced(tmp_path):
+    """Pacemaker Explained, `requires`: with fencing, a resource starts only when all lost nodes have been fenced."""
+    resources = dummy("web") + device(pcmk_host_list="node1 node2 node3")
+    lost = {"node3": 'in_ccm="false" crmd="offline" join="down" expected="member"'}
+    running = [("web", "node1"), ("fence", "node2")]
+    state = cluster_state(
+        build_cib(resources, options={"stonith-enabled": "true"}, running=running, states=lost), tmp_path
+    )
+    failed = replace(state.cluster, remarks=(say("node-fencing-failed", node="node3"),))
+    for now, answer in (state, "unknown"), (state.with_changes([(key_of(failed), failed)]), "no"):
+        assert loses(now, drain("1")).answer == can_run(now, now.find(Role, "web"), "2").answer == answer
+
+
+@needs_pacemaker
+def test_a_paused_node_does_not_remove_a_resource_of_a_clone(tmp_path):
+    resources = dummy("web") + clone("helper")
+    standby = {"node3": f'<instance_attributes id="paused">{pairs("paused", {"standby": "on"})}</instance_attributes>'}
+    before = cluster_state(build_cib(resources, running=EVERYWHERE), tmp_path)
+    after = cluster_state(build_cib(resources, running=EVERYWHERE[:2], nodes=standby), tmp_path)
+    for found in differences(before, after), differences(after, before):
+        assert {difference.item.kind for difference in found} == {"node"}

@@ -114,3 +114,14 @@ def test_the_verdict_counts_again_after_an_approval(api, cluster):
     assert second.post(f"clusters/ams/approvals/{approval}/approve").status_code in (200, 202)
     assert started(cluster, three_votes(node("N3", state=NodeState.DOWN))) == []
     assert codec.decode(Operation.objects.get().message).code == "not-safe"
+
+
+def test_the_patching_check_counts_an_open_drain_of_the_only_target(api, cluster):
+    observe(cluster, small_cluster.cluster(replace(small_cluster.WINDOWS, survives=1), node("N3", memory_mb=4096)))
+
+    def answers():
+        return [api.get(f"clusters/ams/patching-check/{name}").json()["verdict"]["answer"] for name in ("N1", "N2")]
+
+    assert answers() == ["yes", "yes"]
+    api.post("clusters/ams/actions/pause-drain", {"objects": ["N2"]})
+    assert answers() == ["no", "yes"]

@@ -7,6 +7,7 @@ import pytest
 
 from clusters.domain import commands
 from clusters.domain.faults import Fault, FaultType
+from clusters.domain.messages import say
 from clusters.domain.requests.open_commands import verdict_beside
 from clusters.domain.states import RoleState
 from clusters.domain.values.updating import Updating
@@ -15,6 +16,8 @@ from tests.clusters.domain.verdicts.small_cluster import GB, WEB, WINDOWS, clust
 ONE_PLACE = [node("N2", memory_mb=10 * GB), node("N3", memory_mb=4 * GB)]
 SMALL = replace(WEB, id="small", name="small", owner="N3", memory_mb=4 * GB)
 UPDATING = replace(WINDOWS, updating=Updating(datetime(2026, 12, 1, tzinfo=UTC), is_running=True))
+LARGE = replace(WEB, id="large", name="large", state=RoleState.OFFLINE, memory_mb=100 * GB)
+FOLLOWER = replace(SMALL, placement_reasons=(say("why-together-must", roles="web"),))
 STOP = commands.StopNode("N1")
 
 OPEN = {
@@ -35,6 +38,14 @@ REQUESTED = {
     "redirected access": (cluster(), commands.SetDisk("vol", (("redirected", "on"),)), "yes"),
     "a partition": (cluster(), commands.InjectFault(Fault(FaultType.PARTITION)), "unknown"),
     "a stop during Cluster-Aware Updating": (cluster(UPDATING), STOP, "unknown"),
+    "a start with room on another node": (
+        cluster(replace(LARGE, memory_mb=60 * GB)),
+        commands.StartRole("large"),
+        "yes",
+    ),
+    "a start without room": (cluster(LARGE), commands.StartRole("large"), "no"),
+    "a stop of a role that another one needs": (cluster(FOLLOWER), commands.StopRole("web"), "no"),
+    "a stop of a role that needs another one": (cluster(FOLLOWER), commands.StopRole("small"), "yes"),
 }
 
 
@@ -48,3 +59,7 @@ def test_an_open_command_changes_the_answer(case):
 def test_a_request_gets_its_answer(case):
     state, command, answer = REQUESTED[case]
     assert verdict_beside(state, [command], []).answer == answer
+
+
+def test_roles_that_are_stopped_together_are_no_loss():
+    assert verdict_beside(cluster(FOLLOWER), [commands.StopRole("web"), commands.StopRole("small")], []).is_yes

@@ -43,9 +43,9 @@ def requested() -> SetWitness:
 
 def test_the_page_shows_how_many_nodes_may_fail_with_each_choice(alice: Client) -> None:
     page = text(alice.get(PAGE).content.decode())
-    assert "File share witness can lose 3 nodes at the same time" in page
-    assert "No witness can lose 2 nodes at the same time" in page
-    assert "No nodes, disk witness only can lose 5 nodes, but not the disk" in page
+    assert "File share witness keeps quorum if 3 nodes fail at the same time" in page
+    assert "No witness keeps quorum if 2 nodes fail at the same time" in page
+    assert "No nodes, disk witness only keeps quorum if 5 nodes fail, but not if the disk fails" in page
     assert "Nothing has been changed yet." in page
 
 
@@ -53,7 +53,7 @@ def test_the_entered_settings_are_compared_with_the_present_ones(alice: Client) 
     page = text(
         alice.post(CHANGES, SHARE | {"voting": "selected", "voter": list(sample_cluster.NODES[:3])}).content.decode()
     )
-    assert "The cluster survives fewer node failures than now: 1 instead of 3 at the same time." in page
+    assert "The quorum survives fewer node failures than now: 1 instead of 3 at the same time." in page
     assert "Voting nodes 6 of 6 3 of 6" in page
     assert "If utr-fs01 fails No effect The cluster continues without a witness" in page
 

@@ -3,10 +3,12 @@
 from dataclasses import replace
 
 import pytest
+from django.utils import timezone
 
 from clusters.domain.items import Resource
 from clusters.domain.states import AccessState, DrainState, NodeState, RoleState
-from clusters.models import Operation
+from clusters.models import Operation, Source
+from clusters.presenters.current_state import clear_caches
 from tests.clusters.domain.verdicts.small_cluster import WEB, WINDOWS, access, node
 from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluster
 from tests.rehearsals.pages.test_rehearsals import observe
@@ -80,3 +82,22 @@ def test_an_open_dialog_learns_that_its_node_has_failed(alice, cluster):
     assert "The node is down." in text(alice.get(asks_again))
     refused = alice.post(address, {"key": "web", "target": "N2"})
     assert refused.context["dialog"].error.startswith("The node is down.")
+
+
+PROMISES = {
+    "capacity/?count=0&memory=8&lost=N1": "Yes, everything keeps running.",
+    "do/live-migrate?kind=role&key=web": "Fits",
+    "roles/web?tab=where": ">fits<",
+}
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize("page", PROMISES)
+def test_old_data_promises_nothing(alice, cluster, page):
+    show(cluster)
+    assert PROMISES[page] in text(alice.get(f"/clusters/ams/{page}"))
+    Source.objects.update(failing_since=timezone.now())
+    clear_caches()
+    shown = text(alice.get(f"/clusters/ams/{page}"))
+    assert PROMISES[page] not in shown
+    assert "The console has no current data of this cluster." in shown

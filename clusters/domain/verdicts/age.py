@@ -1,0 +1,21 @@
+"""Old data: a state that carries this mark gets no yes from the judge."""
+
+from dataclasses import replace
+
+from clusters.domain.items import key_of
+from clusters.domain.messages import say
+from clusters.domain.state import State
+from clusters.domain.verdicts.verdict import Limit, unknown
+
+OUTDATED = say("state-is-outdated")
+OLD_DATA = unknown(Limit.DATA, OUTDATED)
+
+
+def marked_as_old(state: State) -> State:
+    """Return the last known state of a cluster that does not respond."""
+    cluster = replace(state.cluster, remarks=(*state.cluster.remarks, OUTDATED))
+    return state.with_changes([(key_of(cluster), cluster)])
+
+
+def is_marked_as_old(state: State) -> bool:
+    return OUTDATED in state.cluster.remarks
