@@ -15,7 +15,6 @@ from clustermgr.server.memory_arenas import return_free_memory
 # New objects between two collections. About every 120th collection may be a full one.
 LOADING_THRESHOLD = 500_000  # loading the console creates fewer
 WORKING_THRESHOLD = 10_000  # more than a page needs
-FULL = 2  # the generation of a full collection
 
 
 def collect_seldom() -> None:
@@ -34,5 +33,6 @@ def keep_collections_short() -> None:
 
 
 def _after_collection(phase: str, info: Mapping[str, int]) -> None:
-    if phase == "stop" and info["generation"] == FULL:
+    # About every tenth collection. Full ones are too rare: the process would keep the memory of its largest page.
+    if phase == "stop" and info["generation"] > 0:
         return_free_memory()

@@ -54,10 +54,11 @@ def test_a_request_with_thousands_of_objects_needs_no_full_collection(loaded):
     assert freed() is None
 
 
-def test_free_memory_is_returned_after_full_collections_only(loaded, monkeypatch):
+def test_free_memory_is_returned_after_all_but_the_smallest_collections(loaded, monkeypatch):
     returned = []
     monkeypatch.setattr(garbage_collection, "return_free_memory", lambda: returned.append(True))
-    gc.collect(1)
+    gc.collect(0)
     assert not returned
+    gc.collect(1)
     gc.collect()
-    assert returned == [True]
+    assert returned == [True, True]
