@@ -54,6 +54,7 @@ def test_a_check_that_finds_a_refusal_has_no_entry(api, cluster):
     assert not found
 
 
+@pytest.mark.slow
 def test_a_file_of_settings_from_a_reader_has_an_entry(bob):
     User.objects.filter(username="bob").update(is_staff=True)
     User.objects.get(username="bob").user_permissions.set(Permission.objects.all())

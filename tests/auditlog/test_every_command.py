@@ -53,6 +53,7 @@ def test_every_command_is_listed():
     assert ACTS.keys() <= command.CHANGING
 
 
+@pytest.mark.slow
 def test_each_command_records_its_act_and_its_refusal(run):
     for name, (arguments, event, refused) in ACTS.items():
         if refused:

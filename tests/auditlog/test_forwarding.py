@@ -86,6 +86,7 @@ def test_entries_are_sent_once_and_the_last_seal_every_hour(wire, monkeypatch):
     assert wire.after(100) == ["seal 3"]
 
 
+@pytest.mark.slow
 def test_a_receiver_that_was_away_gets_the_rest_and_the_pages_say_so(wire, root):
     write(0)
     wire.after(0)
@@ -146,6 +147,7 @@ def read_all(stream):
         pass
 
 
+@pytest.mark.slow
 def test_a_delivery_counts_only_if_the_receiver_reads_to_its_end(monkeypatch):
     assert failure_of(read_all) is None
     assert failure_of(lambda stream: (read_all(stream), stream.unwrap())) is None

@@ -34,6 +34,7 @@ def test_settings_have_old_and_new_values(alice: Client, cluster: Cluster, comma
     assert "ticket 7" in page
 
 
+@pytest.mark.slow
 def test_the_period_limits_list_file_and_report(bob: Client, cluster: Cluster) -> None:
     now = timezone.now()
     for node, age in (("ams-hv02", timedelta(hours=2)), ("ams-hv03", timedelta(days=3))):

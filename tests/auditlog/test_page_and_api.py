@@ -57,6 +57,7 @@ FILTERS = [
 ]
 
 
+@pytest.mark.slow
 def test_the_page_and_the_api_find_the_same_entries(root, sample):
     api = ApiClient(User.objects.get(username="root"), Scope.ADMIN)
     for query, expected in FILTERS:
@@ -71,6 +72,7 @@ def test_names_stay_text_and_a_wrong_date_is_explained(root, sample):
     assert root.get(reverse("audit-csv"), {"since": "yesterday"}).status_code == 400
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seconds", [0, 60])
 def test_the_links_to_older_entries_reach_each_entry_once(root, monkeypatch, seconds):
     write(9)
@@ -94,6 +96,7 @@ def test_exports_have_all_matching_entries_and_are_recorded(root, sample, monkey
     assert json.loads(line)["details"] == {"reason": "Réseau saturé"}
 
 
+@pytest.mark.slow
 def test_the_page_shows_the_seal_as_intact_only_after_a_check(root, sample):
     def state():
         return root.get(PAGE).context["seal"]

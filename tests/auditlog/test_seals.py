@@ -264,6 +264,7 @@ def test_the_log_is_intact_after_a_move_with_dumpdata(root, tmp_path):
     assert (findings(), AuditEntry.objects.count()) == ([], count)
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_the_worker_checks_once_a_day_and_on_request():
     write(3)

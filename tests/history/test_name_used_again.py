@@ -65,7 +65,7 @@ def test_the_permission_for_a_machine_ends_with_it(run):
     assert permissions.audience(anna).rights(run.cluster.pk) is Tier.READER
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("before_upgrade", [False, True])
 def test_compare_shows_one_machine_removed_and_one_added(run, before_upgrade):
     since = run.at
@@ -79,6 +79,7 @@ def test_compare_shows_one_machine_removed_and_one_added(run, before_upgrade):
     ]
 
 
+@pytest.mark.slow
 def test_each_machine_has_its_own_history(run):
     carry_out(run, "move test to=N1")
     before = run.at
@@ -93,13 +94,14 @@ def test_each_machine_has_its_own_history(run):
     assert not undoing.find_latest(Operation.objects.exclude(action="create-vm"))
 
 
+@pytest.mark.slow
 def test_a_failure_of_the_new_machine_does_not_open_the_incident_of_the_old_one(run):
     for _ in range(2):
         carry_out(run, "change-outside test memory=4g", "delete test", "create test size=80g")
     assert [row.times for row in Incident.objects.filter(kind="role", key="test")] == [1, 1]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("is_stored_wrongly", [False, True])
 def test_a_setting_of_a_machine_that_is_off_has_its_author(run, is_stored_wrongly):
     since = run.at

@@ -26,6 +26,7 @@ def run(monkeypatch: pytest.MonkeyPatch) -> ObservedCluster:
     return ObservedCluster(create_cluster(SCENARIO), monkeypatch)
 
 
+@pytest.mark.slow
 def test_page_keeps_its_moment_and_changes_nothing(run: ObservedCluster) -> None:
     at, node = run.at, SCENARIO.nodes[0]
     run.advance(5)
@@ -74,6 +75,7 @@ def test_moments_without_a_state_say_why(run: ObservedCluster) -> None:
     assert f"{role} was removed on 5 January 2026" in run.page(f"roles/{role}", run.at, 404)
 
 
+@pytest.mark.slow
 def test_time_without_a_response_is_not_shown_as_healthy(run: ObservedCluster) -> None:
     began = run.at
     run.advance(10)

@@ -54,6 +54,7 @@ UNWANTED = re.compile(r"\b(nodes?|failover cluster|getuige|je|jij|jouw|alsjeblie
 """Words with a better alternative, and informal forms of address."""
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("english", "dutch"), [*TERMS.items(), *STATES.items()])
 def test_dutch_terms_are_those_of_microsoft(english: str, dutch: str) -> None:
     with translation.override("nl"):

@@ -51,6 +51,7 @@ def test_each_kind_of_change_is_found(text) -> None:
     assert faults(Module(ROOT / "example.py", "example", text, ast.parse(text)))
 
 
+@pytest.mark.slow
 def test_each_app_only_installs_its_extension() -> None:
     own = [app for app in apps.get_app_configs() if within(app.name, *PRODUCT)]
     assert {Path(app.path) for app in own} == {one.path.parent for one in modules(*PRODUCT) if one.path.stem == "apps"}

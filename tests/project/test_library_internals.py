@@ -93,6 +93,7 @@ def test_other_files_use_no_inner_attributes(name):
     ]
 
 
+@pytest.mark.slow
 def test_other_files_near_these_libraries_use_no_private_attributes():
     allowed = {library.file for library in LIBRARIES.values()}
     assert not [

@@ -38,6 +38,7 @@ def message_uses() -> dict[str, list[MessageUse]]:
     return uses
 
 
+@pytest.mark.slow
 def test_every_message_code_has_a_text() -> None:
     assert not {code: uses[0].place for code, uses in message_uses().items() if code not in CATALOGUE}
 

@@ -56,6 +56,7 @@ def test_healthy_cluster_survives_nodes_and_patching():
     assert codec.decode(codec.encode(report)) == report
 
 
+@pytest.mark.slow
 def test_role_with_one_possible_owner_is_lost_and_blocks_patching():
     state = pinned(cluster())
     report = run(state)
@@ -67,6 +68,7 @@ def test_role_with_one_possible_owner_is_lost_and_blocks_patching():
     assert all(resource.possible_owners for resource in state.all(Resource) if resource.role == "VM-0001")
 
 
+@pytest.mark.slow
 def test_proposed_memory_is_enough_for_all_rehearsals():
     def with_memory(memory_mb):
         return changed(cluster(), (replace(node, memory_mb=memory_mb) for node in cluster().all(Node)))
@@ -76,6 +78,7 @@ def test_proposed_memory_is_enough_for_all_rehearsals():
     assert Obstacle.MEMORY not in {finding.obstacle for finding in run(with_memory(16_384 + cure.memory_mb)).findings}
 
 
+@pytest.mark.slow
 def test_change_that_does_not_help_is_not_proposed():
     """With all owners allowed, the role still finds no memory."""
     state = pinned(cluster())
@@ -95,6 +98,7 @@ def test_settings_that_keep_a_role_offline_are_found(obstacle, change):
     assert cure.after.restarted == cure.before.restarted + 1
 
 
+@pytest.mark.slow
 def test_site_with_the_disk_witness_stops_the_cluster_until_the_witness_is_elsewhere():
     state = samples.amsterdam(AT).state()
     sites = (replace(node, site="East" if number < 3 else "West") for number, node in enumerate(state.nodes()))
@@ -118,6 +122,7 @@ def test_two_nodes_need_two_more_to_lose_the_witness_and_a_node():
     assert by_key(report.outcomes)["patching:"].reason.code == "drain-not-in-version"
 
 
+@pytest.mark.slow
 def test_disks_are_not_moved_to_a_full_volume():
     state = samples.amsterdam(AT).state()
     report = run(changed(state, (replace(disk, used_mb=disk.capacity_mb) for disk in state.all(Disk))))

@@ -29,6 +29,7 @@ def unpacked(commit, folder):
     return Console(folder / "var", DATABASE_URL="", REDIS_URL="")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("commit", [pytest.param(OLDER, marks=pytest.mark.thorough), NEWEST])
 def test_the_migrations_keep_every_value(commit, tmp_path):
     console = unpacked(commit, tmp_path / "released")

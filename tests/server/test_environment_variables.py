@@ -58,12 +58,14 @@ def test_an_invalid_port_is_refused(text):
         value(environment.number, text, 8000, 1, 65535)
 
 
+@pytest.mark.slow
 @seeded
 @given(host_names, st.sampled_from(["", "http://", "https://", "HTTPS://"]), ports, st.sampled_from(["", "/", "/a?b"]))
 def test_the_host_name_of_an_address_is_used(host, scheme, port, path):
     assert value(environment.hosts, f" {scheme}{host.upper()}{port}{path} ,") == [host]
 
 
+@pytest.mark.slow
 @seeded
 @given(host_names, ports, st.sampled_from(["", "/", "/admin/"]))
 def test_an_origin_has_the_format_of_browsers(host, port, path):

@@ -62,6 +62,7 @@ def test_what_browsers_need_is_installed_from_the_chosen_registry(tmp_path, regi
     assert (tmp_path / "novnc/core/rfb.js").stat().st_mode & 0o444 == 0o444, "another user may run the console"
 
 
+@pytest.mark.slow
 def test_another_package_is_refused_and_the_installed_one_stays(tmp_path, registry, monkeypatch):
     novnc.install(tmp_path)
     monkeypatch.setattr(novnc, "SHA512", b64encode(hashlib.sha512(b"other").digest()).decode())

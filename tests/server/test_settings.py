@@ -107,12 +107,13 @@ def test_the_listening_address_is_an_allowed_host(tmp_path: Path, host: str, the
     assert (f"'{host}'" in setting(tmp_path, "ALLOWED_HOSTS", HOST=host)) is there
 
 
+@pytest.mark.slow
 def test_with_https_cookies_are_sent_encrypted_only(tmp_path: Path) -> None:
     both = "SESSION_COOKIE_SECURE, settings.CSRF_COOKIE_SECURE"
     assert setting(tmp_path, both, CLUSTERMGR_HTTPS="1") == "True True"
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("hours", ["0", "-1", "twelve"])
 def test_an_invalid_number_is_reported_with_its_variable(tmp_path: Path, hours: str) -> None:
     assert "CLUSTERMGR_IDLE_HOURS" in setting(tmp_path, "DEBUG", CLUSTERMGR_IDLE_HOURS=hours).splitlines()[-1]
@@ -136,6 +137,7 @@ def test_a_folder_name_can_contain_special_characters_of_addresses(tmp_path: Pat
     )
 
 
+@pytest.mark.slow
 def test_only_the_owner_can_read_the_files_of_the_console(tmp_path: Path) -> None:
     """Even if others can read the folder."""
     tmp_path.chmod(0o755)

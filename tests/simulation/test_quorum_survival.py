@@ -50,7 +50,7 @@ def test_two_nodes_fail_one_after_another(row: Row) -> None:
     assert share([has_quorum_after(row, [[a], [b]]) for a, b in permutations(names(row), 2)]) == row.two_in_turn
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "witness", "survived"), [(7, False, 3), (6, True, 3), (6, False, 2), (7, True, 3)])
 def test_static_votes_survive_this_number_of_failures(nodes: int, witness: bool, survived: int) -> None:
     row = Row(nodes, witness, Fraction(1), Fraction(1), Fraction(1))

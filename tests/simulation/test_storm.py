@@ -49,7 +49,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         metafunc.parametrize("quick_seeds", found, ids=[f"from-{seeds[0]}" for seeds in found])
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 def test_no_rule_is_broken(quick_seeds: range) -> None:
     assert not breaches(quick_seeds)
 
@@ -82,6 +82,7 @@ def test_restarts_of_the_simulator_do_not_change_the_result(seed: int) -> None:
     assert restarted.world == uninterrupted.world
 
 
+@pytest.mark.slow
 def test_the_same_seed_gives_the_same_run() -> None:
     assert create_scenario(7) == create_scenario(7)
     assert run_scenario(create_scenario(7)).engine.journal == run_scenario(create_scenario(7)).engine.journal

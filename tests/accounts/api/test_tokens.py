@@ -22,6 +22,7 @@ def permissions_of(client):
     return {row["id"]: row["permission"] for row in client.get("me").json()["clusters"]}
 
 
+@pytest.mark.slow
 def test_a_token_shows_its_account_and_permissions(api):
     me = api.get("me").json()
     assert (me["account"], me["scopes"], me["superuser"]) == ("alice", ["read", "act", "destroy"], False)

@@ -58,7 +58,7 @@ def test_a_person_without_a_second_factor_signs_in_and_reaches_the_wanted_page(e
     assert client.get("/tokens/").status_code == 200
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @WITH_PASSKEYS
 def test_a_passkey_alone_signs_in_and_the_health_page_names_the_library(root, changed):
     device, client = Device(), Client()

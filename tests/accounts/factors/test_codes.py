@@ -50,6 +50,7 @@ def test_an_app_is_set_up_and_then_asked_for(erin: User) -> None:
     assert AuditEntry.objects.filter(event="factor-added", details__kind="totp").count() == 1
 
 
+@pytest.mark.slow
 def test_an_app_with_a_wrong_code_is_not_stored_and_keeps_its_key(erin: User) -> None:
     client = enter_password()
     signed = re.search(r'name="secret" value="([^"]+)"', client.post("/accounts/factors/app/").text)[1]
@@ -96,6 +97,7 @@ def test_codes_agree_with_rfc_6238() -> None:
     assert codes.code_at("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", 1111111109 // 30) == "081804"
 
 
+@pytest.mark.slow
 def test_after_five_wrong_codes_the_right_one_must_wait(recovery_codes: list[str]) -> None:
     for number in range(5):
         enter_password().post(FACTOR, {"code": "wrong"}, REMOTE_ADDR=f"192.0.2.{number}")
@@ -113,6 +115,7 @@ def test_a_wrong_code_is_in_the_audit_log(recovery_codes: list[str]) -> None:
     assert not AuditEntry.objects.filter(event="signed-in").exists()
 
 
+@pytest.mark.slow
 def test_a_recovery_code_works_once_also_while_codes_must_wait(recovery_codes: list[str]) -> None:
     for _ in range(5):
         with_code("wrong")
@@ -177,6 +180,7 @@ def test_without_the_encryption_key_only_recovery_codes_work(recovery_codes: lis
     assert is_signed_in(with_code(recovery_codes[0]))
 
 
+@pytest.mark.slow
 def test_people_who_signed_in_with_a_code_confirm_with_one(recovery_codes: list[str]) -> None:
     used = code()
     client = with_code(used)

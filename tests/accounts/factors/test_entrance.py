@@ -90,6 +90,7 @@ def test_no_page_of_allauth_has_an_address(db: None) -> None:
     assert Client().get("/accounts/signup/").status_code == 404
 
 
+@pytest.mark.slow
 def test_a_directory_that_is_down_is_no_wrong_password(anna: User, monkeypatch: pytest.MonkeyPatch) -> None:
     client = enter_password("anna")
     make_old(client)

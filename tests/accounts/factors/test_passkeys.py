@@ -111,6 +111,7 @@ def test_a_malformed_answer_is_refused(erin: User, answer: str) -> None:
         assert client.post(address, {"answer": answer}).status_code == 422
 
 
+@pytest.mark.slow
 def test_a_passkey_alone_opens_no_disabled_account_and_no_company_account(erin: User, anna: User) -> None:
     devices = device_of(erin), device_of(anna)
     User.objects.filter(pk=erin.pk).update(is_active=False)
@@ -118,6 +119,7 @@ def test_a_passkey_alone_opens_no_disabled_account_and_no_company_account(erin: 
     assert devices[1].use(enter_password("anna"), SECOND).json() == {"location": "/"}
 
 
+@pytest.mark.slow
 def test_people_who_signed_in_with_a_passkey_confirm_with_it(erin: User, root: User) -> None:
     device, client = device_of(erin), Client()
     device.use(client, ALONE)

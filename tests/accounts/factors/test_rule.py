@@ -38,6 +38,7 @@ def test_the_rule_covers_superusers_and_all_kinds_of_operators(root: User) -> No
     assert covered == {"optional": set(), "superusers": {root}, "operators": {root, operator, member, limited}}
 
 
+@pytest.mark.slow
 def test_for_seven_days_people_are_reminded_and_can_work(required: None) -> None:
     client = Client()
     page = client.post("/accounts/login/", {"username": "root", "password": PASSWORD, "next": "/tokens/"}, follow=True)
@@ -48,6 +49,7 @@ def test_for_seven_days_people_are_reminded_and_can_work(required: None) -> None
     assert client.get("/admin/").status_code == 200
 
 
+@pytest.mark.slow
 def test_no_token_is_created_without_the_required_factor(required: None) -> None:
     client = enter_password("root")
     assert create_token(client)["Location"] == "/accounts/factors/"
@@ -57,6 +59,7 @@ def test_no_token_is_created_without_the_required_factor(required: None) -> None
     assert ApiToken.objects.exists()
 
 
+@pytest.mark.slow
 def test_after_seven_days_only_the_setup_opens_also_in_open_sessions(required: None, root: User) -> None:
     client = enter_password("root")
     days_pass(7)
@@ -71,6 +74,7 @@ def test_after_seven_days_only_the_setup_opens_also_in_open_sessions(required: N
     assert signed_in_user({"user": root, "session": client.session}) == root
 
 
+@pytest.mark.slow
 def test_a_user_with_a_deadline_and_a_factor_can_be_deleted(root: User, erin: User) -> None:
     FactorNotice.objects.create(user=erin, since=timezone.now())
     set_up_app(enter_password())

@@ -47,7 +47,7 @@ def test_a_new_sign_in_at_the_provider_confirms(signer, anna):
     assert AuditEntry.objects.filter(event="identity-confirmed", person="anna").exists()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("claims", "problem"),
     [

@@ -40,6 +40,7 @@ def test_the_plan_warns_only_people_of_a_provider(anna, root):
     assert plan["warning"]["code"] == "patching-needs-sign-in"
 
 
+@pytest.mark.slow
 def test_a_planned_run_alerts_before_its_time_and_is_ready_after_a_new_sign_in(anna, signer):
     anna.post(PLAN, {"node": ["ams-hv01"], "delay": "4"})
     assert alerts_after_step() == []
@@ -50,6 +51,7 @@ def test_a_planned_run_alerts_before_its_time_and_is_ready_after_a_new_sign_in(a
     assert not patching.run_of(PatchingRun.objects.get()).paused
 
 
+@pytest.mark.slow
 def test_a_run_in_progress_names_the_cause_and_another_operator_continues_it(anna, signer, root):
     page = anna.post(PLAN, {"node": ["ams-hv01"]}).url
     expire_sign_in(signer)

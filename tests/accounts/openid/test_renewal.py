@@ -61,7 +61,7 @@ def test_only_one_process_uses_a_refresh_token(signer):
     assert access.works() == (True, True)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("change", ["refused", ["others"], None], ids=["removed", "left the group", "no claim"])
 def test_a_removed_person_loses_sessions_and_tokens_until_the_next_sign_in(signer, change):
     access = Access(signer)
@@ -86,7 +86,7 @@ def test_changed_groups_apply_also_without_an_id_token_and_others_stay(signer):
     assert {group.name for group in access.user.groups.all()} == {"B", "Manual"}
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "failure", [requests.ConnectionError(), (503, {"error": "invalid_grant"}), (401, {"error": "invalid_client"})]
 )
@@ -103,6 +103,7 @@ def test_access_continues_for_12_hours_while_the_provider_is_down(signer, root, 
     assert "Sign-ins are not renewed" not in root.get(reverse("access-sign-in")).text
 
 
+@pytest.mark.slow
 def test_without_a_refresh_token_access_ends_12_hours_after_the_sign_in(signer, root):
     signer.gives_refresh_token = False
     access = Access(signer)
@@ -128,7 +129,7 @@ def test_the_refresh_token_of_a_person_without_session_and_token_is_deleted(sign
     assert (OpenIdRenewal.objects.count(), Secret.objects.count()) == (0, 1)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("names", "remaining"),
     [({}, [False, False]), ({"sid": "one"}, [False, True]), ({"sid": "two", "sub": None}, [True, False])],
@@ -158,6 +159,7 @@ def test_a_repeated_sign_out_message_does_not_end_a_later_session(signer):
     assert is_signed_in(browser)
 
 
+@pytest.mark.slow
 def test_wrong_sign_out_messages_end_nothing(signer):
     browser = signer.signed_in()
     wrong = [{"events": None}, {"nonce": "n"}, {"aud": "other"}, {"iss": "x"}, {"sub": None}, {"jti": None}, {"iat": 5}]

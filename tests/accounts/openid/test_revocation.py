@@ -74,6 +74,7 @@ def test_the_tokens_of_a_refused_person_and_of_a_test_are_revoked(signer, root):
     assert (signer.revoked, is_forgotten()) == (tokens, True)
 
 
+@pytest.mark.slow
 def test_a_replaced_token_waits_until_the_person_needs_none(signer):
     signer.signed_in()
     first, browser = signer.refresh_token, signer.signed_in()

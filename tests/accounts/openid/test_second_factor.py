@@ -65,6 +65,7 @@ def test_an_overdue_person_sets_up_the_first_factor_directly_after_a_sign_in(goo
     assert browser.get("/").status_code == 200
 
 
+@pytest.mark.slow
 def test_a_code_confirms_once(google):
     browser = google.signed_in()
     give_app(anna())
@@ -79,6 +80,7 @@ def test_a_code_confirms_once(google):
     assert ApiToken.objects.count() == 1
 
 
+@pytest.mark.slow
 def test_the_code_of_a_sign_in_confirms_and_the_provider_is_not_offered_later(google):
     google.signed_in()
     give_app(anna())
@@ -90,6 +92,7 @@ def test_the_code_of_a_sign_in_confirms_and_the_provider_is_not_offered_later(go
     assert ('name="confirmation_code"' in page, CONFIRM in page) == (True, False)
 
 
+@pytest.mark.slow
 def test_a_passkey_confirms(google):
     browser, device = google.signed_in(), Device()
     device.add(browser)
@@ -99,6 +102,7 @@ def test_a_passkey_confirms(google):
     assert is_confirmed(browser)
 
 
+@pytest.mark.slow
 def test_people_of_other_providers_can_choose_between_a_code_and_the_provider(signer):
     browser = signer.signed_in()
     give_app(anna())
@@ -109,6 +113,7 @@ def test_people_of_other_providers_can_choose_between_a_code_and_the_provider(si
     assert ApiToken.objects.exists()
 
 
+@pytest.mark.slow
 def test_the_page_of_the_rule_warns_until_the_provider_reports_a_time(google, root):
     google.signed_in()
     assert WARNING in root.get(RULE).text
@@ -128,6 +133,7 @@ def test_another_client_at_the_provider_is_judged_again(signer, root):
 # Somebody who has only the session
 
 
+@pytest.mark.slow
 def test_an_old_session_adds_no_first_factor_and_is_offered_a_new_sign_in(google, minutes_pass):
     browser = google.signed_in()
     assert can_add_factor(browser)
@@ -136,6 +142,7 @@ def test_an_old_session_adds_no_first_factor_and_is_offered_a_new_sign_in(google
     assert f'action="{reverse("openid-sign-in", args=[google.provider.pk])}"' in browser.get(FACTORS).text
 
 
+@pytest.mark.slow
 def test_a_sign_in_without_a_time_confirms_nothing_also_if_the_clock_is_set_back(google, minutes_pass):
     FactorRule.objects.all().delete()
     browser = google.signed_in()
@@ -155,7 +162,7 @@ def test_a_sign_in_without_a_question_adds_no_factor_if_the_provider_can_confirm
     assert not can_add_factor(browser)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("amr", [None, ["mfa"]], ids=["console asks", "provider reports a factor"])
 def test_a_new_sign_in_does_not_get_past_an_existing_factor(google, amr):
     browser = google.signed_in()
@@ -170,6 +177,7 @@ def test_a_new_sign_in_does_not_get_past_an_existing_factor(google, amr):
     assert (list(Authenticator.objects.values()), ApiToken.objects.count()) == (before, 0)
 
 
+@pytest.mark.slow
 def test_the_first_factor_allows_no_second_one_and_ends_other_sessions(google):
     thief, browser = google.signed_in(), google.signed_in()
     set_up_app(browser)
@@ -177,6 +185,7 @@ def test_the_first_factor_allows_no_second_one_and_ends_other_sessions(google):
     assert thief.post(f"{FACTORS}app/").url.startswith(reverse("login"))
 
 
+@pytest.mark.slow
 def test_a_replaced_session_key_adds_no_factor(google):
     browser, thief = google.signed_in(), Client()
     thief.cookies["sessionid"] = browser.cookies["sessionid"].value
@@ -185,6 +194,7 @@ def test_a_replaced_session_key_adds_no_factor(google):
     assert (can_add_factor(thief), can_add_factor(browser)) == (False, True)
 
 
+@pytest.mark.slow
 def test_codes_cannot_be_guessed(google):
     browser = google.signed_in()
     give_app(anna())

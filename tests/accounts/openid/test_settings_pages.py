@@ -139,6 +139,7 @@ def decide(root, signer, account):
     return root.post(address("link", signer, OpenIdLinkRequest.objects.get().pk), {"account": account})
 
 
+@pytest.mark.slow
 def test_a_linked_account_signs_in_only_at_the_provider(signer, root, local, client):
     client.force_login(local)
     assert "Decide whether anna" in root.get(reverse("access-sign-in")).text

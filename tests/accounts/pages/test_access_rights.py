@@ -152,6 +152,7 @@ def test_only_actions_that_the_limit_allows_are_stored(root, erin):
     assert LimitedPermission.objects.get().actions == ["start-role"]
 
 
+@pytest.mark.slow
 def test_wrong_sentences_name_their_cause(root, erin):
     cases = {
         "Select a person or group": {"who": "user-999"},
@@ -199,6 +200,7 @@ def test_removing_names_the_rights_that_remain(root, cluster):
     assert not Grant.objects.exists()
 
 
+@pytest.mark.slow
 def test_every_change_needs_a_recent_confirmation(root, alice, erin):
     grant, mapping = Grant.objects.get(), mapped_person().groups.get().directory_groups.get()
     forget_confirmation(root)
@@ -218,6 +220,7 @@ def test_every_change_needs_a_recent_confirmation(root, alice, erin):
     assert User.objects.get(pk=erin.pk).is_superuser
 
 
+@pytest.mark.slow
 def test_names_stay_text(root):
     name = "<img src=x>"
     user, group = User.objects.create_user(name), Group.objects.create(name=name)
@@ -254,6 +257,7 @@ def is_working_administrator(user):
     return User.objects.filter(pk=user.pk, is_active=True, is_superuser=True, password=user.password).exists()
 
 
+@pytest.mark.slow
 def test_the_last_local_administrator_stays(root, admin):
     mapped_person(makes_superuser=True)
     User.objects.create_superuser("disabled", password=PASSWORD, is_active=False)

@@ -136,6 +136,7 @@ def test_selected_options_are_kept_after_an_error(alice: Client) -> None:
     assert page.count(" checked") == 1
 
 
+@pytest.mark.slow
 def test_a_code_allows_the_action_after_a_sign_in_with_a_code(
     old_session: Client, settings: Settings, tmp_path: Path
 ) -> None:

@@ -73,6 +73,7 @@ def test_no_header_counts_with_a_server_that_may_have_replaced_the_address(brows
     assert signed_in_as(browser) is None
 
 
+@pytest.mark.slow
 def test_a_request_without_a_name_is_refused_in_spite_of_its_session(browser):
     visit(browser)
     assert {browser.get(page).status_code for page in (PAGE, "/", "/accounts/login/", "/health/details/")} == {403}
@@ -88,6 +89,7 @@ def test_programs_and_screens_need_no_name(browser, settings):
     assert browser.get("/api/v1/clusters", **named()).status_code == 401
 
 
+@pytest.mark.slow
 def test_another_name_ends_the_session(browser):
     visit(browser)
     key = browser.session.session_key
@@ -97,6 +99,7 @@ def test_another_name_ends_the_session(browser):
     assert signed_in_as(browser) == "ben"
 
 
+@pytest.mark.slow
 def test_a_session_of_the_proxy_ends_without_the_proxy(browser, settings):
     visit(browser)
     visit(browser, REMOTE_ADDR=ELSEWHERE)
@@ -107,6 +110,7 @@ def test_a_session_of_the_proxy_ends_without_the_proxy(browser, settings):
     assert signed_in_as(browser) is None
 
 
+@pytest.mark.slow
 def test_changed_groups_apply_to_the_next_request(browser):
     visit(browser)
     key, address = browser.session.session_key, "/clusters/ams/protections/on/?kind=cluster&key=self"
@@ -137,6 +141,7 @@ def test_the_local_administrator_signs_in_directly_and_through_the_proxy(browser
     assert b"only from 127.0.0.0/30" in browser.get("/access/sign-in/", **way).content
 
 
+@pytest.mark.slow
 def test_a_local_session_also_ends_with_another_name(browser):
     browser.force_login(User.objects.create_superuser("admin"))
     visit(browser)

@@ -54,6 +54,7 @@ def test_signing_in_works_again_after_the_waiting_time() -> None:
     assert sign_in(Client(), RIGHT).status_code == 302
 
 
+@pytest.mark.slow
 def test_more_wrong_passwords_make_the_waiting_time_longer() -> None:
     for _ in range(12):
         guess(1)
@@ -67,6 +68,7 @@ def test_wrong_passwords_from_another_address_do_not_block_a_user() -> None:
     assert sign_in(Client(), RIGHT).status_code == 302
 
 
+@pytest.mark.slow
 def test_wrong_passwords_from_many_addresses_delay_a_user_by_a_minute() -> None:
     for number in range(50):
         guess(1, address=f"198.51.100.{number}")
@@ -102,6 +104,7 @@ def test_a_browser_is_known_for_one_user_only() -> None:
     assert sign_in(browser, "his own long one", name="frank").status_code == 429
 
 
+@pytest.mark.slow
 def test_many_user_names_from_one_address_are_blocked() -> None:
     for number in range(20):
         guess(1, name=f"person{number}")
@@ -121,6 +124,7 @@ def test_letter_case_of_a_user_name_does_not_matter(name: str) -> None:
     assert sign_in(Client(), RIGHT).status_code == 429
 
 
+@pytest.mark.slow
 def test_existing_and_unknown_users_get_the_same_answer() -> None:
     guess(5)
     guess(5, name="nobody")

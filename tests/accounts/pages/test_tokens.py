@@ -74,6 +74,7 @@ def test_the_first_call_works_as_copied(erin):
     assert Client().get(url, headers=dict([header.split(": ")])).status_code == 200
 
 
+@pytest.mark.slow
 def test_the_secret_is_in_one_response_and_nowhere_else(erin, root, caplog):
     caplog.set_level("DEBUG")
     response = create(erin)
@@ -100,6 +101,7 @@ def test_a_token_has_what_was_entered(erin, lab):
         assert f"value={entry}" in form
 
 
+@pytest.mark.slow
 def test_wrong_entries_create_nothing_and_name_the_cause(erin):
     Cluster.objects.create(slug="other", name="SECRET-CLUSTER", backend="simulator")
     for answers, message in (
@@ -210,6 +212,7 @@ def test_the_menu_and_the_search_lead_to_the_page(erin):
     assert erin.get("/find/?q=api+key").text.count('href="/tokens/"') > 1
 
 
+@pytest.mark.slow
 def test_operations_show_token_and_owner(alice, cluster):
     token, _secret = stored(User.objects.get(username="alice"), "<night>")
     operation = services.request(cluster, StopRole("dc-01"), permissions.limited_to(token))

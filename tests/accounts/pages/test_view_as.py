@@ -124,6 +124,7 @@ def test_forms_of_other_tabs_do_not_work_after_the_view(as_alice):
     assert as_alice.post(address("do"), FIELDS, headers=headers).status_code == 403
 
 
+@pytest.mark.slow
 def test_only_enabled_people_who_are_not_superusers_can_be_viewed(root):
     User.objects.create_user("gone", is_active=False)
     for name, cause in {"gone": "is disabled", "root": "is an administrator", "x": "There is no account"}.items():

@@ -76,6 +76,7 @@ def test_another_text_is_refused(service, text):
         SERVICES[service].read(text)
 
 
+@pytest.mark.slow
 def test_an_address_is_stored_encrypted(db):
     address = add_address("Team", "slack", SLACK)
     assert b"TIiajkdn" not in bytes(AlertAddress.objects.get().ciphertext)

@@ -49,6 +49,7 @@ def test_a_message_arrives_once_at_every_address(mailbox, desk, mail_server, web
     assert not AlertMessage.objects.filter(sent_at=None).exists()
 
 
+@pytest.mark.slow
 def test_no_message_is_lost_while_the_receivers_are_unavailable(mailbox, desk, mail_server, webhook):
     mail_server.answer, webhook.status = "451 Try again later", 503
     for number in range(3):
@@ -71,6 +72,7 @@ def test_no_message_is_lost_while_the_receivers_are_unavailable(mailbox, desk, m
     assert not outbox.undelivered()
 
 
+@pytest.mark.slow
 def test_pauses_between_attempts_grow(desk, webhook):
     webhook.status = 500
     message = store(desk)
@@ -122,6 +124,7 @@ def test_a_message_that_ends_at_a_redirect_is_not_delivered(desk, webhook, statu
     assert "redirects" in sentence(message.error)
 
 
+@pytest.mark.slow
 def test_a_server_that_never_confirms_gets_a_message_three_times(desk, webhook, monkeypatch):
     monkeypatch.setattr(transport, "ANSWER_SECONDS", 0.05)
     webhook.may_answer.clear()
@@ -136,6 +139,7 @@ def test_a_server_that_never_confirms_gets_a_message_three_times(desk, webhook, 
     assert len(webhook.received) == 3
 
 
+@pytest.mark.slow
 async def test_slow_servers_do_not_take_the_place_of_others(webhook, monkeypatch):
     monkeypatch.setattr(delivery, "MAX_ADDRESSES", 2)
     monkeypatch.setattr(delivery, "SLOW_SECONDS", 0.01)

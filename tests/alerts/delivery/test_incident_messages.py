@@ -60,6 +60,7 @@ def test_a_lost_node_with_forty_roles_is_one_message_for_each_address(console, m
     assert len(max(plain.splitlines(), key=len)) < 100
 
 
+@pytest.mark.slow
 def test_a_second_message_says_that_it_is_over(console, mail_server, webhook):
     lose_node(console)
     console.report(135)
@@ -72,6 +73,7 @@ def test_a_second_message_says_that_it_is_over(console, mail_server, webhook):
     assert "VM-40 started on AMS-HV01" in second.get_body(("plain",)).get_content()
 
 
+@pytest.mark.slow
 def test_the_message_waits_at_most_three_minutes_for_the_outcome(console):
     console.see(DOWN, *STARTING, at=60)
     assert console.report(230) == []
@@ -95,6 +97,7 @@ def test_a_flapping_node_sends_few_messages(console):
     assert len(subjects) <= 2 * 4
 
 
+@pytest.mark.slow
 def test_the_rule_level_and_clusters_of_an_address_decide(books, webhook, mail_server):
     add_address("Critical", "email", "critical@corp.example", least_level=3)
     add_address("Elsewhere", "email", "elsewhere@corp.example", all_clusters=False)
@@ -106,6 +109,7 @@ def test_the_rule_level_and_clusters_of_an_address_decide(books, webhook, mail_s
     assert [to for to, _mail in mail_server.mails] == [["all@corp.example"]]
 
 
+@pytest.mark.slow
 def test_a_silence_covers_its_node_only(console):
     Silence.objects.create(cluster=console.books.cluster, node=LOST.id, begins_at=after(0), ends_at=after(3600))
     lose_node(console)
@@ -115,6 +119,7 @@ def test_a_silence_covers_its_node_only(console):
     assert BEGAN in console.report(3700)
 
 
+@pytest.mark.slow
 def test_a_silence_also_covers_an_incident_that_ends_soon_after_it(console):
     """It is over before anybody had to be told that it is still open."""
     Silence.objects.create(cluster=console.books.cluster, begins_at=after(0), ends_at=after(100))
@@ -123,11 +128,13 @@ def test_a_silence_also_covers_an_incident_that_ends_soon_after_it(console):
     assert console.report(300) == []
 
 
+@pytest.mark.slow
 def test_a_node_loss_is_not_also_reported_as_a_small_quorum_margin(console):
     console.see(replace(INFO, survives=0), DOWN, at=60)
     assert console.report(110) == ["AMS-HV03 is down"] * 2
 
 
+@pytest.mark.slow
 def test_the_loss_of_two_nodes_that_stops_the_cluster_is_one_message(console, webhook):
     first, second = (replace(node, state=NodeState.DOWN) for node in NODES[:2])
     console.see(replace(INFO, survives=0, votes=2, votes_present=1), first, at=60)
@@ -145,6 +152,7 @@ def test_the_loss_of_two_nodes_that_stops_the_cluster_is_one_message(console, we
     assert console.report(3021)[4:] == ["AMS-HV02 is down"] * 2
 
 
+@pytest.mark.slow
 def test_a_failure_while_no_console_was_running_is_one_message(console, webhook):
     console.incidents = IncidentWorker("a-test")
     log = (LogEntry(after(3600), Level.CRITICAL, FENCED, key_of(LOST), native_id="fenced"),)
@@ -158,6 +166,7 @@ def test_a_failure_while_no_console_was_running_is_one_message(console, webhook)
     assert "was not observing" in " ".join(webhook.received[0]["message"].split())
 
 
+@pytest.mark.slow
 def test_a_node_that_stays_down_when_the_quorum_is_back_is_reported_then(console):
     down = replace(NODES[0], state=NodeState.DOWN)
     console.see(replace(INFO, has_quorum=False, survives=0), down, at=60)
@@ -167,12 +176,14 @@ def test_a_node_that_stays_down_when_the_quorum_is_back_is_reported_then(console
     assert console.report(800)[4:] == ["AMS-HV01 is down"] * 2
 
 
+@pytest.mark.slow
 def test_problems_of_the_same_moment_arrive_in_one_message(console, webhook):
     console.see(*(replace(node, state=NodeState.DOWN) for node in NODES[:3]), at=60)
     assert console.report(100) == ["AMS-HV01 is down, and 2 more alerts"] * 2
     assert "AMS-HV03 is down" in webhook.received[0]["message"]
 
 
+@pytest.mark.slow
 def test_quiet_hours_hold_warnings_back_and_let_critical_alerts_pass(console):
     QuietHours.objects.create(enabled=True, begins=time(11), ends=time(13))
     console.see(replace(NODES[0], state=NodeState.ISOLATED), replace(NODES[1], state=NodeState.ISOLATED), at=60)
@@ -184,6 +195,7 @@ def test_quiet_hours_hold_warnings_back_and_let_critical_alerts_pass(console):
     assert len(console.report(3700)) == 4
 
 
+@pytest.mark.slow
 def test_hostile_names_stay_text(books, mail_server, mailbox):
     addresses_from_noon()
     console = Console(books)
@@ -198,6 +210,7 @@ def test_hostile_names_stay_text(books, mail_server, mailbox):
     assert mail["Subject"].startswith("<script>alert(1)</script>")
 
 
+@pytest.mark.slow
 def test_a_message_is_in_the_language_of_its_address(books, mail_server):
     add_address("Wacht", "email", "wacht@corp.example", language="nl")
     addresses_from_noon()
@@ -209,11 +222,13 @@ def test_a_message_is_in_the_language_of_its_address(books, mail_server):
     assert 'lang="nl"' in mail.get_body(("html",)).get_content()
 
 
+@pytest.mark.slow
 def test_a_lost_quorum_is_named_in_the_subject(console):
     console.see(replace(INFO, has_quorum=False, votes_present=2, survives=0), at=60)
     assert console.report(100) == ["AMS-CLUSTER01 has lost its quorum"] * 2
 
 
+@pytest.mark.slow
 def test_old_messages_are_deleted_but_no_incident_is_reported_again(console):
     lose_node(console)
     console.report(135)

@@ -128,6 +128,7 @@ def test_changed_quiet_hours_release_what_they_held_back(admin, mailbox):
     assert AlertMessage.objects.get().due_at <= timezone.now()
 
 
+@pytest.mark.slow
 def test_a_silence_is_in_the_entered_time_zone_and_can_be_ended(admin):
     times = {"begins_at": "2036-07-01T22:00", "ends_at": "2036-07-02T02:00", "time_zone": "Europe/Amsterdam"}
     answer = admin.post("/alerts/silences/", {"place": "ams/ams-hv01", "reason": "<b>CHG</b>", **times}, follow=True)
@@ -168,6 +169,7 @@ def test_a_message_that_was_delivered_later_shows_when(admin, desk):
     assert "Delivered after" not in log
 
 
+@pytest.mark.slow
 def test_the_page_is_complete_in_dutch(admin):
     page = admin.get("/alerts/", headers={"accept-language": "nl"}).content.decode()
     assert "Alarmen" in page

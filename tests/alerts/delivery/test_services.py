@@ -65,6 +65,7 @@ def test_ntfy_receives_title_and_text(db, webhook):
     assert posted["message"] == "36 of 40 roles restarted."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("service", "url"), [("teams", WORKFLOW), ("slack", SLACK)])
 def test_chats_receive_title_and_text(db, recorder, service, url):
     message = store(add_address("Chat", service, url))
@@ -87,6 +88,7 @@ def pager(books, recorder):
     return Console(books)
 
 
+@pytest.mark.slow
 def test_pagerduty_closes_the_incidents_that_it_has_opened(pager, recorder):
     pager.see(DOWN, *STARTING, at=60)
     pager.see(replace(NODES[0], state=NodeState.DOWN), *RESTARTED, *WAITING, *FAILED, at=61)
@@ -101,6 +103,7 @@ def test_pagerduty_closes_the_incidents_that_it_has_opened(pager, recorder):
     assert closed == opened
 
 
+@pytest.mark.slow
 def test_a_text_that_is_cut_off_keeps_its_link(pager, recorder):
     pager.see(DOWN, *STARTING, at=60)
     pager.see(*RESTARTED, *(replace(role, information=say("incident-role-not-running")) for role in WAITING * 4), at=61)

@@ -70,6 +70,7 @@ def test_an_incident_is_reported_when_it_opens_and_ends_also_in_a_silence(robot,
     assert all(is_genuine(SECRET, *request) for request in webhook.requests)
 
 
+@pytest.mark.slow
 @in_threads
 def test_an_operation_is_reported_once_when_it_has_ended(robot, webhook, books):
     Console(books)

@@ -60,6 +60,7 @@ def test_a_later_message_follows_when_it_is_worse_or_over():
     assert stage(10, (AlertStage.BEGAN, 1), changed=8, over=True) is AlertStage.OVER
 
 
+@pytest.mark.slow
 @settings(max_examples=50, database=None)
 @given(st.lists(st.integers(1, 90), min_size=20, max_size=60))
 def test_a_problem_that_keeps_returning_sends_at_most_two_messages_an_hour(lengths):

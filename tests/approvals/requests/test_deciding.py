@@ -45,7 +45,7 @@ def test_the_approval_starts_the_operation_in_the_name_of_the_requester(alice, o
     assert recorded() == [("approval-requested", "alice"), ("approval-given", "olga")]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("decision", ["approve", "reject", "withdraw", "emergency"])
 def test_only_the_right_people_decide(alice, bob, charlie, olga, root, cluster, decision):
     approval = turn_off(alice)
@@ -64,6 +64,7 @@ def test_a_superuser_cannot_approve_the_own_request(root):
     assert decide(root, turn_off(root)).status_code == 403
 
 
+@pytest.mark.slow
 def test_the_decider_confirms_who_they_are(alice, olga):
     approval, user = turn_off(alice), User.objects.get(username="olga")
     user.set_password("a password of hers")
@@ -85,6 +86,7 @@ def test_the_dialog_asks_for_a_new_forecast(alice, olga):
     assert Inquiry.objects.get().commands == Approval.objects.get().content["commands"]
 
 
+@pytest.mark.slow
 def test_a_request_that_the_cluster_refuses_now_keeps_waiting(alice, olga, cluster):
     approval = turn_off(alice)
     sample_cluster.store(cluster, instead=tuple(sample_cluster.machine("DC-02", "ams-hv02", status="off")))
@@ -135,6 +137,7 @@ def test_the_second_of_two_approvals_finds_the_request_ended(alice, olga, root):
     assert Operation.objects.count() == 1
 
 
+@pytest.mark.slow
 def test_a_rejection_needs_a_reason_which_the_requester_sees(alice, olga):
     approval = turn_off(alice)
     assert decide(olga, approval, "reject", reason=" ").status_code == 422

@@ -63,7 +63,7 @@ def succeed():
     Claim.objects.all().delete()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @with_controller
 @pytest.mark.parametrize("values", [(), (("offline_action", "0"),)])
 def test_a_disk_is_not_taken_from_a_machine_that_was_started_meanwhile(cluster, user, alice, values):
@@ -78,7 +78,7 @@ def test_a_disk_is_not_taken_from_a_machine_that_was_started_meanwhile(cluster, 
     assert start(cluster, "running") == [Operation.objects.latest("pk").key]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @with_controller
 @pytest.mark.parametrize(
     ("before", "after", "stored"),
@@ -96,7 +96,7 @@ def test_other_operations_run(cluster, user, before, after, stored):
     assert start(cluster, after) == [operation.key]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @with_controller
 @pytest.mark.parametrize(("first", "is_sent"), [(("apart_always", "true"), True), (("priority", "1000"), False)])
 def test_the_changes_of_one_object_are_accepted_together(cluster, user, first, is_sent):
@@ -106,6 +106,7 @@ def test_the_changes_of_one_object_are_accepted_together(cluster, user, first, i
     assert start(cluster, "running") == [second.key] * is_sent
 
 
+@pytest.mark.slow
 @with_controller
 def test_a_step_of_a_run_may_interrupt_because_the_run_was_accepted(cluster, user):
     with_hardware(cluster, status="off")
@@ -113,6 +114,7 @@ def test_a_step_of_a_run_may_interrupt_because_the_run_was_accepted(cluster, use
     assert start(cluster, "running") == [Operation.objects.get().key]
 
 
+@pytest.mark.slow
 def test_an_undo_says_what_it_interrupts_first(cluster, user, alice):
     address = f"/clusters/ams/undo/{queued(cluster, user, MORE_MEMORY).key}"
     succeed()
@@ -150,7 +152,7 @@ def test_an_undo_that_destroys_needs_the_name_and_the_password(cluster, user, al
     assert confirmed(alice, address, typed="DC-02").status_code == 204
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("verb", ["undo", "repeat"])
 def test_the_api_says_what_an_undo_or_a_repetition_would_do(cluster, verb):
     user = user_with("script", cluster, Grant.Tier.OPERATOR)

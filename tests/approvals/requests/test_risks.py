@@ -92,6 +92,7 @@ def test_a_request_that_has_become_destructive_is_not_carried_out(alice, olga, c
     assert decide(olga, Approval.objects.latest("pk")).status_code == 302
 
 
+@pytest.mark.slow
 def test_effects_that_change_while_the_dialog_is_open_are_shown_first(alice, olga, cluster):
     alice.post(STOP)
     approval = Approval.objects.get()
@@ -102,6 +103,7 @@ def test_effects_that_change_while_the_dialog_is_open_are_shown_first(alice, olg
     assert decide(olga, approval, **hidden(again, "details")).status_code == 302
 
 
+@pytest.mark.slow
 def test_a_bulk_edit_waits_if_it_turns_one_machine_off(root, cluster, only_destroying):
     with_hardware(cluster, offline_action=OfflineAction.TURN_OFF)
     rows = list(VirtualMachine.objects.filter(key__in=["dc-01", "dc-02"]).values_list("pk", flat=True))
@@ -112,6 +114,7 @@ def test_a_bulk_edit_waits_if_it_turns_one_machine_off(root, cluster, only_destr
     assert (Approval.objects.get().names, Operation.objects.count()) == (["DC-01", "DC-02"], 0)
 
 
+@pytest.mark.slow
 def test_a_csv_file_that_takes_memory_from_a_running_machine_waits(root):
     text = "Name,Memory\nDC-02,1 GB\n"
     preview = root.post("/admin/vms/virtualmachine/import/", {"file": SimpleUploadedFile("a.csv", text.encode())})
@@ -121,6 +124,7 @@ def test_a_csv_file_that_takes_memory_from_a_running_machine_waits(root):
     assert "Memory: 16 GB → 1 GB" in root.get(PAGE).text
 
 
+@pytest.mark.slow
 def test_an_undo_that_takes_memory_from_a_running_machine_waits(alice, cluster):
     assert alice.post("/clusters/ams/do/set-machine?kind=role&key=dc-02", {"memory_mb": "32768"}).status_code == 204
     Operation.objects.update(status="succeeded", ended_at=timezone.now())
@@ -150,7 +154,7 @@ def test_a_dialog_asks_for_the_name_if_the_answers_make_it_destructive(alice, cl
     assert (answer.status_code, 'name="typed"' in answer.text) == (status, not keep_as)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("address", ["do/set-machine", "properties/"])
 def test_a_form_says_what_its_answers_interrupt_before_it_requests_them(alice, rule, address):
     rule.delete()

@@ -160,6 +160,7 @@ def test_a_validation_with_a_disk_failover_needs_approval(alice, olga, cluster):
     assert f"/validation/{ValidationRun.objects.get().pk}/" in alice.get(PAGE).text
 
 
+@pytest.mark.slow
 def test_removing_the_cluster_needs_a_second_superuser(root, olga, cluster):
     root.post("/clusters/ams/connection/remove/", {"typed": cluster.name})
     approval = Approval.objects.get()

@@ -75,6 +75,7 @@ EXPECTED: dict[str, tuple[str, str, str]] = {
 """Votes (present/needed/expected), nodes, and virtual machines with state, owner, target and (information)."""
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", NAMES)
 def test_each_recording_gives_the_expected_state(name: str) -> None:
     recorded = state(name)
@@ -98,6 +99,7 @@ def _role(role: Role) -> str:
     )
 
 
+@pytest.mark.slow
 def test_only_a_view_with_quorum_is_trusted() -> None:
     assert [name for name in NAMES if not chosen_view(name).trusted] == ["no-coordinator", "partitioned-minority"]
 

@@ -93,6 +93,7 @@ def test_a_command_that_is_submitted_twice_runs_once() -> None:
     assert checkpoint.save(engine) == before
 
 
+@pytest.mark.slow
 def test_each_checkpoint_contains_the_present_state() -> None:
     engine = cluster()
     for at, key, command in plan(cluster(), Random(2), asks=8):
@@ -120,6 +121,7 @@ def test_the_names_in_a_checkpoint_stay_the_same() -> None:  # later versions ha
     )
 
 
+@pytest.mark.slow
 def test_a_checkpoint_of_an_earlier_version_can_be_restored() -> None:
     engine = run(cluster(), 1, 60_000)
     body = json.loads(zlib.decompress(checkpoint.save(engine)))

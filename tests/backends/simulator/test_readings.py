@@ -61,6 +61,7 @@ def test_readings_do_not_depend_on_the_version(engine: Engine) -> None:
     assert read(engine) == before
 
 
+@pytest.mark.slow
 def test_readings_change_smoothly_and_differ_between_machines(engine: Engine) -> None:
     web, db = Key("role", "WEB-PROD-01"), Key("role", "SQL-PROD-01")
     hour = [read(engine, minutes / 6) for minutes in range(360)]

@@ -210,6 +210,7 @@ def test_any_line_is_read_or_refused(line):
         assert run_scenario(f"cluster nodes=2\ncsv vol1\nvm web on=N1\n----\nok\n\n{line}\n").state
 
 
+@pytest.mark.slow
 @settings(max_examples=200)
 @given(st.binary(max_size=60) | st.text(max_size=30).map(lambda text: text.encode("utf-16", "surrogatepass")))
 def test_any_file_is_read_or_refused(raw):

@@ -88,6 +88,7 @@ def test_the_schema_is_kept_for_a_day_and_fetched_for_an_unknown_command(run, sc
     assert (run("polish A").code, scripted.schema_requests) == (0, 4)
 
 
+@pytest.mark.slow
 @settings(max_examples=100, database=None, derandomize=True, deadline=None)
 @given(
     st.text("0128., ", min_size=1, max_size=7),

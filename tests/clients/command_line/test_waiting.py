@@ -16,6 +16,7 @@ def real_schema(scripted):
     scripted.schema = SCHEMA
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("state", "code"), [("done", 0), ("failed", 1), ("cancelled", 1)])
 def test_rehearsals_are_awaited(run, scripted, state, code):
     scripted.will_answer(*({"id": "4", "state": one} for one in ("waiting", "running", state)))

@@ -73,6 +73,7 @@ def test_the_page_of_a_group_still_shows_the_other_rights(staff, root, cluster):
     assert SECRET in root.get(address(Group, "history", Group.objects.get().pk)).text
 
 
+@pytest.mark.slow
 def test_every_table_inline_and_filter_with_clusters_leaves_out_hidden_ones(staff, cluster):
     request, hidden = staff.get("/admin/").wsgi_request, Cluster.objects.get(slug=SECRET)
     pages = [page for model, page in admin.site._registry.items() if page.has_view_permission(request)]

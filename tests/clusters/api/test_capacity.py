@@ -36,6 +36,7 @@ def test_a_large_cluster_gets_the_number_that_is_certain():
     assert (found.nodes, found.is_exact) == (63, True)
 
 
+@pytest.mark.slow
 def test_the_smaller_number_counts_and_a_plan_says_what_would_stop(reader, cluster):
     Source.objects.update(seen_at=timezone.now())
     answer, state = reader.get(CAPACITY).json(), state_of(cluster)

@@ -90,6 +90,7 @@ def test_the_schema_names_the_scope_of_each_address():
     assert not [path for method, path, details in addresses() if details["x-scope"] != needed_scope(method, path)]
 
 
+@pytest.mark.slow
 def test_no_address_answers_without_a_token(cluster):
     browser = Client()
     browser.force_login(User.objects.create_superuser("root"))

@@ -23,6 +23,7 @@ def test_the_committed_schema_is_current(committed):
     assert is_current, "run: .venv/bin/python -m tests.clusters.api.committed_schema"
 
 
+@pytest.mark.slow
 def test_each_kind_of_break_is_noticed(committed):
     changed = json.loads(json.dumps(committed))
     classes = changed["components"]["schemas"]

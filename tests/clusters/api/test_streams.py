@@ -73,6 +73,7 @@ async def test_a_client_that_is_away_or_slow_gets_everything_in_one_event(lab, o
     assert (position, data["changes"]) == ("first:4", {"role": {"id-b": False, "id-c": False}})
 
 
+@pytest.mark.slow
 async def test_after_a_reset_the_stream_goes_on(lab, open_stream):
     stream = await open_stream("since=other:1")
     assert (await event(stream))[:2] == ("reset", "first:1")
@@ -80,6 +81,7 @@ async def test_after_a_reset_the_stream_goes_on(lab, open_stream):
     assert (await event(stream))[:2] == ("changes", "first:2")
 
 
+@pytest.mark.slow
 async def test_streams_at_one_position_share_one_text(lab, open_stream):
     streams = [await open_stream("since=other:1&objects=yes") for _ in range(3)]
     await asyncio.gather(*map(anext, streams))

@@ -53,6 +53,7 @@ def test_a_number_with_a_unit_is_converted():
     assert not memory.accepts("0 GB")
 
 
+@pytest.mark.slow
 @settings(max_examples=300)
 @given(st.text("0123456789.,' gGmMbBs²-\u202f", max_size=12) | st.text(max_size=8), st.sampled_from(["", *UNITS]))
 def test_any_text_is_a_whole_number_or_refused(text, unit):

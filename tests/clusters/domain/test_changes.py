@@ -1,5 +1,6 @@
 """Comparing two states, and applying the differences."""
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -9,24 +10,28 @@ from clusters.domain.state import State
 from tests.support.random_values import any_state
 
 
+@pytest.mark.slow
 @settings(max_examples=200)
 @given(any_state(), any_state())
 def test_applying_the_differences_gives_the_new_state(old: State, new: State) -> None:
     assert apply(old, diff(old, new)) == new
 
 
+@pytest.mark.slow
 @given(any_state(), any_state(), st.data())
 def test_a_missed_observation_is_corrected_by_the_next_one(old: State, new: State, data: st.DataObject) -> None:
     missed = data.draw(any_state())
     assert apply(apply(old, diff(old, missed)), diff(missed, new)) == apply(old, diff(old, new))
 
 
+@pytest.mark.slow
 @given(any_state())
 def test_equal_states_have_no_differences(state: State) -> None:
     assert diff(state, state) == ()
     assert diff(state, State.of(state.values())) == ()
 
 
+@pytest.mark.slow
 @given(any_state(), any_state())
 def test_a_derived_state_has_the_same_differences_as_a_new_one(old: State, new: State) -> None:
     derived = apply(old, diff(old, new))

@@ -20,12 +20,14 @@ def encode_and_decode(value: object) -> Any:
     return codec.decode(json.loads(json.dumps(codec.encode(value))))
 
 
+@pytest.mark.slow
 @settings(max_examples=300)
 @given(any_of(*ITEMS))
 def test_every_item_can_be_stored_and_read(item: object) -> None:
     assert encode_and_decode(item) == item
 
 
+@pytest.mark.slow
 @settings(max_examples=300)
 @given(any_of(*ALL_COMMANDS, Message, Fault))
 def test_every_command_can_be_stored_and_read(command: object) -> None:

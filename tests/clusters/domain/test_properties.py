@@ -79,6 +79,7 @@ def test_an_invalid_value_is_refused_for_every_request():
     assert admission.refusal(request, ActionContext(State.of([info]))).code == "property-out-of-range"
 
 
+@pytest.mark.slow
 @settings(max_examples=300)
 @given(st.sampled_from(sorted(PROPERTIES)), st.text("0123456789.-² mskGB\\:C", max_size=10) | st.text(max_size=6))
 def test_any_value_is_accepted_or_refused_with_the_property_name(name, text):

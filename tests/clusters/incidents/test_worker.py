@@ -295,6 +295,7 @@ def test_an_acknowledged_incident_that_becomes_critical_needs_attention_again(co
     assert (row.rule, row.acknowledged_at, row.note) == ("node-down", None, "Replacing the cable")
 
 
+@pytest.mark.slow
 def test_old_incidents_are_deleted_with_the_history_unless_they_are_open(console: Console) -> None:
     console.see(DOWN, replace(N2, state=NodeState.DOWN), at=60)
     console.evaluate(61)

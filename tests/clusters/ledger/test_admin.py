@@ -93,6 +93,7 @@ def test_choosing_an_action_changes_nothing(admin: Client, machines: list[Stored
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_confirmed_action_is_one_operation_for_each_object(admin: Client, machines: list[StoredMachine]) -> None:
     confirm(admin, choose(admin, "set-offline-action", machines), action="2", reason="", typed="8")
     operations = Operation.objects.filter(action="set-offline-action")
@@ -113,6 +114,7 @@ def test_current_values_are_shown_before_a_new_one_is_entered(admin: Client, mac
     assert '<option value="2000" selected>' in page
 
 
+@pytest.mark.slow
 def test_objects_that_have_the_new_value_already_are_not_changed(admin: Client, books: LedgerWriter) -> None:
     books.see(Node("n1", "N1"), *machine("one"), *machine("two", OfflineAction.SHUT_DOWN))
     page = enter_values(admin, choose(admin, "set-offline-action", list(StoredMachine.objects.all())), action="2")
@@ -122,6 +124,7 @@ def test_objects_that_have_the_new_value_already_are_not_changed(admin: Client, 
     assert list(Operation.objects.values_list("subject", flat=True)) == ["one"]
 
 
+@pytest.mark.slow
 def test_preferred_owners_can_be_removed(admin: Client, books: LedgerWriter) -> None:
     role, vm = machine("one")
     books.see(Node("n1", "N1"), replace(role, preferred_owners=("n1",)), vm)
@@ -131,12 +134,14 @@ def test_preferred_owners_can_be_removed(admin: Client, books: LedgerWriter) -> 
     assert "preferred_owners" in str(Operation.objects.get().command)
 
 
+@pytest.mark.slow
 def test_a_missing_value_is_requested_again(admin: Client, machines: list[StoredMachine]) -> None:
     page = confirm(admin, choose(admin, "set-offline-action", machines), reason="", typed="8")
     assert "This field is required" in page
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_operations_of_one_confirmation_belong_together(admin: Client, machines: list[StoredMachine]) -> None:
     page = confirm(admin, choose(admin, "set-priority", machines), priority="3000", reason="policy", typed="8")
     assert "8 requested, 0 refused" in page
@@ -150,6 +155,7 @@ def test_removed_objects_are_reported(admin: Client, machines: list[StoredMachin
     assert "no longer exists" in confirm(admin, page, priority="3000", reason="")
 
 
+@pytest.mark.slow
 def test_sending_the_form_twice_requests_one_operation_for_each_object(
     admin: Client, machines: list[StoredMachine]
 ) -> None:
@@ -173,6 +179,7 @@ def test_refused_objects_are_named_with_their_reason(admin: Client, machines: li
     assert 'name="token"' not in page
 
 
+@pytest.mark.slow
 def test_objects_that_become_busy_are_named_and_tried_again(admin: Client, machines: list[StoredMachine]) -> None:
     page = enter_values(admin, choose(admin, "set-priority", machines[:3]), priority="3000")
     user = User.objects.get(username="admin")

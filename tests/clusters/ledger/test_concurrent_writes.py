@@ -50,6 +50,7 @@ def test_a_sequence_number_that_was_rolled_back_is_used_again(cluster: Cluster) 
         assert ledger.next_seq(cluster.pk) == 1
 
 
+@pytest.mark.slow
 def test_a_double_click_in_two_threads_is_one_operation(cluster: Cluster, books: LedgerWriter, alice: User) -> None:
     books.see(N1, WEB)
 
@@ -65,6 +66,7 @@ def test_one_of_many_processes_gets_the_lease(cluster: Cluster) -> None:
     assert [term for term in terms if term is not None] == [1]
 
 
+@pytest.mark.slow
 def test_readers_never_see_an_incomplete_commit(cluster: Cluster, books: LedgerWriter) -> None:
     """Each state that is read has the content that was committed with its sequence number."""
     committed: dict[int, State] = {}

@@ -50,6 +50,7 @@ def test_every_recorded_moment_can_be_shown(books: LedgerWriter, seed: int) -> N
     assert {number: state_at(books.cluster.pk, number) for number in kept} == kept
 
 
+@pytest.mark.slow
 def test_the_oldest_recorded_state_is_that_of_the_first_day_kept(books: LedgerWriter) -> None:
     for day in range(300):
         books.see(replace(N1, paused=day % 2 == 0), N2, at=after(day * 24 * HOUR))

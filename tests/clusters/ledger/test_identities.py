@@ -211,7 +211,7 @@ class Showing(FakeBackend):
         return Observation(after(60), State.of([INFO, N1, N2, *self.items]))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(
     ("status", "items", "result"),

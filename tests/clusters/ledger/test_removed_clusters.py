@@ -41,6 +41,7 @@ def test_the_caches_of_a_removed_cluster_are_deleted(
     assert not is_cached()
 
 
+@pytest.mark.slow
 def test_the_caches_of_other_clusters_are_kept(cluster: Cluster) -> None:
     snapshots.forget_removed()
     assert is_cached()

@@ -120,6 +120,7 @@ def test_records_with_a_time_that_is_too_early_do_not_delete_the_history(books: 
     assert Change.objects.count() == 6
 
 
+@pytest.mark.slow
 def test_records_with_a_future_time_are_deleted_with_those_around_them(books: LedgerWriter) -> None:
     """The clock was 30 years ahead on the second day."""
     for day in range(5):

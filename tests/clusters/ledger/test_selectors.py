@@ -36,6 +36,7 @@ def test_missed_changes_are_listed_by_key(books: LedgerWriter, alice: User) -> N
     assert not changes_since.changes_since(books.cluster.pk, 3)
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_changes_are_found_after_a_rollback_and_with_other_connections(books: LedgerWriter) -> None:
     def find_twice(_: int) -> list[set[str]]:

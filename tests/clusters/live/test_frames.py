@@ -102,6 +102,7 @@ def test_a_list_is_sent_completely_if_its_rows_are_no_longer_cached(
     assert updates.is_current(page_of(browser, administrator), page.position)
 
 
+@pytest.mark.slow
 def test_a_change_of_another_cluster_updates_only_its_part_of_the_tree(
     ledger: LedgerWriter, client: Client, administrator: User
 ) -> None:
@@ -114,6 +115,7 @@ def test_a_change_of_another_cluster_updates_only_its_part_of_the_tree(
     assert "data-name" not in html
 
 
+@pytest.mark.slow
 def test_a_closed_cluster_looks_as_on_a_new_page(ledger: LedgerWriter, client: Client, administrator: User) -> None:
     other = LedgerWriter("other", ClusterInfo("self", "OTHER", votes=1, survives=0), role("alpha"))
     browser = Browser(client, ROLES)
@@ -130,6 +132,7 @@ def test_a_closed_cluster_looks_as_on_a_new_page(ledger: LedgerWriter, client: C
     assert sent == [True, False, True]
 
 
+@pytest.mark.slow
 def test_many_missed_changes_are_one_update(ledger: LedgerWriter, client: Client, administrator: User) -> None:
     browser = Browser(client, ROLES)
     for number in range(20):
@@ -147,6 +150,7 @@ def test_an_update_contains_the_new_position(ledger: LedgerWriter, client: Clien
     assert browser.position == f"{ledger.id}:first:{seq}"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("lost", ["a new history", "purged", "ahead of the ledger"])
 def test_a_page_must_reload_if_its_position_is_invalid(
     lost: str, ledger: LedgerWriter, client: Client, administrator: User
@@ -231,6 +235,7 @@ def test_pages_of_other_clusters_read_a_change_once(
     assert 'id="tree-other"' in outcome.html
 
 
+@pytest.mark.slow
 def test_a_page_that_is_ahead_of_the_notifications_is_neither_reloaded_nor_set_back(
     ledger: LedgerWriter, client: Client, administrator: User
 ) -> None:

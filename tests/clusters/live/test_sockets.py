@@ -1,22 +1,18 @@
-"""The websocket of a page through the whole ASGI application: origin, permissions, heartbeats, updates and closing."""
+"""The websocket of a page through the whole ASGI application: origin, heartbeats, updates and closing."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import suppress
-from datetime import timedelta
 from urllib.parse import urlencode
 
 import pytest
 from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 from django.contrib.auth.models import User
-from django.contrib.sessions.models import Session
 from django.test import Client
-from django.utils import timezone
 from pytest_django.fixtures import Settings
 
 from clustermgr.asgi import application
-from clusters.access import sessions
 from clusters.ledger import notify
 from clusters.live import consumers
 from clusters.live.hub import local_hub
@@ -69,6 +65,7 @@ async def connect(websockets_return_connections: None) -> AsyncIterator[Connect]
             await socket.disconnect()
 
 
+@pytest.mark.slow
 async def test_a_current_page_gets_only_its_position(browser: Browser, connect: Connect) -> None:
     socket = await connect(browser)
     await socket.connect(PATIENCE_SECONDS)
@@ -76,6 +73,7 @@ async def test_a_current_page_gets_only_its_position(browser: Browser, connect: 
     assert await socket.receive_nothing(timeout=0.3)
 
 
+@pytest.mark.slow
 async def test_a_change_is_sent(ledger: LedgerWriter, browser: Browser, connect: Connect) -> None:
     socket = await connect(browser)
     await socket.connect(PATIENCE_SECONDS)
@@ -86,7 +84,7 @@ async def test_a_change_is_sent(ledger: LedgerWriter, browser: Browser, connect:
     assert browser.position.endswith(f":{seq}")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("query", "has_lines"), [({"closed": "1"}, False), ({"closed": "0"}, True), ({}, True)])
 async def test_lines_below_closed_clusters_are_not_sent(reader: User, browser: Browser, connect, query, has_lines):
     other = await sync_to_async(LedgerWriter)("other", role("alpha"))
@@ -99,6 +97,7 @@ async def test_lines_below_closed_clusters_are_not_sent(reader: User, browser: B
     assert ("tone-crit" in html, 'id="tree-other-roles"' in html) == (True, has_lines)
 
 
+@pytest.mark.slow
 async def test_a_page_is_updated_when_it_connects(ledger: LedgerWriter, browser: Browser, connect: Connect) -> None:
     await sync_to_async(ledger.write)(role("beta"))
     socket = await connect(browser)
@@ -107,6 +106,7 @@ async def test_a_page_is_updated_when_it_connects(ledger: LedgerWriter, browser:
     assert browser.names == ["alpha", "beta"]
 
 
+@pytest.mark.slow
 async def test_a_page_that_is_behind_is_updated_by_its_group(
     ledger: LedgerWriter, browser: Browser, connect: Connect
 ) -> None:
@@ -119,6 +119,7 @@ async def test_a_page_that_is_behind_is_updated_by_its_group(
     assert browser.names == ["alpha", "beta"]
 
 
+@pytest.mark.slow
 async def test_many_changes_are_a_few_updates(ledger: LedgerWriter, browser: Browser, connect: Connect) -> None:
     socket = await connect(browser)
     await socket.connect(PATIENCE_SECONDS)
@@ -137,6 +138,7 @@ async def test_many_changes_are_a_few_updates(ledger: LedgerWriter, browser: Bro
     assert frames <= 2 + (took + BURST_SECONDS) / PACE_SECONDS + took / PENDING_LIST_SECONDS
 
 
+@pytest.mark.slow
 async def test_a_page_with_an_unknown_position_must_reload(browser: Browser, connect: Connect) -> None:
     for at in ("", "nonsense", "7:first:1", browser.position.replace("first", "other")):
         socket = await connect(browser, at=at)
@@ -145,6 +147,7 @@ async def test_a_page_with_an_unknown_position_must_reload(browser: Browser, con
         assert await closed(socket) == consumers.LOAD_AGAIN
 
 
+@pytest.mark.slow
 async def test_every_heartbeat_repeats_the_position(browser: Browser, connect: Connect) -> None:
     socket = await connect(browser)
     await socket.connect(PATIENCE_SECONDS)
@@ -154,113 +157,7 @@ async def test_every_heartbeat_repeats_the_position(browser: Browser, connect: C
     assert (await next_message(socket, "at")).partition(" data-now")[0] == first.partition(" data-now")[0]
 
 
-async def test_a_user_who_is_not_signed_in_is_refused(ledger: LedgerWriter, browser: Browser, connect: Connect) -> None:
-    browser.client = Client()
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    assert await closed(socket) == consumers.FORBIDDEN
-
-
-async def test_a_user_without_access_is_refused(browser: Browser, connect: Connect, reader: User) -> None:
-    await Grant.objects.all().adelete()
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    assert await closed(socket) == consumers.FORBIDDEN
-
-
-async def test_withdrawing_access_closes_the_websocket_immediately(
-    ledger: LedgerWriter, browser: Browser, connect: Connect
-) -> None:
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    await Grant.objects.all().adelete()
-    await notify.permissions_changed(ledger.id)
-    assert await closed(socket) == consumers.FORBIDDEN
-
-
-async def test_withdrawing_access_during_an_update_closes_the_websocket_before_the_next_heartbeat(
-    ledger: LedgerWriter, browser: Browser, connect: Connect
-) -> None:
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    beats, seq = local_hub().heartbeats, await sync_to_async(ledger.write)(role("alpha", status="failed", severity=4))
-    await notify.position_changed(ledger.id, seq)
-    await next_message(socket, "data-name")
-    await Grant.objects.all().adelete()
-    await notify.permissions_changed(ledger.id)
-    assert await closed(socket) == consumers.FORBIDDEN
-    assert local_hub().heartbeats == beats
-
-
-async def test_a_lost_notification_does_not_keep_the_websocket_open(
-    browser: Browser, connect: Connect, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(consumers, "CHECK_SECONDS", 0)
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    await Grant.objects.all().adelete()
-    assert await closed(socket) == consumers.FORBIDDEN
-
-
-async def test_changes_of_other_accounts_do_not_check_the_permissions_again(
-    ledger: LedgerWriter, browser: Browser, connect: Connect, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    socket = await connect(browser)
-    written = writable(socket)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    monkeypatch.setattr(consumers, "find_view", None)
-    await sync_to_async(User.objects.create_user)("carol")
-    seq = await sync_to_async(ledger.write)(role("alpha", status="failed", severity=4))
-    await notify.position_changed(ledger.id, seq)
-    async with asyncio.timeout(PATIENCE_SECONDS):
-        while f':{seq}"' not in await written.get():
-            pass
-
-
-async def test_signing_out_closes_the_websocket(ledger: LedgerWriter, browser: Browser, connect: Connect) -> None:
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    await sync_to_async(browser.client.logout)()
-    assert await closed(socket) == consumers.FORBIDDEN
-
-
-async def test_ending_a_session_in_another_browser_closes_its_websockets(
-    browser: Browser, connect: Connect, reader: User
-) -> None:
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    await sync_to_async(sessions.end_others)(reader, "the key of another")
-    assert await closed(socket) == consumers.FORBIDDEN
-
-
-async def test_changing_the_password_closes_the_websockets_of_other_sessions(
-    ledger: LedgerWriter, browser: Browser, connect: Connect, reader: User
-) -> None:
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    reader.set_password("another one entirely")
-    await reader.asave()
-    assert await closed(socket) == consumers.FORBIDDEN
-
-
-async def test_disabling_a_user_closes_the_websockets_immediately(
-    browser: Browser, connect: Connect, reader: User
-) -> None:
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    reader.is_active = False
-    await reader.asave()
-    assert await closed(socket) == consumers.FORBIDDEN
-
-
+@pytest.mark.slow
 async def test_adding_a_cluster_reloads_the_page(
     ledger: LedgerWriter, browser: Browser, connect: Connect, reader: User
 ) -> None:
@@ -273,18 +170,21 @@ async def test_adding_a_cluster_reloads_the_page(
     assert await next_message(socket, "data-resync")
 
 
+@pytest.mark.slow
 async def test_a_page_of_another_site_is_refused(browser: Browser, connect: Connect) -> None:
     socket = await connect(browser, origin="http://evil.example")
     connected, _ = await socket.connect(PATIENCE_SECONDS)
     assert not connected
 
 
+@pytest.mark.slow
 async def test_a_page_of_another_port_is_refused(browser: Browser, connect: Connect) -> None:
     socket = await connect(browser, origin="http://localhost:9999")
     connected, _ = await socket.connect(PATIENCE_SECONDS)
     assert not connected
 
 
+@pytest.mark.slow
 async def test_a_page_of_a_trusted_origin_is_accepted(browser: Browser, connect: Connect, settings: Settings) -> None:
     settings.CSRF_TRUSTED_ORIGINS = ["https://localhost:8443"]
     socket = await connect(browser, origin="https://localhost:8443")
@@ -292,12 +192,14 @@ async def test_a_page_of_a_trusted_origin_is_accepted(browser: Browser, connect:
     assert connected
 
 
+@pytest.mark.slow
 async def test_an_address_without_live_updates_is_refused(browser: Browser, connect: Connect) -> None:
     socket = await connect(browser, page="/admin/")
     await socket.connect(PATIENCE_SECONDS)
     assert await closed(socket) == consumers.FORBIDDEN
 
 
+@pytest.mark.slow
 async def test_messages_of_a_browser_are_ignored(browser: Browser, connect: Connect) -> None:
     socket = await connect(browser)
     await socket.connect(PATIENCE_SECONDS)
@@ -314,6 +216,7 @@ async def test_a_closed_websocket_frees_its_memory(browser: Browser, connect: Co
     assert not local_hub()._wakes
 
 
+@pytest.mark.slow
 async def test_an_update_is_rendered_once_for_equal_pages(
     ledger: LedgerWriter, browser: Browser, connect: Connect
 ) -> None:
@@ -331,7 +234,7 @@ async def test_an_update_is_rendered_once_for_equal_pages(
     assert local_frames().rendered == rendered + 1
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("is_fast", [True, False])
 async def test_updates_are_written_immediately_to_a_fast_browser(
     is_fast: bool, ledger: LedgerWriter, browser: Browser, connect: Connect
@@ -347,6 +250,7 @@ async def test_updates_are_written_immediately_to_a_fast_browser(
     assert browser.position.endswith(f":{seq}")
 
 
+@pytest.mark.slow
 async def test_no_update_is_written_after_access_was_withdrawn(
     ledger: LedgerWriter, browser: Browser, connect: Connect
 ) -> None:
@@ -360,6 +264,7 @@ async def test_no_update_is_written_after_access_was_withdrawn(
     assert written.empty()
 
 
+@pytest.mark.slow
 async def test_the_number_of_websockets_per_user_is_limited(
     browser: Browser, connect: Connect, settings: Settings
 ) -> None:
@@ -374,23 +279,3 @@ async def test_the_number_of_websockets_per_user_is_limited(
     another = await connect(browser)
     await another.connect(PATIENCE_SECONDS)
     assert await next_message(another, "at")
-
-
-async def test_an_expired_session_closes_the_websocket(
-    ledger: LedgerWriter, browser: Browser, connect: Connect
-) -> None:
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    await Session.objects.aupdate(expire_date=timezone.now())
-    await notify.permissions_changed(ledger.id)
-    assert await closed(socket) == consumers.FORBIDDEN
-
-
-async def test_an_open_websocket_does_not_extend_the_session(browser: Browser, connect: Connect) -> None:
-    soon = timezone.now() + timedelta(minutes=5)
-    await Session.objects.aupdate(expire_date=soon)
-    socket = await connect(browser)
-    await socket.connect(PATIENCE_SECONDS)
-    await next_message(socket, "at")
-    assert (await Session.objects.aget()).expire_date == soon

@@ -96,6 +96,7 @@ async def test_one_rendering_updates_all_equal_pages(group: Viewers, page: Page,
     assert not any(reader.notified.is_set() for reader in readers)
 
 
+@pytest.mark.slow
 async def test_pages_that_connected_at_different_moments_share_their_frames(
     group: Viewers, page: Page, commit: Commit
 ) -> None:
@@ -142,6 +143,7 @@ async def test_pages_learn_that_the_console_waits_for_its_database(view, page, s
         assert earlier_version.received[0] in reader.received
 
 
+@pytest.mark.slow
 async def test_a_slow_page_is_updated_separately(group: Viewers, page: Page, commit: Commit) -> None:
     slow, quick = Reader(page, slow=True), Reader(page)
     group.add(slow, list_pending=False)
@@ -169,6 +171,7 @@ async def test_a_page_whose_permissions_changed_gets_no_updates(group: Viewers, 
     assert not other.notified.is_set()
 
 
+@pytest.mark.slow
 async def test_changes_during_the_pause_are_one_update(
     group: Viewers, page: Page, commit: Commit, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -190,6 +193,7 @@ async def test_changes_during_the_pause_are_one_update(
     assert len(reader.received) == 2
 
 
+@pytest.mark.slow
 async def test_only_the_first_changes_after_a_quiet_moment_are_shown_without_a_pause(
     group: Viewers, page: Page, commit: Commit, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -253,6 +257,7 @@ async def test_a_heartbeat_also_reaches_a_page_that_gets_a_frame(
     assert 'data-now="20' in last
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("changes_again", [True, False])
 async def test_just_after_a_frame_a_heartbeat_waits_for_the_next_one(group, page, commit, monkeypatch, changes_again):
     monkeypatch.setattr(viewers, "BUSY_SECONDS", 600.0)  # until the test ends that time
@@ -274,6 +279,7 @@ async def test_just_after_a_frame_a_heartbeat_waits_for_the_next_one(group, page
     assert 'data-now="20' in reader.received[1]
 
 
+@pytest.mark.slow
 async def test_a_page_that_is_behind_is_updated_without_a_notification(
     group: Viewers, page: Page, ledger: LedgerWriter
 ) -> None:
@@ -284,6 +290,7 @@ async def test_a_page_that_is_behind_is_updated_without_a_notification(
     assert reader.page.position[0].seq == seq
 
 
+@pytest.mark.slow
 async def test_a_closed_page_gets_no_updates(group: Viewers, page: Page, commit: Commit) -> None:
     gone, stays = Reader(page), Reader(page)
     group.add(gone, list_pending=False)

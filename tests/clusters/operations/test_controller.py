@@ -89,6 +89,7 @@ async def test_an_operation_is_carried_out(controlled: ControlledCluster) -> Non
     assert not await Claim.objects.aexists()
 
 
+@pytest.mark.slow
 async def test_a_notification_of_progress_leaves_the_tree_as_it_is(controlled, monkeypatch):
     await controlled.request(MoveRole("web01", "n3"))
     trees, same_as_before = [await in_thread(cluster_item)(controlled.cluster)], {True: [], False: []}
@@ -103,6 +104,7 @@ async def test_a_notification_of_progress_leaves_the_tree_as_it_is(controlled, m
     assert False in same_as_before[False]
 
 
+@pytest.mark.slow
 async def test_the_history_names_the_operation_of_a_move(controlled: ControlledCluster) -> None:
     operation = await controlled.request(MoveRole("web01", "n3"))
     await controlled.steps(STEPS_OF_A_MOVE + 2)
@@ -115,6 +117,7 @@ async def test_an_unchanged_cluster_needs_no_sequence_numbers(controlled: Contro
     assert (await Ledger.objects.aget()).seq == 1
 
 
+@pytest.mark.slow
 async def test_a_cancellation_is_sent_to_the_cluster(controlled: ControlledCluster) -> None:
     operation = await controlled.request(MoveRole("web01", "n3"))
     await controlled.steps(2)
@@ -132,6 +135,7 @@ async def test_an_operation_that_is_cancelled_in_the_queue_never_starts(controll
     assert not controlled.engine.received
 
 
+@pytest.mark.slow
 async def test_nodes_that_are_selected_together_are_drained_in_turn(controlled: ControlledCluster) -> None:
     ask = in_thread(services.request)
     drains = [
@@ -162,6 +166,7 @@ async def test_operations_and_cancellations_do_not_wait_for_an_observation(contr
     assert controlled.engine.works[operation.key].phase is Phase.CANCELLED
 
 
+@pytest.mark.slow
 async def test_another_controller_continues_operations_in_progress(controlled: ControlledCluster) -> None:
     operation = await controlled.request(MoveRole("web01", "n3"))
     await controlled.steps(2)
@@ -171,6 +176,7 @@ async def test_another_controller_continues_operations_in_progress(controlled: C
     assert controlled.engine.received == [operation.key]
 
 
+@pytest.mark.slow
 async def test_a_controller_without_the_lease_sends_no_commands(controlled: ControlledCluster) -> None:
     earlier = controlled.controller
     controlled.controller = await in_thread(controlled.new_controller)()
@@ -180,6 +186,7 @@ async def test_a_controller_without_the_lease_sends_no_commands(controlled: Cont
     assert not controlled.engine.received
 
 
+@pytest.mark.slow
 async def test_a_command_that_must_not_be_repeated_is_not_sent_again(controlled: ControlledCluster) -> None:
     """The earlier controller may have ended between storing and sending the command."""
     operation = await controlled.request(ShutDownNode("n1"))
@@ -202,6 +209,7 @@ async def test_the_last_state_of_an_unreachable_cluster_is_kept_and_marked(contr
     assert len(snapshot.state.nodes()) == 3
 
 
+@pytest.mark.slow
 async def test_the_quorum_of_an_unreachable_cluster_becomes_unknown(controlled: ControlledCluster) -> None:
     await controlled.steps(1)
     controlled.backend.is_unreachable = True
@@ -213,6 +221,7 @@ async def test_the_quorum_of_an_unreachable_cluster_becomes_unknown(controlled: 
     assert (await Source.objects.aget()).error == {}
 
 
+@pytest.mark.slow
 async def test_operations_on_a_cluster_that_stays_unreachable_are_lost(controlled: ControlledCluster) -> None:
     """The clock of the console decides, also for a controller that has never reached the cluster."""
     operation = await controlled.request(MoveRole("web01", "n3"))
@@ -229,6 +238,7 @@ async def test_operations_on_a_cluster_that_stays_unreachable_are_lost(controlle
     assert (ended.status, ended.message["code"]) == (Status.LOST, "deadline-passed")
 
 
+@pytest.mark.slow
 async def test_an_operation_can_be_cancelled_before_the_first_observation(controlled: ControlledCluster) -> None:
     operation = await controlled.request(MoveRole("web01", "n3"))
     await in_thread(services.cancel)(operation, controlled.user)
@@ -239,6 +249,7 @@ async def test_an_operation_can_be_cancelled_before_the_first_observation(contro
     assert not controlled.engine.received
 
 
+@pytest.mark.slow
 async def test_operations_continue_while_the_cluster_is_briefly_unreachable(controlled: ControlledCluster) -> None:
     operation = await controlled.request(MoveRole("web01", "n3"))
     await controlled.steps(2)
@@ -268,6 +279,7 @@ class UnchangingBackend(FakeBackend):
         return replace(observation, state=self.state, interval_s=0)
 
 
+@pytest.mark.slow
 async def test_without_news_only_the_time_of_the_response_is_stored(
     controlled: ControlledCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -287,6 +299,7 @@ async def test_without_news_only_the_time_of_the_response_is_stored(
     assert controlled.engine.received == [operation.key]
 
 
+@pytest.mark.slow
 async def test_a_request_during_a_commit_is_found(
     controlled: ControlledCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -73,7 +73,7 @@ async def test_a_queued_operation_is_sent_only_after_a_short_outage(controlled, 
     assert not await Claim.objects.aexists()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("what", ["console", "connection"])
 @pytest.mark.parametrize(
     ("time", "ending"), [(SHORT, (Status.SUCCEEDED, "")), (LONG, (Status.UNKNOWN, "overdue-not-sent-again"))]
@@ -87,7 +87,7 @@ async def test_a_lost_command_is_sent_again_only_after_a_short_outage(controlled
     assert len(controlled.engine.received) == (2 if time == SHORT else 1)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("what", ["console", "connection"])
 async def test_a_drain_is_followed_to_its_end_but_the_next_one_does_not_begin(controlled, what):
     first, second = [
@@ -100,6 +100,7 @@ async def test_a_drain_is_followed_to_its_end_but_the_next_one_does_not_begin(co
     assert await result(controlled, second) == (Status.FAILED, "overdue-not-sent")
 
 
+@pytest.mark.slow
 async def test_a_drain_may_wait_for_hours_behind_another_one_after_an_earlier_outage(controlled):
     await interrupt(controlled, "console", LONG)
     for node in ("n1", "n2"):

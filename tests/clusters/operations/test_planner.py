@@ -101,6 +101,7 @@ async def test_the_commands_of_one_action_are_one_request(requester: ForecastReq
     assert (question.command, question.also) == (StopRole("a"), (StopRole("b"),))
 
 
+@pytest.mark.slow
 async def test_a_missing_forecast_gives_a_reason(requester: ForecastRequester) -> None:
     requester.forecaster.answer = Answer((say("request-not-supported", kind="forecast"),))
     inquiry = await requester.request(PauseNode("n1"))
@@ -108,7 +109,7 @@ async def test_a_missing_forecast_gives_a_reason(requester: ForecastRequester) -
     assert (await requester.failure_reason(inquiry)).code == "request-not-supported"
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("error", "code"),
     [(Unreachable(say("timeout")), "timeout"), (RuntimeError("a bug"), "backend-failed")],
@@ -126,6 +127,7 @@ async def test_an_error_does_not_prevent_other_answers(
     assert not await requester.failure_reason(second)
 
 
+@pytest.mark.slow
 async def test_at_most_two_requests_run_in_parallel(requester: ForecastRequester) -> None:
     requester.forecaster.may_continue.clear()
     for number in range(5):

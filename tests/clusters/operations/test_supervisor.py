@@ -129,6 +129,7 @@ async def test_a_request_for_a_cluster_of_another_process_causes_no_poll(monkeyp
     assert watched._notified.is_set() == polls
 
 
+@pytest.mark.slow
 async def test_a_new_cluster_is_controlled_automatically(cluster: Cluster, alice: User) -> None:
     async with notifications_of(cluster) as channel, running_supervisor():
         await wait_for_commit(cluster, channel)
@@ -159,6 +160,7 @@ async def test_a_failed_round_is_repeated(cluster: Cluster, monkeypatch: pytest.
     assert next(errors, None) is None
 
 
+@pytest.mark.slow
 async def test_a_failed_clean_up_does_not_end_the_controller(
     cluster: Cluster, alice: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -173,6 +175,7 @@ async def test_a_failed_clean_up_does_not_end_the_controller(
         assert (await Ledger.objects.aget(cluster=cluster)).term == 1
 
 
+@pytest.mark.slow
 async def test_a_cluster_is_controlled_again_after_the_disk_was_full(
     cluster: Cluster, alice: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -229,6 +232,7 @@ async def test_two_processes_do_not_control_the_same_cluster(cluster: Cluster, m
         assert set(terms) == {1, None}
 
 
+@pytest.mark.slow
 async def test_a_lost_lease_restarts_the_controller_of_its_cluster_alone(cluster: Cluster) -> None:
     other = await in_thread(services.add_cluster)("other", "Other", "pretend")
     async with notifications_of(cluster) as channel, notifications_of(other) as second, running_supervisor():
@@ -252,6 +256,7 @@ async def test_a_forecast_is_answered_by_another_process(cluster: Cluster, alice
     assert reason.code == "request-not-supported"
 
 
+@pytest.mark.slow
 async def test_a_forecast_that_hangs_delays_no_operation(cluster: Cluster, alice: User) -> None:
     async with notifications_of(cluster) as channel, running_supervisor():
         await wait_for_commit(cluster, channel)
@@ -272,6 +277,7 @@ async def wait_for_commit(cluster: Cluster, channel: str) -> None:
             await layer.receive(channel)
 
 
+@pytest.mark.slow
 async def test_an_operation_does_not_wait_for_an_observation_that_hangs(cluster: Cluster, alice: User) -> None:
     async with notifications_of(cluster) as channel, running_supervisor():
         await wait_for_commit(cluster, channel)
@@ -282,6 +288,7 @@ async def test_an_operation_does_not_wait_for_an_observation_that_hangs(cluster:
     assert ENGINES["lab"].received == [operation.key]
 
 
+@pytest.mark.slow
 async def test_an_idle_cluster_is_given_to_a_process_that_has_fewer(
     cluster: Cluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -86,6 +86,7 @@ def test_a_reader_cannot_undo_operations(cluster: Cluster, alice: User, bob: Use
         services.request_undo(operation, bob, "undo", after(60))
 
 
+@pytest.mark.slow
 def test_many_operations_are_checked_in_one_query(cluster: Cluster, alice: User) -> None:
     one = ended(cluster, alice)
     values = {name: value for name, value in Operation.objects.values().get().items() if name != "id"}

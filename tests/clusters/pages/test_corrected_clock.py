@@ -121,7 +121,7 @@ def test_a_screen_without_use_still_loses_its_access(root: Client, clock: Clock)
     assert screen.get("/wall/").status_code == 200  # a new code
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 def test_new_screens_can_be_connected(root: Client, ahead: Ahead) -> None:
     screen = Client()
     ahead(True)

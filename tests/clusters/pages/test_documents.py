@@ -56,6 +56,7 @@ def test_a_document_cannot_contain_html_or_scripts(text: str, html: str) -> None
     assert render(text, lambda file: f"/{file.removesuffix('.md')}").strip() == html
 
 
+@pytest.mark.slow
 def test_every_page_links_to_the_document_that_explains_it(alice: Client) -> None:
     assert 'href="/help/actions/#section-patch-several-nodes"' in alice.get("/clusters/ams/patching/").content.decode()
     assert 'href="/help/terms/"' in alice.get("/clusters/ams/roles/").content.decode()

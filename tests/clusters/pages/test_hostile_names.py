@@ -78,7 +78,7 @@ def test_search_texts_are_escaped(alice: Client, hostile_cluster: Cluster, path:
     assert dangerous_markup(alice.get(path).content.decode()) == []
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", OBJECTS)
 def test_names_are_escaped_in_every_dialog(alice: Client, hostile_cluster: Cluster, kind: str) -> None:
     for name in sorted(name for name, action in ACTIONS.items() if kind in action.kinds):
@@ -118,7 +118,7 @@ def test_names_are_escaped_in_the_administration(root: Client) -> None:
             assert dangerous_markup(root.get(reverse(f"{path}_change", args=[row.pk])).content.decode()) == []
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "actions"), [(VirtualMachine, MACHINE_ACTIONS), (Role, ROLE_ACTIONS)])
 def test_names_are_escaped_in_the_preview_of_bulk_actions(
     root: Client, model: type[Model], actions: tuple[str, ...]

@@ -46,6 +46,7 @@ def test_no_page_of_the_wizard_contains_the_key(superuser: Client, node: Node, s
     assert [step for step in STEPS if contains_secret(wizard.get(step).content.decode(), secret)] == []
 
 
+@pytest.mark.slow
 def test_no_page_of_the_console_contains_the_key(superuser: Client, node: Node, secret: list[str]) -> None:
     wizard = WizardClient(superuser)
     wizard.to_finish(node)
@@ -70,6 +71,7 @@ def test_no_table_contains_the_key(superuser: Client, node: Node, secret: list[s
     assert [name for name in tables if contains_secret(_dump(name), secret)] == []
 
 
+@pytest.mark.slow
 def test_no_log_contains_the_key(
     superuser: Client, node: Node, secret: list[str], caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -83,6 +85,7 @@ def test_no_log_contains_the_key(
     assert not contains_secret(caplog.text, secret)
 
 
+@pytest.mark.slow
 def test_no_representation_and_no_command_line_contains_the_key(
     superuser: Client, node: Node, secret: list[str]
 ) -> None:
@@ -112,6 +115,7 @@ def test_the_output_of_addcluster_does_not_contain_the_key(
     assert keys.read(decrypted).public == keys.read(file.read_text()).public
 
 
+@pytest.mark.slow
 def test_credentials_cannot_be_added_or_changed_in_the_administration(superuser: Client, node: Node) -> None:
     wizard = WizardClient(superuser)
     wizard.to_finish(node)

@@ -76,6 +76,7 @@ def read_or_refused(text: str) -> str:
         return refused.message.code
 
 
+@pytest.mark.slow
 @settings(max_examples=150)
 @given(st.data())
 def test_any_text_is_read_or_refused_with_a_reason(data: st.DataObject) -> None:

@@ -60,6 +60,7 @@ def read(text: str) -> tuple[dict[str, Any], str]:
         return {}, refused.messages[0]
 
 
+@pytest.mark.slow
 @quick
 @given(LISTS)
 @example("0" * 5000)

@@ -60,6 +60,7 @@ def test_only_superusers_rename_on_this_page(lab: Cluster) -> None:
     assert client.post("/clusters/lab/connection/name/", {"name": "Mine"}).status_code == 403
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_a_new_cluster_has_the_entered_names_and_address(superuser: Client, db: None) -> None:
     wizard = WizardClient(superuser)

@@ -56,6 +56,7 @@ def test_a_node_without_a_confirmed_host_key_is_not_connected(
     assert (node.logins, node.commands) == (0, [])
 
 
+@pytest.mark.slow
 def test_the_connection_is_tested_with_the_stored_key(superuser: Client, real_cluster: Cluster, node: Node) -> None:
     page = superuser.post("/clusters/lab/connection/tests/").content.decode()
     assert "All required tests have passed." in page
@@ -194,6 +195,7 @@ def test_the_administration_does_not_remove_a_cluster_with_operations_in_progres
     assert not Cluster.objects.filter(slug="lab").exists()
 
 
+@pytest.mark.slow
 def test_a_disabled_cluster_is_removed_if_it_has_no_operations_or_does_not_respond(
     superuser: Client, real_cluster: Cluster
 ) -> None:

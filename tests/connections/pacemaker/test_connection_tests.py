@@ -74,7 +74,7 @@ def test_a_refused_key_fails_the_sign_in_test(node: Node) -> None:
     assert set(list(verdicts(findings).values())[3:]) == {AccessVerdict.SKIPPED}
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "answer", "check", "code"),
     [
@@ -114,13 +114,14 @@ def test_missing_nodes_are_shown_in_the_format_of_the_node_list(node: Node) -> N
     assert dict(findings["check-members"].message.params)["nodes"] == "node2 10.77.0.12, node3 10.77.0.13"
 
 
+@pytest.mark.slow
 def test_a_partition_without_quorum_is_a_warning(node: Node) -> None:
     node.answers[" ".join(MONITOR)] = Finished(0, text("partitioned-minority.crm_mon.xml"), "")
     node.answers[" ".join(CIB)] = Finished(0, text("partitioned-minority.cib.xml"), "")
     assert verdicts(run_tests(node))["check-quorum"] is AccessVerdict.WARNING
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("who", "groups", "code"),
     [("root", "root", "account-root"), ("console", "haclient", "account-in-haclient"), ("me", "me", "account-plain")],
@@ -131,6 +132,7 @@ def test_the_type_of_the_account_is_shown(node: Node, who: str, groups: str, cod
     assert account.message.code == code
 
 
+@pytest.mark.slow
 def test_tests_change_nothing_on_the_cluster(node: Node) -> None:
     run_tests(node)
     assert {line.split()[0] for line in node.commands} <= {
@@ -145,6 +147,7 @@ def test_tests_change_nothing_on_the_cluster(node: Node) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_every_result_has_a_text(node: Node) -> None:
     findings = run_tests(node)
     assert not [finding for finding in findings if finding.message and finding.message.code not in CATALOGUE]

@@ -79,6 +79,7 @@ def step(process="one"):
     async_to_sync(SelfTestWorker(process, listen_s=0, pause_s=0.01).step)()
 
 
+@pytest.mark.slow
 def test_button_runs_the_test_and_the_page_offers_its_recording(root, lab):
     assert "Not tested yet" in page(root)
     assert root.get(address("-recording")).status_code == 404
@@ -94,6 +95,7 @@ def test_button_runs_the_test_and_the_page_offers_its_recording(root, lab):
     assert len(json.loads(download.content)["sessions"]) == 2
 
 
+@pytest.mark.slow
 def test_refused_password_is_marked_and_not_sent_again(root, lab):
     lab.password = "changed"
     for expected in ("Windows refused the account", "The stored password was refused."):

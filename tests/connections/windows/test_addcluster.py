@@ -112,6 +112,7 @@ def test_check_stores_nothing(add):
     assert not Cluster.objects.exists()
 
 
+@pytest.mark.slow
 def test_check_of_a_stored_cluster_sends_a_refused_password_once(stored, windows):
     windows.password = "changed"
     for _ in range(2):

@@ -62,12 +62,14 @@ def test_the_role_of_the_account_is_named(winlab, options, has_programs, result)
     assert (role.verdict.name.lower(), role.message.code, lab.commands.calls) == (*result, [])
 
 
+@pytest.mark.slow
 def test_only_one_node_reads_the_whole_cluster(windows):
     problems(windows)
     calls = [steps[0] for node in windows.nodes.values() for steps in node.calls]
     assert sum(parameters.get("Part") == ["Cluster"] for _name, parameters in calls) == 1
 
 
+@pytest.mark.slow
 def test_swapped_addresses_are_found(windows):
     options = windows.options()
     options["nodes"] |= {"N2": options["nodes"]["N3"], "N3": options["nodes"]["N2"]}
@@ -75,6 +77,7 @@ def test_swapped_addresses_are_found(windows):
     assert problems(windows, options) == {"N2": swapped, "N3": swapped}
 
 
+@pytest.mark.slow
 def test_a_node_of_another_cluster_is_found(windows, winlab, monkeypatch):
     monkeypatch.setattr(ids, "CORE_GROUP", "\0other core")  # unlike real clusters, all labs have the same ids
     options = windows.options()
@@ -82,11 +85,13 @@ def test_a_node_of_another_cluster_is_found(windows, winlab, monkeypatch):
     assert problems(windows, options) == {"N2": [("check-identity", "failed", "check-other-cluster")]}
 
 
+@pytest.mark.slow
 def test_another_cluster_than_the_stored_one_is_found(windows):
     found = problems(windows, windows.options(cluster_id="00000099-0000-4000-8000-000000000000"))
     assert found == {node: [("check-identity", "failed", "check-cluster-differs")] for node in windows.nodes}
 
 
+@pytest.mark.slow
 def test_faults_of_the_endpoint_are_found(windows):
     first, second, third = windows.nodes.values()
     first.module_version, second.denied, third.endpoints = 0, {"hyperv"}, ()

@@ -74,6 +74,7 @@ def test_a_stored_password_is_refused_once_and_works_when_it_is_entered_again(wi
     assert "All required tests have passed." in text(superuser.post(f"{PAGE}tests/"))
 
 
+@pytest.mark.slow
 def test_a_mistyped_new_password_leaves_the_stored_one_in_use(wizard, stored):
     wizard.change("access")
     wizard.access(password="wrong")
@@ -100,6 +101,7 @@ def test_a_changed_certificate_is_confirmed(wizard, superuser, windows):
     assert save(wizard).options["nodes"]["N2"]["fingerprint"] == windows.nodes["N2"].certificate.fingerprint
 
 
+@pytest.mark.slow
 def test_the_stored_password_does_not_go_to_a_new_address(wizard, windows, stored):
     Cluster.objects.update(options=windows.options(transport="http"))
     wizard.change("members")

@@ -29,6 +29,7 @@ def test_an_expired_certificate(wizard, windows, is_signed):
     assert next_step(wizard.get("access")) == "node"
 
 
+@pytest.mark.slow
 def test_a_wrong_password_is_sent_once(wizard, windows):
     wizard.to_access()
     assert_says(text(wizard.access(password="wrong")), "the password is wrong", "enter the password again")
@@ -38,6 +39,7 @@ def test_a_wrong_password_is_sent_once(wizard, windows):
     assert next_step(wizard.access()) == "members"
 
 
+@pytest.mark.slow
 def test_a_refused_password_is_tried_once_more_on_request(wizard, windows):
     wizard.to_access()
     again = fields(wizard.access(password="later"), "again")
@@ -48,6 +50,7 @@ def test_a_refused_password_is_tried_once_more_on_request(wizard, windows):
     assert next_step(wizard.access(**again)) == "members"
 
 
+@pytest.mark.slow
 def test_a_password_that_changes_before_the_tests_is_refused_once_for_all_nodes(wizard, windows):
     wizard.to_tests()
     windows.password = "changed"
@@ -56,6 +59,7 @@ def test_a_password_that_changes_before_the_tests_is_refused_once_for_all_nodes(
     assert windows.total("refused_logons") == 1
 
 
+@pytest.mark.slow
 def test_an_old_powershell(wizard):
     wizard.first.powershell = "4.0"
     wizard.to_access()
@@ -68,7 +72,7 @@ def test_a_missing_endpoint(wizard):
     assert_says(text(wizard.access(session="endpoint")), "has no PowerShell endpoint WsfcConsole", "install.ps1")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("right", "remedy"),
     [("winrm", "Remote Management Users"), ("cluster", f"Grant-ClusterAccess -User '{USER}' -ReadOnly")],
@@ -79,6 +83,7 @@ def test_a_missing_right_on_the_first_node(wizard, right, remedy):
     assert_says(text(wizard.access()), f"{USER} may not", remedy)
 
 
+@pytest.mark.slow
 def test_the_tests_name_each_fault_with_its_node(wizard, windows):
     wizard.to_tests()
     first, second, third = windows.nodes.values()

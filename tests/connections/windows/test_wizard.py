@@ -27,6 +27,7 @@ def file_of(authority):
     return SimpleUploadedFile("authority.cer", authority.public.public_bytes(Encoding.DER))
 
 
+@pytest.mark.slow
 def test_a_cluster_is_added_with_confirmed_certificates_and_without_installation(wizard, windows):
     wizard.to_tests()
     cluster = finish(wizard)
@@ -39,6 +40,7 @@ def test_a_cluster_is_added_with_confirmed_certificates_and_without_installation
     assert windows.total("refused_logons") == 0
 
 
+@pytest.mark.slow
 def test_a_cluster_is_added_with_its_authority_and_the_endpoint(wizard, windows):
     pem = windows.sign_certificates()
     wizard.node()
@@ -50,6 +52,7 @@ def test_a_cluster_is_added_with_its_authority_and_the_endpoint(wizard, windows)
     assert [address.fingerprint for address in settings.nodes] == ["", "", ""]
 
 
+@pytest.mark.slow
 def test_http_is_offered_for_a_node_without_https(wizard, windows):
     for node in windows.nodes.values():
         node.start_service([5985])
@@ -72,6 +75,7 @@ def test_no_logon_is_possible_before_the_certificate_is_checked(wizard, windows)
     assert windows.total("logons") == windows.total("refused_logons") == 0
 
 
+@pytest.mark.slow
 def test_no_password_goes_to_a_node_whose_certificate_changes_after_the_check(wizard, windows):
     wizard.to_access()
     wizard.first.renew_certificate()
@@ -112,6 +116,7 @@ def test_members_that_are_down_or_left_out_are_warnings(wizard, windows):
     assert all(words in page for words in (PASSED, "N2 has no address", "N3 is down"))
 
 
+@pytest.mark.slow
 def test_the_name_of_the_cluster_is_only_used_to_find_the_nodes(wizard, dns):
     dns["lab.contoso.test"] = wizard.first.address
     wizard.to_access(address="LAB.contoso.test")
@@ -121,6 +126,7 @@ def test_the_name_of_the_cluster_is_only_used_to_find_the_nodes(wizard, dns):
     }  # fmt: skip
 
 
+@pytest.mark.slow
 def test_members_of_a_node_that_was_entered_by_its_address_get_the_domain_of_the_cluster(wizard):
     wizard.to_access(address=wizard.first.address)
     wizard.access()
@@ -128,6 +134,7 @@ def test_members_of_a_node_that_was_entered_by_its_address_get_the_domain_of_the
     assert hosts == [wizard.first.address, "n2.contoso.test", "n3.contoso.test"]
 
 
+@pytest.mark.slow
 def test_the_password_is_in_no_page_session_or_log(wizard, windows, caplog):
     caplog.set_level("DEBUG")
     wizard.to_access()
@@ -138,6 +145,7 @@ def test_the_password_is_in_no_page_session_or_log(wizard, windows, caplog):
     assert not [found for found in everything if windows.password in found]
 
 
+@pytest.mark.slow
 def test_the_password_is_in_no_error_report(wizard, windows, monkeypatch):
     monkeypatch.setattr(access, "membership", lambda tables: 1 / 0)
     wizard.to_access()
@@ -158,6 +166,7 @@ def test_another_first_node_needs_the_password_again(wizard, windows):
     assert windows.total("logons") == before
 
 
+@pytest.mark.slow
 def test_failed_tests_need_a_confirmation(wizard, windows):
     wizard.to_tests()
     assert "Select this check box" in text(wizard.answer("finish", name="LAB"))

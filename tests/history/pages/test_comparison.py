@@ -84,6 +84,7 @@ def test_the_page_says_who_changed_what_and_when(history, bob):
     assert "DC-01 Processors 4 8 22 Nov, 13:20 Outside this console" in page
 
 
+@pytest.mark.slow
 def test_the_file_has_the_same_rows_and_a_fixed_header(history, bob):
     header = "Group,Object,What,Before,After,Weaker,Changed (UTC),By,Reason".split(",")
     pinned = "Settings,DC-02,Possible owners,All nodes,AMS-HV03,yes,2026-11-22 12:10:00,alice".split(",")
@@ -91,12 +92,14 @@ def test_the_file_has_the_same_rows_and_a_fixed_header(history, bob):
     assert rows(bob.get(SHEET, PERIOD, headers={"accept-language": "nl"}))[0] == header
 
 
+@pytest.mark.slow
 def test_names_stay_text_on_the_page_and_in_spreadsheets(change, bob):
     change(5, "role", "dc-01", name="=1+<b>")
     assert rows(bob.get(SHEET))[1][1:5] == ["'=1+<b>", "Name", "DC-01", "'=1+<b>"]
     assert "=1+<b>" not in text(bob.get(PAGE))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "period", [{"from": PERIOD["to"], "to": PERIOD["from"]}, {"from": " 2026-11-22 13:00", "to": "2026-11-22T14:00"}]
 )
@@ -104,13 +107,14 @@ def test_moments_may_be_exchanged_or_typed_in_the_time_of_the_cluster(history, b
     assert rows(bob.get(SHEET, period)) == rows(bob.get(SHEET, PERIOD))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("chosen", [{"q": " ALICE licence"}, {"show": "weaker"}, {"show": "settings"}])
 def test_filters_apply_to_page_and_file(history, bob, chosen):
     assert [row[1] for row in rows(bob.get(SHEET, PERIOD | chosen))[1:]] == ["DC-02"]
     assert "DC-01" not in words(bob.get(PAGE, PERIOD | chosen))
 
 
+@pytest.mark.slow
 def test_what_changed_back_is_counted_below(cluster, change, bob):
     owner = snapshots.current(cluster.pk).state[Key("role", "dc-01")].owner
     for minute, (node, state, failback) in enumerate(
@@ -143,6 +147,7 @@ def test_a_wrong_moment_gets_the_reason(change, bob, period, reason):
     assert bob.get(SHEET, period).status_code == 400
 
 
+@pytest.mark.slow
 def test_a_beginning_before_the_history_is_its_first_moment(history, bob):
     page = words(bob.get(PAGE, {"from": "friday"}))
     assert "so the comparison begins there. 3 differences since 22 November, 13:00." in page
@@ -163,6 +168,7 @@ def earlier(cluster, minutes):
     return at_moment(cluster, past.moment_at(cluster.pk, NOON + timedelta(minutes=minutes)))
 
 
+@pytest.mark.slow
 def test_until_says_when_a_state_ended_or_its_object_was_removed(cluster, history, change):
     change(80, "role", "dc-01")
     spec = parse_spec("role", {})
@@ -173,6 +179,7 @@ def test_until_says_when_a_state_ended_or_its_object_was_removed(cluster, histor
     assert "Until" not in [head.label for head in list_page(Cluster.objects.get(), spec).heads]
 
 
+@pytest.mark.slow
 def test_before_and_after_shows_the_changes_around_the_moment(cluster, history):
     shown = details(earlier(cluster, 35), "role", "dc-02").body.happenings
     assert [(step.time, step.mark and step.mark.word, step.texts, step.remark) for step in shown] == [
@@ -184,6 +191,7 @@ def test_before_and_after_shows_the_changes_around_the_moment(cluster, history):
     assert "around" not in [tab.name for tab in details(Cluster.objects.get(), "role", "dc-02").tabs]
 
 
+@pytest.mark.slow
 def test_a_moment_without_a_response_is_named(alice, change):
     change(5, "vm", "dc-01", cpus=8)
     assert "did not respond" not in words(alice.get(PAGE, PERIOD))

@@ -98,13 +98,14 @@ def test_steps_are_links_that_keep_the_filter_and_the_bar(client, lab):
     assert caption(html).startswith("12:17:00 WEB moved to N2")
 
 
+@pytest.mark.slow
 def test_steps_end_with_the_history(client, lab):
     assert href(bar(client, f"{ROLES}?at={at(0)}"), "previous-change") is None
     last = bar(client, f"{ROLES}?at={at(5000)}")
     assert (href(last, "next-change"), href(last, "next-incident")) == (None, None)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("length", ["90d", "7d", "1d", "1h", "10m", "1m"])
 def test_every_length_shows_the_incident_and_the_worst_change(client, lab, length):
     html = bar(client, f"{ROLES}?bar={length}&at={at(1010)}")
@@ -115,6 +116,7 @@ def test_every_length_shows_the_incident_and_the_worst_change(client, lab, lengt
     assert "<b>N1" not in html
 
 
+@pytest.mark.slow
 def test_a_group_of_incidents_leads_to_a_bar_that_separates_them(client, lab):
     html = bar(client, f"{ROLES}?bar=90d&at={at(1010)}")
     closer = unescape(re.search(r'is-group" href="([^"]*)"[^>]*><title>2 incidents', html)[1])
@@ -122,18 +124,20 @@ def test_a_group_of_incidents_leads_to_a_bar_that_separates_them(client, lab):
     assert "2 incidents" not in bar(client, closer).split("on-phone")[0]
 
 
+@pytest.mark.slow
 def test_many_incidents_are_counted_by_the_database(client, lab, monkeypatch):
     monkeypatch.setattr(episodes, "MAX_ROWS", 1)
     assert "2 incidents" in bar(client, f"{ROLES}?bar=7d&at={at(1010)}")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("rest", ["bar=", "bar=+1H+", "bar=x&left=x", "left=1970-01-01", "left=8999-12-31&bar=90d"])
 def test_wrong_parameters_give_a_bar_with_the_moment(client, lab, rest):
     figures = dict(re.findall(r'data-(at|start|end)="(\d+)"', bar(client, f"{ROLES}?{rest}&at={at(1010)}")))
     assert figures["start"] <= figures["at"] < figures["end"]
 
 
+@pytest.mark.slow
 def test_a_time_without_data_is_not_shown_as_quiet(client, lab):
     times = {"failing_since": after(2000), "began_at": after(2000), "ended_at": after(3000)}
     Outage.objects.create(cluster=lab, name=MAIN, **times)
@@ -142,17 +146,20 @@ def test_a_time_without_data_is_not_shown_as_quiet(client, lab):
     assert '<rect class="no-history" x="33.33%" width="66.67%"' in html
 
 
+@pytest.mark.slow
 def test_an_event_leads_to_the_moment_at_which_its_change_was_stored(client, lab):
     links = re.findall(r'class="to-moment" href="([^"]*)"', client.get("/clusters/lab/events/").text)
     link = next(link for link in links if "12:16:30.25" in link)
     assert client.get(link).url == f"/clusters/lab/nodes/?sel=n1&at={at(1000)}"
 
 
+@pytest.mark.slow
 def test_a_move_leads_to_its_moment(client, lab):
     links = re.findall(r'class="to-moment" href="([^"]*)"', client.get(f"{ROLES}web?tab=history", follow=True).text)
     assert [client.get(link).url for link in links] == [f"{ROLES}?sel=web&at={at(second)}" for second in (1800, 1020)]
 
 
+@pytest.mark.slow
 def test_an_operation_is_in_the_bar_and_leads_to_the_time_of_the_cluster(client, lab):
     services.request(lab, StopRole("web"), User.objects.create_superuser("root"))
     Operation.objects.update(submitted_at=after(1100))
@@ -161,6 +168,7 @@ def test_an_operation_is_in_the_bar_and_leads_to_the_time_of_the_cluster(client,
     assert ": WEB, since 12:18:20" in bar(client, client.get(link).url)
 
 
+@pytest.mark.slow
 def test_the_page_and_the_message_of_an_incident_lead_to_its_moment(client, lab):
     incident = Incident.objects.get(key="n2")
     link = href(client.get(f"/clusters/lab/incidents/{incident.pk}/").text, "incident-moment")
@@ -168,6 +176,7 @@ def test_the_page_and_the_message_of_an_incident_lead_to_its_moment(client, lab)
     assert link in mails.as_text(report(incident, AlertStage.OVER))
 
 
+@pytest.mark.slow
 def test_an_incident_leads_to_the_moment_at_which_the_node_was_declared_down(client, lab):
     Incident.objects.filter(key="n2").update(began_at=after(4980))  # its last heartbeat
     assert client.get(f"/clusters/lab/moment/?time={at(4980)}").url.endswith(at(5000))
@@ -175,7 +184,7 @@ def test_an_incident_leads_to_the_moment_at_which_the_node_was_declared_down(cli
     assert query(href(bar(client, f"{ROLES}?at={at(5000)}"), "previous-incident"))["at"] == at(1000)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("rest", ["", "time=yesterday", "wall=2026-01-01", "time=0001-01-01T00:00Z"])
 def test_a_broken_link_says_so(client, lab, rest):
     answer = client.get(f"/clusters/lab/moment/?{rest}")
@@ -188,6 +197,7 @@ def test_pages_of_the_present_read_no_counts(client, lab):
     assert not [query for query in queries if "changecount" in query["sql"]]
 
 
+@pytest.mark.slow
 def test_all_clusters_have_five_lanes_worst_first_and_only_for_their_readers(client, lab):
     for number in range(7):
         other = Cluster.objects.create(slug=f"c{number}", name=f"C{number}", backend="fake")

@@ -43,6 +43,7 @@ def test_a_time_of_day_is_the_next_one_in_the_time_zone_of_the_cluster(text, day
     assert begins_at == datetime(2027, 3, day, hour, tzinfo=UTC)
 
 
+@pytest.mark.slow
 def test_decisions_are_taken_once_and_only_if_they_are_possible(api):
     path = f"{PATCHING}/{api.post(PATCHING, {'nodes': ['ams-hv01', 'ams-hv02']}).json()['id']}"
     node = {"node": "AMS-HV01"}

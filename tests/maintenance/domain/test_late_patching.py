@@ -103,6 +103,7 @@ def test_pausing_does_not_release_a_run_that_is_held():
     assert decide(run, "pause", site) == run
 
 
+@pytest.mark.slow
 def test_a_run_that_was_refused_all_night_does_not_begin_when_the_nodes_are_repaired():
     site = Site()
     for name in ("N5", "N6"):

@@ -296,6 +296,7 @@ def test_a_good_cluster_passes(name):
     assert find(name, state) == []
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("name", "result", "code", "items"), [(name, *case) for name, cases in BROKEN.items() for case in cases]
 )

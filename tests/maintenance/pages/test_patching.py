@@ -275,6 +275,7 @@ def test_a_run_says_how_long_the_other_nodes_will_take(alice: Client, nodes: lis
         assert ("left." in page) is is_known
 
 
+@pytest.mark.slow
 def test_every_page_of_the_cluster_links_to_the_open_run(alice: Client, nodes: list[str]) -> None:
     pages = ("/", "/clusters/ams/roles/", "/clusters/ams/plan/pause-drain?kind=node&key=ams-hv06")
     assert not [page for page in pages if "Patching 0/" in alice.get(page).content.decode()]

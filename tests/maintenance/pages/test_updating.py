@@ -65,6 +65,7 @@ def test_without_the_role_there_is_no_start_but_the_page_has_the_cluster_read(al
     assert opened == [cluster.pk]
 
 
+@pytest.mark.slow
 def test_no_run_starts_now_during_updating_but_one_for_later_does(alice, cluster):
     observe(cluster, RUNNING)
     assert "Start patching when it has ended." in alice.post(PLAN, {"node": "1"}).content.decode()
@@ -72,6 +73,7 @@ def test_no_run_starts_now_during_updating_but_one_for_later_does(alice, cluster
     assert alice.post(PLAN, {"node": "1", "delay": "24"}).status_code == 302
 
 
+@pytest.mark.slow
 def test_the_start_asks_first_and_then_keeps_patching_out(alice, cluster):
     observe(cluster, IDLE)
     assert START in page(alice)
@@ -82,6 +84,7 @@ def test_the_start_asks_first_and_then_keeps_patching_out(alice, cluster):
     assert alice.post(PLAN, {"node": "1"}).status_code == 409
 
 
+@pytest.mark.slow
 def test_an_open_run_keeps_updating_out_and_has_it_checked_before_its_node(alice, cluster, monkeypatch):
     class Backend:
         async def ask(self, question):
@@ -98,6 +101,7 @@ def test_an_open_run_keeps_updating_out_and_has_it_checked_before_its_node(alice
         services.request(cluster, StartUpdating(), User.objects.get(username="alice"))
 
 
+@pytest.mark.slow
 def test_a_node_that_still_installs_after_its_run_keeps_updating_and_a_new_run_out(alice, cluster):
     observe(cluster, IDLE)
     user, (first, second, *_) = User.objects.get(username="alice"), sample_windows.state().nodes()

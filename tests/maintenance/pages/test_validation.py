@@ -66,6 +66,7 @@ def test_all_tests_that_interrupt_nothing_are_selected(alice: Client) -> None:
     assert f'value="{FAILOVER}" data-interrupts aria-describedby' in page
 
 
+@pytest.mark.slow
 def test_a_run_becomes_a_report(alice: Client, bob: Client) -> None:
     row = start(alice)
     assert "Validation in progress" in page_of(bob, row)
@@ -89,6 +90,7 @@ def test_a_finding_has_an_effect_and_a_remedy_with_its_action(alice: Client, clu
     assert page.index("1 test failed.") < page.index("Findings") < page.index("All tests")
 
 
+@pytest.mark.slow
 def test_reports_are_compared_with_the_one_before(alice: Client, cluster: Cluster) -> None:
     node = state_of(cluster).find(Node, "ams-hv06")
     assert node
@@ -135,6 +137,7 @@ def test_a_cancelled_run_keeps_its_results(alice: Client) -> None:
     assert runs.step(row) is False or run_of(row).cancelled
 
 
+@pytest.mark.slow
 def test_the_same_tests_can_be_run_again(alice: Client) -> None:
     row = finish(start(alice))
     assert f"{PLAN}?again={row.pk}" in page_of(alice, row)
@@ -214,6 +217,7 @@ def test_a_failover_that_has_not_begun_is_simply_left_out(alice: Client) -> None
     assert Operation.objects.count() == 1
 
 
+@pytest.mark.slow
 def test_hostile_names_are_escaped_in_every_report(alice: Client, cluster: Cluster) -> None:
     sample_cluster.store(cluster, hostile=HOSTILE[:255])
     row = start(alice, *snapshot_tests(alice))
@@ -231,6 +235,7 @@ def snapshot_tests(client: Client) -> list[str]:
     return [name for part in parts if (name := part.partition('"')[0]) != FAILOVER]
 
 
+@pytest.mark.slow
 def test_the_overview_and_the_menu_lead_to_the_report(alice: Client) -> None:
     assert "Not validated yet" in alice.get("/clusters/ams/").content.decode()
     row = finish(start(alice))

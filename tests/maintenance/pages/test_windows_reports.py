@@ -40,6 +40,7 @@ def test_a_simulated_cluster_has_no_report_of_windows(alice):
     assert "Validation report of Windows" not in text(alice.get(PAGE))
 
 
+@pytest.mark.slow
 def test_the_page_follows_the_operation(alice, cluster):
     make_windows(cluster)
     assert "Create the report of Windows" in text(alice.get(PAGE))

@@ -91,6 +91,7 @@ def test_the_search_finds_either_the_copy_or_the_real_clusters(copy, browser, te
     assert "trial" not in named_clusters(search(browser, text, "/"))
 
 
+@pytest.mark.slow
 def test_the_page_of_results_and_a_disabled_copy_do_not_find_the_original(copy, browser):
     html = browser.get("/find/?q=shut down dc-02&copy=trial").text
     assert named_clusters(LINK_TO_ORIGINAL.sub("", html)) == {"trial"}
@@ -111,6 +112,7 @@ def test_a_dialog_names_its_cluster_on_a_page_of_another_one(copy, browser, path
     assert title("utr") == f"hv-ams: {title('ams')}"
 
 
+@pytest.mark.slow
 def test_a_failure_of_a_copy_is_on_no_page_about_all_clusters(copy, browser, root):
     Wall.objects.create(name="Room", slug="room")
     paths = ("/wall/room/", "/handover/", "/incidents/", "/clusters/ams/roles/", "/look-back/", "/")
@@ -132,7 +134,7 @@ def test_a_wall_shows_a_copy_that_it_selects(copy, browser):
     assert "Trial (copy)" in browser.get("/wall/course/").text
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("path", "model"), [(MACHINES, VirtualMachine), ("/admin/clusters/role/", Role)])
 def test_lists_with_bulk_edits_have_a_copy_only_on_request(copy, browser, path, model):
     def listed(query):
@@ -159,6 +161,7 @@ def test_programs_get_copies_with_a_mark(copy, root):
     assert [bool(one["copy_of"]) for one in api.get("clusters").json()["items"]] == [False, True]
 
 
+@pytest.mark.slow
 def test_a_copy_is_deleted_without_its_name_and_the_password(copy, browser):
     path = "/clusters/trial/connection/remove/"
     assert path in browser.get("/clusters/trial/").text

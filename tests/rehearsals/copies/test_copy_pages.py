@@ -56,6 +56,7 @@ def test_a_copy_has_nothing_of_the_connection_and_outlives_its_original(original
         assert "Copy of Amsterdam, taken on" in browser_of(root).get(f"/clusters/trial/{page}").text, page
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_an_operator_resets_a_copy_to_its_beginning(original, root):
     operator, reader = user_of(original, "alice", Grant.Tier.OPERATOR), user_of(original, "bob")
@@ -69,6 +70,7 @@ def test_an_operator_resets_a_copy_to_its_beginning(original, root):
     assert start(copy).find(Role, "payroll") == first
 
 
+@pytest.mark.slow
 def test_earlier_moments_have_no_objects_from_before_a_reset(original, root, monkeypatch):
     copy, now = create_copy(original, root, "Trial"), timezone.now()
     observe(copy, now, f"{SETUP}vm experiment on=N3\n")
@@ -80,6 +82,7 @@ def test_earlier_moments_have_no_objects_from_before_a_reset(original, root, mon
     assert (state.find(Role, "payroll").owner, state.find(Role, "experiment")) == ("N1", None)
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_a_copy_of_an_earlier_moment_has_the_state_of_then(root):
     now = timezone.now()
@@ -102,6 +105,7 @@ def test_the_page_shows_new_names_and_starts_rehearsals(original, root):
     assert "payroll" not in Copy.objects.get().setup
 
 
+@pytest.mark.slow
 def test_wrong_input_gets_its_reason(original, root):
     browser = browser_of(root)
     for values, reason in (
@@ -163,6 +167,7 @@ def test_others_do_not_learn_the_original_of_a_copy_with_replaced_names(original
     assert (origin["original"], origin["original_name"], origin["names_replaced"]) == (None, None, True)
 
 
+@pytest.mark.slow
 def test_the_administration_does_not_name_the_original_to_staff(original, root):
     copy = create_copy(original, root, "Trial", replace_names=True)
     eve = user_of(copy, "eve")

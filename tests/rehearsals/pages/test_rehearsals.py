@@ -92,6 +92,7 @@ def test_one_click_gives_the_report_with_a_tried_change(cluster, alice, bob):
     assert DrillRun.objects.count() == AuditEntry.objects.filter(event="run-started").count() == 1
 
 
+@pytest.mark.slow
 def test_table_is_a_csv_file(cluster, alice):
     async def read(response):
         return b"".join([chunk async for chunk in response]).decode()
@@ -102,6 +103,7 @@ def test_table_is_a_csv_file(cluster, alice):
     assert lines[1].split(",")[2:5] == ["Survives", "2", "0"]
 
 
+@pytest.mark.slow
 def test_names_stay_text(cluster, alice):
     state = states.pinned(states.cluster())
     observe(
@@ -121,6 +123,7 @@ def test_cancelling_stops_the_work(cluster, alice, monkeypatch):
     assert "The run was cancelled." in run(alice)
 
 
+@pytest.mark.slow
 def test_run_of_a_stopped_process_is_taken_over_but_not_without_end(cluster, alice):
     observe(cluster, states.cluster())
     for attempts, expected in ((1, "survives the loss of any one node"), (3, "stopped three times")):
@@ -144,12 +147,14 @@ def test_worse_night_sends_one_alert_also_after_a_run_during_the_day(cluster, al
     assert DrillRun.objects.filter(is_nightly=True).count() == 3
 
 
+@pytest.mark.slow
 def test_new_machines_on_a_volume_send_no_alert(cluster, nightly):
     night()
     observe(cluster, states.cluster(machines=9))
     assert night() == []
 
 
+@pytest.mark.slow
 def test_night_without_a_result_does_not_hide_the_next_loss(cluster, nightly):
     night()
     state = states.cluster()
@@ -181,6 +186,7 @@ def test_accepted_loss_sends_no_alert_until_it_grows(cluster, alice, nightly):
     assert "Accepted by" not in text(alice.get(PAGE))
 
 
+@pytest.mark.slow
 def test_night_that_could_not_run_is_shown_and_reported_once(cluster, alice, nightly, monkeypatch):
     night()
     monkeypatch.setattr(rehearsal_worker, "RESPONSE_TIME", timedelta(0))
@@ -191,6 +197,7 @@ def test_night_that_could_not_run_is_shown_and_reported_once(cluster, alice, nig
     assert "The report below is older" in page
 
 
+@pytest.mark.slow
 def test_night_that_a_restart_has_interrupted_waits_until_the_cluster_responds(cluster, nightly):
     before = timezone.now() - timedelta(hours=1)
     DrillRun.objects.create(cluster=cluster, is_nightly=True, requested_at=before, seen_at=before, attempts=1)
@@ -203,6 +210,7 @@ def test_night_that_a_restart_has_interrupted_waits_until_the_cluster_responds(c
     assert not AlertMessage.objects.exists()
 
 
+@pytest.mark.slow
 def test_missed_night_is_shown_and_waits_for_an_open_run(alice, nightly):
     NightlyDrill.objects.update(last_night=date(2020, 1, 1))
     alice.post(f"{PAGE}start/")
@@ -227,6 +235,7 @@ def test_nights_need_an_hour_and_can_be_ended(alice, nightly):
     assert not NightlyDrill.objects.exists()
 
 
+@pytest.mark.slow
 def test_buttons_of_a_copy_stay_on_the_copy(cluster, alice):
     state = states.pinned(states.cluster())
     observe(cluster, state)
@@ -246,6 +255,7 @@ def test_buttons_of_a_copy_stay_on_the_copy(cluster, alice):
     assert alice.post(f"{page}nights/", {"hour": "2"}).status_code == 409
 
 
+@pytest.mark.slow
 def test_worse_night_is_an_incident_until_it_is_better_or_accepted(cluster, alice, nightly, monkeypatch):
     monkeypatch.setattr("clustermgr.rehearsals.services.endings.KEPT_RUNS", 1)
 

@@ -59,6 +59,7 @@ def test_a_step_that_scenarios_cannot_express_is_named(lab):
     assert not run_scenario(row.scenario).failures
 
 
+@pytest.mark.slow
 @fast
 def test_one_click_is_one_step_and_a_cancellation_another(lab):
     lab.switch("on")
@@ -72,6 +73,7 @@ def test_one_click_is_one_step_and_a_cancellation_another(lab):
     assert not run_scenario(row.scenario).failures
 
 
+@pytest.mark.slow
 @fast
 def test_the_forecast_that_was_shown_is_compared(lab):
     lab.switch("on")
@@ -85,6 +87,7 @@ def test_the_forecast_that_was_shown_is_compared(lab):
     assert page.count("As shown before the step") == page.count("Calculated from the state before the step") == 1
 
 
+@pytest.mark.slow
 @fast
 def test_a_forecast_that_does_not_come_true_names_the_roles(lab):
     lab.switch("on")
@@ -96,6 +99,7 @@ def test_a_forecast_that_does_not_come_true_names_the_roles(lab):
     assert "<b>web</b> Forecast: moves to N" in page
 
 
+@pytest.mark.slow
 @fast
 def test_steps_keep_their_order_while_the_clock_is_paused(lab):
     lab.do(SetClock(0), seconds=0)
@@ -109,6 +113,7 @@ def test_steps_keep_their_order_while_the_clock_is_paused(lab):
     assert "Every forecast came true." in lab.page(row)
 
 
+@pytest.mark.slow
 def test_two_clicks_start_one_recording_and_an_empty_one_is_not_kept(lab):
     assert [lab.switch("on").status_code for _ in range(2)] == [204, 204]
     assert Recording.objects.count() == 1
@@ -116,6 +121,7 @@ def test_two_clicks_start_one_recording_and_an_empty_one_is_not_kept(lab):
     assert not Recording.objects.exists()
 
 
+@pytest.mark.slow
 @fast
 def test_a_job_continues_after_its_console_has_stopped(lab):
     lab.switch("on")
@@ -129,6 +135,7 @@ def test_a_job_continues_after_its_console_has_stopped(lab):
     assert "fail power N1" in Recording.objects.get().scenario
 
 
+@pytest.mark.slow
 @fast
 def test_a_failed_job_is_shown_and_can_be_tried_again(lab, monkeypatch):
     lab.switch("on")
@@ -141,6 +148,7 @@ def test_a_failed_job_is_shown_and_can_be_tried_again(lab, monkeypatch):
     assert "Forecast and result" in lab.repeat(row)
 
 
+@pytest.mark.slow
 @fast
 def test_readers_can_read_a_recording_but_not_change_it(lab):
     lab.switch("on")

@@ -42,7 +42,7 @@ def rehearse(lab: Rig, replace_names: bool = False) -> Recording:
     return row
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("replace_names", [False, True])
 def test_a_repetition_lists_what_ends_differently_with_the_real_names(lab, replace_names):
     row = rehearse(lab, replace_names)
@@ -95,6 +95,7 @@ def test_a_guest_of_a_copy_neither_learns_the_original_nor_saves_into_it(lab):
     assert Recording.objects.get().repeated_at
 
 
+@pytest.mark.slow
 def test_a_repetition_has_no_result_if_the_cluster_stops_responding_while_it_waits(lab):
     row = rehearse(lab)
     lab.repeat(row)
@@ -105,6 +106,7 @@ def test_a_repetition_has_no_result_if_the_cluster_stops_responding_while_it_wai
     assert [(recording.mark.word, recording.repeated_at) for recording in listed] == [("No result", None)]
 
 
+@pytest.mark.slow
 def test_deleting_a_recording_ends_its_calculation(lab, monkeypatch):
     async def delete_and_wait(*args, timeout_s):
         await in_database_thread(Recording.objects.all().delete)

@@ -73,6 +73,7 @@ def manage(*arguments: object) -> str:
     return output.getvalue()
 
 
+@pytest.mark.slow
 def test_a_restore_returns_the_data_of_the_backup(tmp_path: Path) -> None:
     cluster = services.add_cluster("lab", "Lab", "pretend")
     before = Ledger.objects.get(cluster=cluster)
@@ -86,6 +87,7 @@ def test_a_restore_returns_the_data_of_the_backup(tmp_path: Path) -> None:
     assert Ledger.objects.get().epoch != before.epoch
 
 
+@pytest.mark.slow
 def test_a_restore_keeps_the_newer_entries_of_the_audit_log(tmp_path: Path) -> None:
     write(2)
     User.objects.create_user("unsealed-in-the-backup")
@@ -99,6 +101,7 @@ def test_a_restore_keeps_the_newer_entries_of_the_audit_log(tmp_path: Path) -> N
     assert "Sealed entries: 8." in manage("checkaudit", "--seal", seal)
 
 
+@pytest.mark.slow
 def test_a_restore_over_another_audit_log_names_its_last_seal(tmp_path: Path) -> None:
     write(2)
     manage("backup", tmp_path / "copy")
@@ -111,6 +114,7 @@ def test_a_restore_over_another_audit_log_names_its_last_seal(tmp_path: Path) ->
     assert "Sealed entries: 2." in manage("checkaudit")
 
 
+@pytest.mark.slow
 def test_a_backup_is_private_and_holds_no_sessions(tmp_path: Path) -> None:
     expires_at = timezone.now() + timedelta(hours=1)
     Session.objects.create(session_key="key-of-alice", session_data="x", expire_date=expires_at)
@@ -123,6 +127,7 @@ def test_a_backup_is_private_and_holds_no_sessions(tmp_path: Path) -> None:
     assert Session.objects.count() == 2
 
 
+@pytest.mark.slow
 def test_a_restore_does_not_return_the_access_of_revoked_screens(tmp_path: Path) -> None:
     now, wall = timezone.now(), Wall.objects.create(name="Room", slug="room")
     times = {"paired_at": now, "seen_at": now, "access_until": now + timedelta(days=90)}
@@ -133,6 +138,7 @@ def test_a_restore_does_not_return_the_access_of_revoked_screens(tmp_path: Path)
     assert list(Screen.objects.filter(revoked_at=None)) == [kept]
 
 
+@pytest.mark.slow
 def test_a_restore_keeps_valid_tokens_and_revives_no_ended_one(tmp_path: Path) -> None:
     now, owner = timezone.now(), User.objects.create_user("alice")
     (leaked, leaked_text), (kept, text) = (tokens.create(owner, name, ["read"], now) for name in ("leaked", "kept"))
@@ -161,6 +167,7 @@ def test_a_second_restore_keeps_the_original_database(tmp_path: Path) -> None:
         assert User.objects.filter(username="only-in-the-original").exists()
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(connection.vendor != "sqlite", reason="only the files of SQLite can be missing")
 def test_a_restore_into_an_empty_folder_names_no_previous_database(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -198,6 +205,7 @@ def test_a_backup_by_newer_client_programs_can_be_restored(tmp_path: Path, monke
     assert User.objects.get().username == "alice"
 
 
+@pytest.mark.slow
 def test_the_backup_says_that_the_credential_keys_are_a_separate_file(tmp_path: Path, settings: Settings) -> None:
     settings.CREDENTIAL_KEYS_FILE = tmp_path / "credential-keys"
     assert "decrypts" not in manage("backup", tmp_path / "one")
@@ -222,6 +230,7 @@ def test_a_file_that_is_no_backup_is_refused(tmp_path: Path) -> None:
         manage("restore", tmp_path / "nothing")
 
 
+@pytest.mark.slow
 def test_a_backup_of_a_newer_version_is_refused(tmp_path: Path) -> None:
     with connection.cursor() as cursor:
         cursor.execute(
@@ -235,6 +244,7 @@ def test_a_backup_of_a_newer_version_is_refused(tmp_path: Path) -> None:
         manage("restore", tmp_path / "copy")
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(connection.vendor != "sqlite", reason="tests/servers does this with PostgreSQL")
 def test_a_restore_is_refused_while_the_console_runs(tmp_path: Path) -> None:
     manage("backup", tmp_path / "copy")

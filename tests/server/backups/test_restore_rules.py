@@ -88,7 +88,7 @@ def open_work(controlled):
     OpenIdLinkRequest.objects.create(provider=provider, subject="s", is_email_verified=True, requested_at=now)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("is_lost", [False, True], ids=["over the database", "database is gone"])
 def test_no_work_of_the_backup_continues(controlled, tmp_path, is_lost):
     open_work(controlled)
@@ -116,6 +116,7 @@ def test_no_work_of_the_backup_continues(controlled, tmp_path, is_lost):
     assert not patching.run_of(PatchingRun.objects.get()).paused
 
 
+@pytest.mark.slow
 def test_what_was_called_off_after_the_backup_stays_so(controlled, tmp_path):
     open_work(controlled)
     manage("backup", tmp_path / "copy")
@@ -130,7 +131,7 @@ def test_what_was_called_off_after_the_backup_stays_so(controlled, tmp_path):
         assert not Silence.objects.exists()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("is_lost", "options", "working"),
     [(False, (), ["kept"]), (True, (), ["deleted", "ended", "kept"]), (True, ("--end-access",), [])],
@@ -158,6 +159,7 @@ def test_ended_access_stays_ended_or_the_administrator_is_warned(alice, tmp_path
     assert [name for name in names if recovery.use(alice, codes[name], now)] == working
 
 
+@pytest.mark.slow
 def test_the_screens_of_a_backup_keep_their_access_on_a_new_installation(alice, tmp_path):
     now, wall = timezone.now(), Wall.objects.create(name="Room", slug="room")
     Screen.objects.create(wall=wall, name="a", key_digest="a", paired_at=now, seen_at=now, access_until=now + HOUR)

@@ -98,6 +98,7 @@ def test_a_read_only_database_is_a_fault(root: Client, controlled: Cluster) -> N
     assert shown["Database"] == "The console cannot write to its database: the database is read-only. Fault"
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite can be made full for one connection")
 @pytest.mark.django_db(transaction=True)
 def test_a_full_disk_is_a_fault_until_there_is_room_again(root: Client) -> None:

@@ -174,6 +174,7 @@ def test_another_process_shows_the_same(cluster: Cluster) -> None:
     assert without_age() == first
 
 
+@pytest.mark.slow
 def test_more_clusters_need_no_more_queries(cluster: Cluster) -> None:
     def count_queries() -> int:
         page()

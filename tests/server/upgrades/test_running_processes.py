@@ -117,6 +117,7 @@ def test_a_shared_file_is_served_until_a_week_after_its_version(db, client, sett
         assert client.get(f"/static/{SHEET}").status_code == status
 
 
+@pytest.mark.slow
 def test_superusers_see_each_process_with_its_version_and_clusters(admin_client):
     own = stored_format.own_format()
     controller = other_process(stored_format=own, computer=HOSTILE)

@@ -45,6 +45,7 @@ def test_a_name_is_enough_and_a_check_creates_nothing(api, reader):
     assert requested() == CreateMachine("WEB-77", memory_mb=4096, size_mb=81920)
 
 
+@pytest.mark.slow
 def test_the_password_is_hashed_and_a_repeated_request_creates_one_machine(api, machine):
     body = {
         "name": "WEB-77",
@@ -63,6 +64,7 @@ def test_the_password_is_hashed_and_a_repeated_request_creates_one_machine(api, 
     assert api.post(MACHINES, body | {"cpus": 3}, key).json()["code"] == "key-used"
 
 
+@pytest.mark.slow
 def test_a_wrong_new_machine_is_refused_at_its_field(api, machine):
     wrong = [
         ("name", {"name": "dc-02"}),
@@ -86,6 +88,7 @@ def test_settings_that_were_read_change_nothing(api, reader, machine):
         assert api.send("PATCH", SETTINGS, body).json() == {"changed": False, "operations": [], "changes": []}
 
 
+@pytest.mark.slow
 def test_only_the_named_settings_become_one_command(api, reader, machine):
     body = {"memory_mb": 6144, "offline_action": "shut-down", "adapters": [{"id": "net1", "vlan": 7}],
             "disks": [{"id": "d1", "size_mb": 90000}], "new_disk": {"name": "Data", "size_mb": 100}}  # fmt: skip
@@ -108,6 +111,7 @@ def test_a_setting_that_cannot_be_changed_is_not_ignored(api, machine):
         assert api.send("PATCH", SETTINGS, body).json()["field"] in body
 
 
+@pytest.mark.slow
 def test_hyper_v_has_its_own_options_and_no_tags(superuser):
     store(services.add_cluster("hv", "hv", "windows"), **OFF)
     path = f"clusters/hv/machines/{ROLE}/settings"

@@ -3,6 +3,8 @@
 import re
 from dataclasses import replace
 
+import pytest
+
 from clusters.domain.items import Node
 from clusters.domain.states import NodeState
 from clusters.presenters.current_state import state_of
@@ -49,6 +51,7 @@ def test_the_menu_of_the_cluster_opens_the_page(bob):
     assert opened["HX-Redirect"] == PAGE
 
 
+@pytest.mark.slow
 def test_a_memory_without_a_number_means_one_machine(bob):
     page = bob.get(PAGE, {"memory": "6000 GB", "count": ""}).content.decode()
     assert "There is no room for a new virtual machine." in page

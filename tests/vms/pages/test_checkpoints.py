@@ -41,6 +41,7 @@ def test_the_present_state_may_continue_any_checkpoint() -> None:
     assert draw(CHECKPOINTS, "unknown") == ["now", "a", "`b", " +d", " `c"]
 
 
+@pytest.mark.slow
 def test_long_chains_and_circles_of_checkpoints_can_be_drawn() -> None:
     chain = tuple(checkpoint(str(number), str(number - 1)) for number in range(2000))
     assert len(draw(chain, "1999")) == 2001

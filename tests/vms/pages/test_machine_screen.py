@@ -78,6 +78,7 @@ async def test_the_screen_is_carried_in_both_directions_and_recorded(alice, scre
     assert (record.requested_by_name, record.subject_name, record.status) == ("alice", "DC-01", "succeeded")
 
 
+@pytest.mark.slow
 async def test_a_ticket_is_valid_once(alice, screen):
     ticket = await ticket_of(alice)
     async with connected(alice, ticket) as first:
@@ -95,6 +96,7 @@ async def test_a_ticket_is_valid_for_a_minute(alice, screen):
         assert await close_code(browser) == FORBIDDEN
 
 
+@pytest.mark.slow
 async def test_a_ticket_is_valid_for_one_user_and_one_machine(alice, cluster, screen):
     ticket = await ticket_of(alice)
     dave = await sync_to_async(_browser)("dave", cluster, Grant.Tier.OPERATOR)
@@ -122,6 +124,7 @@ async def test_the_screen_closes_when_the_permission_or_the_session_ends(alice, 
         assert await close_code(browser) == FORBIDDEN
 
 
+@pytest.mark.slow
 async def test_two_users_see_who_else_is_connected(alice, cluster, screen):
     dave = await sync_to_async(_browser)("dave", cluster, Grant.Tier.OPERATOR)
     async with connected(alice, await ticket_of(alice)) as first, connected(dave, await ticket_of(dave)) as second:
@@ -142,6 +145,7 @@ def page_of(client, role=MACHINE):
     return client.get(reverse("machine-screen", args=["ams", role])).content.decode()
 
 
+@pytest.mark.slow
 def test_menus_and_the_page_say_why_a_reader_cannot_connect(alice, bob):
     menus = [client.get(reverse("menu", args=["ams", "role", MACHINE])).content.decode() for client in (alice, bob)]
     links = [re.search(r'<button[^>]*id="menu-item-open-screen"[^>]*>', menu)[0] for menu in menus]
@@ -168,6 +172,7 @@ def test_simulated_machines_show_a_picture_of_their_state(cluster, alice, power,
     assert shown in page
 
 
+@pytest.mark.slow
 def test_the_page_names_the_command_that_installs_novnc(cluster, alice, monkeypatch):
     info = snapshots.current(cluster.pk).state.cluster
     sample_cluster.store(cluster, instead=(replace(info, traits=()),))

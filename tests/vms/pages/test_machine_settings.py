@@ -80,6 +80,7 @@ def test_an_unchanged_form_changes_nothing(alice: Client) -> None:
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("machine")
 def test_all_changes_are_one_command(alice: Client) -> None:
     changes: Mapping[str, list[str]] = {
@@ -105,6 +106,7 @@ def test_all_changes_are_one_command(alice: Client) -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("machine")
 def test_the_summary_says_when_each_change_is_applied(alice: Client) -> None:
     entered = shown(alice) | {"memory": ["24"], "cpus": ["8"], "size-d2": ["3"]}
@@ -122,7 +124,7 @@ def test_the_summary_says_what_the_cluster_would_refuse(alice: Client) -> None:
     assert "System" in page.partition('id="change-count"')[2].partition("</span>")[0]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.usefixtures("machine")
 @pytest.mark.parametrize(
     ("changes", "message"),
@@ -141,6 +143,7 @@ def test_wrong_input_is_explained(alice: Client, changes: dict[str, list[str]], 
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_changes_of_two_people_are_not_mixed(alice: Client, cluster: Cluster, machine: VirtualMachine) -> None:
     opened = shown(alice)
     sample_cluster.store(cluster, instead=(replace(machine, cpus=16, notes="Theirs"),))
@@ -155,6 +158,7 @@ def test_changes_of_two_people_are_not_mixed(alice: Client, cluster: Cluster, ma
     assert requested().values == (("cpus", "8"),)
 
 
+@pytest.mark.slow
 def test_a_stored_change_can_be_cancelled(alice: Client, cluster: Cluster, machine: VirtualMachine) -> None:
     sample_cluster.store(cluster, instead=(replace(machine, pending=(("cpus", "8"),)),))
     entered = shown(alice)
@@ -177,6 +181,7 @@ def test_a_simulated_machine_gets_another_name(alice: Client, machine: VirtualMa
     assert codec.decode(Operation.objects.get().command) == SetMachine("dc-02", (("name", "DC-NEW"),))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("machine")
 def test_vlans_and_automatic_actions_are_part_of_the_command(alice: Client) -> None:
     changes: Mapping[str, list[str]] = {
@@ -197,6 +202,7 @@ def test_vlans_and_automatic_actions_are_part_of_the_command(alice: Client) -> N
     )
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("machine")
 def test_the_page_says_what_pacemaker_clusters_do_not_have(alice: Client, cluster: Cluster) -> None:
     info = state_of(cluster).cluster

@@ -146,6 +146,7 @@ def test_wrong_fields_that_the_page_hides_do_not_block_it(alice: Client) -> None
     assert (requested().user, requested().ssh_key, requested().password_hash) == ("", "", "")
 
 
+@pytest.mark.slow
 def test_a_cloud_image_needs_a_key_or_a_password(cluster: Cluster, alice: Client) -> None:
     entered = cloud_image(cluster)
     assert "so that you can sign in." in unescape(alice.post(PAGE, entered).content.decode())

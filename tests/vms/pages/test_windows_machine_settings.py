@@ -47,6 +47,7 @@ def test_a_running_machine_is_promised_nothing_for_its_next_start(alice, cluster
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_the_options_of_hyper_v_become_one_command(alice, cluster):
     entered = form(alice, cluster, **OFF)
     del entered["processor_compatibility"]
@@ -63,6 +64,7 @@ def test_the_options_of_hyper_v_become_one_command(alice, cluster):
     )  # fmt: skip
 
 
+@pytest.mark.slow
 def test_what_is_read_after_the_page_was_opened_is_not_overwritten(alice, cluster):
     unread = {"has_tpm": None, "processor_compatibility": None, "integration_services": ()}
     entered = form(alice, cluster, adapters=(NetworkAdapter("a", "Production"),), **unread)

@@ -63,18 +63,21 @@ async def test_a_screen_receives_changes_of_its_wall(ledger: LedgerWriter, scree
     assert "wall-" in await next_message(socket, f':{seq}"')
 
 
+@pytest.mark.slow
 async def test_revoking_a_screen_closes_its_page(screen: Browser, connect: Connect) -> None:
     socket = await opened(connect, screen)
     await sync_to_async(screens.revoke)(await Screen.objects.aget(), timezone.now())
     assert await closed(socket) == consumers.FORBIDDEN
 
 
+@pytest.mark.slow
 async def test_deleting_a_wall_closes_its_pages(wall: Wall, screen: Browser, connect: Connect) -> None:
     socket = await opened(connect, screen)
     await sync_to_async(settings.delete)(wall)
     assert await closed(socket) == consumers.FORBIDDEN
 
 
+@pytest.mark.slow
 async def test_new_settings_load_the_wall_again(wall: Wall, screen: Browser, connect: Connect) -> None:
     socket = await opened(connect, screen)
     await Wall.objects.aupdate(masked=True)
@@ -82,7 +85,7 @@ async def test_new_settings_load_the_wall_again(wall: Wall, screen: Browser, con
     assert await next_message(socket, "resync") == consumers.RESYNC
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ["/clusters/lab/roles/", "/", "/wall/other/", "/clusters/lab/"])
 async def test_the_key_of_a_screen_opens_no_other_page(screen: Browser, connect: Connect, page: str) -> None:
     await Wall.objects.acreate(name="Other", slug="other")
@@ -91,6 +94,7 @@ async def test_the_key_of_a_screen_opens_no_other_page(screen: Browser, connect:
     assert await closed(socket) == consumers.FORBIDDEN
 
 
+@pytest.mark.slow
 async def test_each_screen_has_its_own_limit_of_open_pages(
     wall: Wall, screen: Browser, connect: Connect, settings: Settings
 ) -> None:
@@ -105,6 +109,7 @@ async def test_each_screen_has_its_own_limit_of_open_pages(
     assert await closed(socket) == consumers.TOO_MANY_PAGES
 
 
+@pytest.mark.slow
 async def test_an_open_wall_shows_planned_work_until_it_is_removed(
     ledger: LedgerWriter, screen: Browser, connect: Connect
 ) -> None:
@@ -116,6 +121,7 @@ async def test_an_open_wall_shows_planned_work_until_it_is_removed(
     assert "New firmware" not in await next_message(socket, "wall-planned")
 
 
+@pytest.mark.slow
 async def test_all_open_screens_share_the_write_of_when_they_were_last_seen(
     wall: Wall, screen: Browser, connect: Connect
 ) -> None:

@@ -95,6 +95,7 @@ def test_behind_https_the_cookie_is_secure_and_only_of_this_server(
     assert request_code(screen).cookies["__Host-screen"]["secure"]
 
 
+@pytest.mark.slow
 def test_the_key_opens_only_its_wall(root: Client, screen: Client) -> None:
     Wall.objects.create(name="Other", slug="other")
     pair(root, screen)
@@ -154,6 +155,7 @@ def test_another_browser_with_the_same_code_gets_no_access(root: Client, screen:
     assert Client().get("/wall/room/").headers["Location"].startswith("/accounts/login/")
 
 
+@pytest.mark.slow
 def test_a_network_can_show_only_some_codes(screen: Client, db: None) -> None:
     for _ in range(pairing.MAX_CODES_PER_NETWORK):
         assert shown_code(Client())[3] == " "
@@ -180,6 +182,7 @@ def test_an_incomplete_code_is_no_attempt(root: Client, screen: Client) -> None:
     assert "Screen found" in root.post("/walls/find/", {"code": PairingCode.objects.get().code}).content.decode()
 
 
+@pytest.mark.slow
 def test_waiting_screens_are_not_listed(root: Client, screen: Client) -> None:
     code = shown_code(screen)
     for path in ("/walls/", "/admin/clusters/pairingcode/"):
@@ -189,6 +192,7 @@ def test_waiting_screens_are_not_listed(root: Client, screen: Client) -> None:
         assert code.replace(" ", "") not in page
 
 
+@pytest.mark.slow
 def test_a_revoked_screen_says_so_and_can_be_connected_again(root: Client, screen: Client) -> None:
     connected, key = pair(root, screen), screen.cookies["screen"].value
     path = f"/walls/revoke/?screen={connected.pk}"

@@ -141,6 +141,7 @@ def test_a_migration_gives_masked_names_to_objects_that_have_none(cluster: Clust
     assert MaskedNumber.objects.filter(kind="role").exists()
 
 
+@pytest.mark.slow
 def test_the_search_finds_masked_names(wall: Wall, cluster: Cluster, alice: Client, charlie: Client) -> None:
     letter = letters(cluster.pk)
     number = numbers_of(cluster.pk, "role", ["sql-prod-01"])["sql-prod-01"]

@@ -36,6 +36,7 @@ def test_the_largest_tiles_that_fit_are_used() -> None:
     assert {layout_of(blocks).size.across: blocks for blocks in clusters.values()} == clusters
 
 
+@pytest.mark.slow
 @settings(max_examples=60)
 @given(st.lists(st.lists(st.integers(0, 140), max_size=70), max_size=8))
 def test_columns_never_overlap(blocks: list[list[int]]) -> None:

@@ -116,6 +116,7 @@ def test_a_masked_wall_shows_no_name_in_a_reason(cluster: Cluster, browser: Clie
     assert not {"SQL", "sql", "AMS", "ams", "R-"} & {word for part in text.split() for word in (part[:3], part[:2])}
 
 
+@pytest.mark.slow
 def test_no_problems_are_claimed_only_if_that_is_certain(cluster: Cluster, browser: Client) -> None:
     assert rows(browser) == []  # a role has failed, but its incident is not stored yet
     cluster.delete()

@@ -51,6 +51,7 @@ def test_the_first_page_explains_what_a_wall_is(root: Client) -> None:
     assert 'href="/walls/"' in root.get("/").content.decode()
 
 
+@pytest.mark.slow
 def test_a_new_wall_is_created_with_its_settings(root: Client) -> None:
     page = root.get("/walls/?new").content.decode()
     assert "New wall" in page
@@ -71,6 +72,7 @@ def test_a_wall_keeps_its_address_when_it_gets_another_name(root: Client) -> Non
     assert (wall.slug, wall.name, wall.masked) == ("operations-room", "Reception", True)
 
 
+@pytest.mark.slow
 def test_a_wall_can_show_some_clusters(root: Client, cluster: Cluster) -> None:
     other = services.add_cluster("utr", "hv-utr", "simulator")
     assert "Select at least one cluster." in save(root, all_clusters="off")[1]
@@ -102,6 +104,7 @@ def test_wrong_settings_are_explained_and_kept(root: Client, changed: dict[str, 
     assert not Wall.objects.exists()
 
 
+@pytest.mark.slow
 def test_two_walls_never_have_the_same_name_or_address(root: Client) -> None:
     save(root)
     assert "Another wall has this name." in save(root, name="OPERATIONS ROOM")[1]
@@ -116,6 +119,7 @@ def test_the_wall_is_not_dimmed_without_times(root: Client) -> None:
     assert Wall.objects.get().dim_from is None
 
 
+@pytest.mark.slow
 def test_screens_show_whether_they_are_in_use(root: Client) -> None:
     wall = Wall.objects.create(name="Room", slug="room")
     screen_of(wall, name="Left", resolution="1920 × 1080")
@@ -158,6 +162,7 @@ def test_the_administration_records_who_changed_what(root: Client) -> None:
     assert list(recorded)[1:] == [("Operations room", CHANGE, "inches"), *changes]
 
 
+@pytest.mark.slow
 def test_the_administration_changes_many_walls_at_a_time(root: Client) -> None:
     for name in ("one", "two"):
         Wall.objects.create(name=name, slug=name)
@@ -172,6 +177,7 @@ def test_the_administration_changes_many_walls_at_a_time(root: Client) -> None:
     )
 
 
+@pytest.mark.slow
 def test_the_administration_checks_a_wall_as_the_page_does(root: Client) -> None:
     place = "/admin/clusters/wall/add/"
     assert root.get(place).status_code == 200

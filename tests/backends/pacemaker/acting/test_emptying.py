@@ -69,7 +69,7 @@ def test_a_written_constraint_has_a_new_epoch(tmp_path: Path, present: Sequence[
     assert (written.version, written.node_bans) == ((0, 2, 0), (changed,))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("purpose", "programs"), [(Purpose.PAUSE, STANDBY), (Purpose.STOP, STOP)])
 def test_a_node_is_paused_or_stopped_when_its_roles_have_left(
     tmp_path: Path, purpose: Purpose, programs: list[tuple[str, ...]]
@@ -184,6 +184,7 @@ async def test_a_resume_ends_every_pause(tmp_path: Path) -> None:
     assert (await cluster.backend.observe("")).tasks["own-2"].phase is Phase.SUCCEEDED
 
 
+@pytest.mark.slow
 async def test_the_cluster_service_is_stopped_on_the_node_itself_when_it_is_empty(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, cib(("vm1", "node1")))
     await cluster.backend.observe("")
@@ -196,6 +197,7 @@ async def test_the_cluster_service_is_stopped_on_the_node_itself_when_it_is_empt
     assert cluster.programs() == [("node1", STOP[0])]
 
 
+@pytest.mark.slow
 async def test_the_cluster_service_does_not_stop_if_a_role_becomes_unable_to_leave(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, cib(("vm1", "node1")))
     await cluster.backend.observe("")
@@ -228,6 +230,7 @@ def test_the_patch_command_does_not_run_while_a_role_cannot_leave(tmp_path: Path
     assert refused.value.message.code == "patch-command-needs-drain"
 
 
+@pytest.mark.slow
 async def test_cancelling_a_drain_lets_roles_return_before_the_node_is_in_standby(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, cib(*ON_NODE1))
     await cluster.backend.observe("")

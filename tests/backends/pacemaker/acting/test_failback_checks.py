@@ -89,7 +89,7 @@ CROWDED = {
 }
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("text", CROWDED.values(), ids=CROWDED)
 async def test_the_other_roles_return(tmp_path, text):
     cluster = await observed(text, tmp_path)
@@ -101,6 +101,7 @@ async def test_the_other_roles_return(tmp_path, text):
     assert "paused" not in sentence(task.message)
 
 
+@pytest.mark.slow
 async def test_harmless_failbacks_are_written_in_one_change(tmp_path):
     cluster = await observed(drained("web db"), tmp_path)
     await cluster.backend.submit("k", BACK)
@@ -109,6 +110,7 @@ async def test_harmless_failbacks_are_written_in_one_change(tmp_path):
     assert (task.phase, task.message.code) == (Phase.SUCCEEDED, "")
 
 
+@pytest.mark.slow
 async def test_the_result_names_a_machine_that_cannot_be_live_migrated(tmp_path):
     cluster = await observed(db_cannot_migrate(drained("web db")), tmp_path)
     await cluster.backend.submit("k", BACK)
@@ -126,6 +128,7 @@ async def test_without_a_plan_no_role_returns_where_roles_can_displace_each_othe
     assert reasons(await result(cluster, TOGETHER)) == {"web": "failback-not-checked"}
 
 
+@pytest.mark.slow
 async def test_a_resume_that_would_leave_a_follower_without_a_node_is_refused(tmp_path):
     prefers = '<rsc_location id="prefers" rsc="web" node="node3" score="INFINITY"/>'
     text = drained("web", FOLLOWS + prefers + bars("db", "node3"), running=TOGETHER)
@@ -133,6 +136,7 @@ async def test_a_resume_that_would_leave_a_follower_without_a_node_is_refused(tm
     assert await refused(cluster, ResumeNode("3", Failback.NONE)) == ("would-stop-machines", "db")
 
 
+@pytest.mark.slow
 async def test_cancelling_a_drain_does_not_restart_a_machine_that_has_left(tmp_path):
     prefers = '<rsc_location id="prefers" rsc="db" node="node1" score="500"/>'
     cluster = await observed(db_cannot_migrate(cib(prefers, bans=[ban()])), tmp_path)

@@ -191,13 +191,14 @@ async def test_a_command_without_such_an_effect_is_sent(tmp_path, text, command)
     assert [argv for node in cluster.nodes for argv in node.changes()]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("on_node1", "reason"), [(set(), None), (None, STOPS_WEB)], ids=["gone", "no answer"])
 async def test_only_the_hypervisor_can_say_that_a_blocked_machine_is_gone(tmp_path, on_node1, reason):
     cluster = await observed(blocked(cib(ONLY_NODE3, **NODE3_PAUSED)), tmp_path, Hosts({"node1": on_node1}))
     assert await refused(cluster, commands.CleanUp("web")) == reason
 
 
+@pytest.mark.slow
 async def test_a_move_that_leaves_another_machine_without_a_node_is_refused(tmp_path):
     cluster = await observed(cib(APART + bars("db", "node1", "node3"), web={"priority": 1000}), tmp_path)
     await cluster.backend.move_role("k", "web", "2", MoveKind.LIVE)
@@ -273,6 +274,7 @@ async def test_a_drain_does_not_continue_after_the_cluster_was_silent_for_an_hou
     assert cluster.programs() == []
 
 
+@pytest.mark.slow
 async def test_a_drain_that_has_stopped_does_not_continue_by_itself(tmp_path):
     pause = ban(pattern=WITHOUT_WEB)
     cluster = await observed(cib(web=UNMANAGED, bans=[pause]), tmp_path)

@@ -112,6 +112,7 @@ async def test_a_move_to_a_node_that_pacemaker_excludes_is_refused(
     assert not changes
 
 
+@pytest.mark.slow
 async def test_in_an_opt_in_cluster_a_move_allows_its_target_node(tmp_path: Path) -> None:
     ended, changes = await request_move(OPT_IN, tmp_path, "")
     assert ended
@@ -121,6 +122,7 @@ async def test_in_an_opt_in_cluster_a_move_allows_its_target_node(tmp_path: Path
     assert "console-live-to-op" in changes[0]
 
 
+@pytest.mark.slow
 async def test_a_move_to_the_node_of_a_conflicting_role_is_refused(tmp_path: Path) -> None:
     ended, _ = await request_move(CONFLICTING, tmp_path, "2")
     assert ended
@@ -129,6 +131,7 @@ async def test_a_move_to_the_node_of_a_conflicting_role_is_refused(tmp_path: Pat
     assert (await request_move(CONFLICTING, tmp_path, ""))[1]
 
 
+@pytest.mark.slow
 async def test_a_live_migration_that_would_be_a_restart_is_refused(tmp_path: Path) -> None:
     cib = build_cib(VM + OTHER, TOGETHER + AFTER, running=[*HERE, ("b", "node1")])
     ended, changes = await request_move(cib, tmp_path, "2")
@@ -163,6 +166,7 @@ async def test_without_the_scheduler_only_a_move_to_a_chosen_node_is_possible(
     assert len([argv for node in nodes for argv in node.changes()]) == change_count
 
 
+@pytest.mark.slow
 async def test_of_several_waiting_moves_only_those_without_capacity_are_refused(tmp_path: Path) -> None:
     machines = "".join(dummy(name, sized(4, name)) for name in ("a", "b", "vm"))
     capacity = {"node1": sized(12, "n1"), "node2": sized(8, "n2"), "node3": sized(0, "n3")}

@@ -4,6 +4,8 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import timedelta
 
+import pytest
+
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, continuation_key
 from clusters.domain.commands import Failback, ResumeNode
@@ -110,6 +112,7 @@ async def test_a_constraint_that_exists_already_is_no_error() -> None:
     await backend.submit("k", BACK)
 
 
+@pytest.mark.slow
 async def test_cancelling_between_the_steps_removes_the_stored_roles() -> None:
     backend, nodes = await start_resume()
     replay(nodes, after_first_step)

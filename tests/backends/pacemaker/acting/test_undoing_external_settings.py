@@ -60,7 +60,7 @@ def test_a_role_is_unmanaged_although_its_resources_say_otherwise(tmp_path: Path
     assert is_reached(ManageRole("c", False), view_after(ManageRole("c", False), clone, tmp_path))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("command", "attribute"), [
     (ResumeNode("1", Failback.NONE), "standby"), (MaintainNode("1", False), "maintenance"),
 ])  # fmt: skip

@@ -69,6 +69,7 @@ async def test_a_reachable_cluster_is_added(node: Node) -> None:
     assert await Ledger.objects.filter(cluster__slug="lab").aexists()
 
 
+@pytest.mark.slow
 async def test_the_options_contain_the_path_of_the_key_and_not_the_key(node: Node) -> None:
     await add(node)
     options = (await Cluster.objects.aget(slug="lab")).options
@@ -101,6 +102,7 @@ async def test_an_unreachable_cluster_can_be_added_with_unseen(node: Node) -> No
     assert await stored_clusters() == [("lab", "pacemaker")]
 
 
+@pytest.mark.slow
 async def test_two_clusters_cannot_have_the_same_slug(node: Node) -> None:
     await add(node)
     with pytest.raises(CommandError):
@@ -117,6 +119,7 @@ async def test_an_invalid_address_is_refused_with_a_message(node: Node) -> None:
         await add(node, node=[])
 
 
+@pytest.mark.slow
 async def test_a_stored_key_is_encrypted_and_used_to_connect(node: Node) -> None:
     given = {"key_file": "", "known_hosts_file": "", "store_key": str(node.folder / "id")}
     output = await add(node, **given, host_key=[f"node1={keys.fingerprint(node.host_key)}"])
@@ -126,6 +129,7 @@ async def test_a_stored_key_is_encrypted_and_used_to_connect(node: Node) -> None
     assert options["nodes"]["node1"]["host_key"].split()[:2] == node.host_key.split()[:2]
 
 
+@pytest.mark.slow
 async def test_unseen_stores_confirmed_host_keys_and_names_unreachable_nodes(node: Node) -> None:
     given: dict[str, Any] = {"key_file": "", "known_hosts_file": "", "store_key": str(node.folder / "id")}
     given["node"] = [f"node1={HOST}:{node.port}", f"node2={HOST}:1"]
@@ -157,12 +161,14 @@ async def test_unconfirmed_host_keys_are_printed_and_no_cluster_is_added(node: N
     assert (node.logins, await stored_clusters()) == (0, [])
 
 
+@pytest.mark.slow
 async def test_a_private_key_can_be_read_from_standard_input(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("sys.stdin", TextIOWrapper(BytesIO((node.folder / "id").read_text().encode("utf-16"))))
     await add(node, key_file="", store_key="-")
     assert await Credential.objects.acount() == 1
 
 
+@pytest.mark.slow
 async def test_a_cluster_can_be_added_through_a_jump_host(node: Node, tmp_path: Path) -> None:
     folder = tmp_path / "gate"
     folder.mkdir()
@@ -187,6 +193,7 @@ async def test_an_invalid_private_key_is_refused_without_printing_it(node: Node,
         await add(node, key_file="", store_key=str(tmp_path / "missing"))
 
 
+@pytest.mark.slow
 async def test_access_is_read_only_unless_actions_are_allowed(node: Node) -> None:
     assert "read-only access" in await add(node)
     await Cluster.objects.all().adelete()
@@ -194,6 +201,7 @@ async def test_access_is_read_only_unless_actions_are_allowed(node: Node) -> Non
     assert (await Cluster.objects.aget(slug="lab")).options["acts"] is True
 
 
+@pytest.mark.slow
 async def test_check_adds_no_cluster_and_prints_failed_tests(node: Node) -> None:
     node.answers.update(answers("node1"))
     assert "The account can read the cluster." in await add(node, "--check")
@@ -203,6 +211,7 @@ async def test_check_adds_no_cluster_and_prints_failed_tests(node: Node) -> None
     assert await stored_clusters() == []
 
 
+@pytest.mark.slow
 async def test_check_tests_the_connection_of_an_existing_cluster(node: Node) -> None:
     node.answers.update(answers("node1"))
     await add(node)
@@ -212,6 +221,7 @@ async def test_check_tests_the_connection_of_an_existing_cluster(node: Node) -> 
         await add(node, "--check", node=[])
 
 
+@pytest.mark.slow
 async def test_the_patch_command_is_stored_as_an_option(node: Node) -> None:
     with pytest.raises(CommandError, match="one program with its arguments"):
         await add(node, option=["patch_command=apt-get update && reboot"])

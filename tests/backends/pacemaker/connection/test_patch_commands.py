@@ -121,6 +121,7 @@ async def test_the_result_is_unknown_if_only_the_connection_is_lost(
     assert site.node.commands.count(LINE) == 1
 
 
+@pytest.mark.slow
 async def test_a_command_that_takes_too_long_is_reported(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module, "TIME_LIMIT_SECONDS", 0.5)
     site.node.answers[LINE] = None

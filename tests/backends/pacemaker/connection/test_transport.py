@@ -218,6 +218,7 @@ async def test_a_local_program_gets_its_input() -> None:
     assert "LC_ALL=C" in (await Local("here").run(["env"], DEADLINE_SECONDS)).out
 
 
+@pytest.mark.slow
 async def test_a_local_program_and_its_children_end_at_the_deadline(tmp_path: Path) -> None:
     pid_file, deadline_s = tmp_path / "pid", 0.25
     while not (pid_file.exists() and pid_file.read_text()):  # a busy computer has not started the child in time

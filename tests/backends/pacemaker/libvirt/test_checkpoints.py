@@ -73,6 +73,7 @@ async def test_a_repeated_command_creates_one_checkpoint(simulation: LibvirtSimu
     assert tree(simulation) == {"first": ""}
 
 
+@pytest.mark.slow
 async def test_a_deleted_checkpoint_leaves_its_later_ones_to_its_parent(simulation: LibvirtSimulation) -> None:
     for number, name in enumerate(("a", "b", "c", "d")):
         await simulation.do(CreateCheckpoint("web", name), f"create-{number}")
@@ -99,6 +100,7 @@ async def test_libvirt_forgets_the_snapshot_of_a_running_machine(simulation: Lib
     assert simulation.commands == []
 
 
+@pytest.mark.slow
 async def test_memory_of_a_checkpoint_is_restored_by_a_running_machine(simulation: LibvirtSimulation) -> None:
     simulation.update("web", power=Power.RUNNING, owner="2")
     simulation.answers["snapshot-dumpxml"] = Finished(0, "<domainsnapshot><parent/><name>x</name></domainsnapshot>", "")

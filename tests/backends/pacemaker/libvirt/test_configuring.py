@@ -76,6 +76,7 @@ async def test_a_new_disk_is_created_once_and_grows(simulation: LibvirtSimulatio
     assert "two/web/My data.qcow2" in simulation.files()
 
 
+@pytest.mark.slow
 async def test_a_running_machine_gets_devices_at_once_and_the_rest_at_its_next_start(
     running: LibvirtSimulation,
 ) -> None:

@@ -50,6 +50,7 @@ async def test_a_machine_with_an_empty_disk_is_created_where_most_space_is_free(
     ]  # fmt: skip
 
 
+@pytest.mark.slow
 async def test_a_machine_from_a_template_gets_a_larger_copy(simulation: LibvirtSimulation, template: str) -> None:
     command = CreateMachine("web", source=DiskSource.TEMPLATE, image=template, size_mb=500, volume="one", start=False)
     assert (await simulation.do(command)).phase is Phase.SUCCEEDED
@@ -58,6 +59,7 @@ async def test_a_machine_from_a_template_gets_a_larger_copy(simulation: LibvirtS
     assert simulation.commands == []
 
 
+@pytest.mark.slow
 async def test_an_existing_disk_is_used_where_it_is_and_stays_when_the_machine_is_discarded(
     simulation: LibvirtSimulation,
 ) -> None:
@@ -76,6 +78,7 @@ async def test_an_existing_disk_is_used_where_it_is_and_stays_when_the_machine_i
     assert not (simulation.volumes["one"] / "web").exists()
 
 
+@pytest.mark.slow
 async def test_a_copy_continues_without_the_console_and_is_not_made_twice(
     simulation: LibvirtSimulation, template: str
 ) -> None:
@@ -116,6 +119,7 @@ async def test_a_failed_copy_is_explained_and_can_be_tried_again(simulation: Lib
     assert (await simulation.do(command, "op-2")).phase is Phase.SUCCEEDED
 
 
+@pytest.mark.slow
 async def test_a_machine_that_did_not_start_is_discarded_with_its_role(simulation: LibvirtSimulation) -> None:
     simulation.failing = StartRole
     task = await simulation.do(CreateMachine("web", size_mb=10))

@@ -146,6 +146,7 @@ async def test_pausing_a_paused_machine_succeeds_and_resetting_it_does_not_hide_
     assert refused.value.message.code == "no-saved-state"
 
 
+@pytest.mark.slow
 async def test_a_medium_for_the_first_start_of_several_machines_stays(simulation: LibvirtSimulation) -> None:
     simulation.add_machine("web")
     definition = simulation.volumes["one"] / "web/web.xml"

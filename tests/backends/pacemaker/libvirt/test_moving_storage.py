@@ -25,6 +25,7 @@ def disks(simulation: LibvirtSimulation, machine: str = "web") -> list[str]:
     return [f"{disk.volume}/{disk.name}" for disk in simulation.update(machine).disks]
 
 
+@pytest.mark.slow
 async def test_the_disks_of_a_machine_that_is_off_are_copied_and_the_old_ones_deleted(
     simulation: LibvirtSimulation,
 ) -> None:
@@ -35,6 +36,7 @@ async def test_the_disks_of_a_machine_that_is_off_are_copied_and_the_old_ones_de
     assert simulation.files() == ["one/web/web.xml", "two/web/data.qcow2", "two/web/web.qcow2"]
 
 
+@pytest.mark.slow
 async def test_a_cancelled_copy_leaves_the_machine_where_it_was(simulation: LibvirtSimulation) -> None:
     before = simulation.files()
     slow = simulation.touch(str(simulation.volumes["one"] / "web/web.qcow2.slow"))
@@ -46,6 +48,7 @@ async def test_a_cancelled_copy_leaves_the_machine_where_it_was(simulation: Libv
     assert (simulation.files(), disks(simulation)) == (before, ["one/web", "one/data"])
 
 
+@pytest.mark.slow
 async def test_a_move_continues_after_the_console_was_killed_before_it_deleted_the_old_disk(
     simulation: LibvirtSimulation,
 ) -> None:
@@ -70,6 +73,7 @@ async def test_checkpoints_move_with_the_disks_only_while_the_machine_is_off(sim
     assert len(copies) == 2  # and not qemu-img, which leaves the checkpoints out
 
 
+@pytest.mark.slow
 async def test_the_disk_of_a_running_machine_is_switched_to_its_copy(simulation: LibvirtSimulation) -> None:
     simulation.update("web", power=Power.RUNNING, owner="2")
     simulation.answers["--raw"] = Finished(0, " type=Block Copy\n bandwidth=0\n cur=100\n end=100\n", "")
@@ -78,6 +82,7 @@ async def test_the_disk_of_a_running_machine_is_switched_to_its_copy(simulation:
     assert disks(simulation) == ["two/web", "one/data"]
 
 
+@pytest.mark.slow
 async def test_a_copy_is_made_again_if_the_machine_was_started_meanwhile(simulation: LibvirtSimulation) -> None:
     """Its disk was copied, then the console was killed, and the machine wrote to its old disk."""
     old, new = simulation.volumes["one"] / "web/web.qcow2", simulation.volumes["two"] / "web/web.qcow2"

@@ -108,6 +108,7 @@ def test_affinity_rules_decide_where_roles_start(
     assert is_expected(owners.get("a", ""), owners.get("b", "")), owners
 
 
+@pytest.mark.slow
 @needs_pacemaker
 def test_a_rule_is_read_as_it_was_written_and_can_be_changed_and_removed(tmp_path: Path) -> None:
     cib = build_cib("".join(map(dummy, "abc")))
@@ -143,7 +144,7 @@ def starts(cib: str, folder: Path) -> list[str]:
     return re.findall(r"Resource action: (\w+)\s+start on", plan)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @needs_pacemaker
 @pytest.mark.parametrize(("state", "order"), [("Started", "db db ap we"), ("Stopped", "db ap we")])
 def test_sets_start_one_after_another(state: str, order: str, tmp_path: Path) -> None:
@@ -155,6 +156,7 @@ def test_sets_start_one_after_another(state: str, order: str, tmp_path: Path) ->
     assert " ".join(name[:2] for name in starts(cib, tmp_path)) == order
 
 
+@pytest.mark.slow
 @needs_pacemaker
 def test_a_set_is_read_as_it_was_written_and_can_be_changed_and_removed(tmp_path: Path) -> None:
     cib = build_cib("".join(map(dummy, ("app", "db1", "db2"))))
@@ -179,7 +181,7 @@ def test_pacemaker_has_no_delay_between_sets(tmp_path: Path) -> None:
     assert not against_set(start_set("A", "a"), view)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @needs_pacemaker
 @pytest.mark.parametrize("site", ["Utrecht 2", "Köln"])
 def test_the_site_of_a_node_is_an_attribute(site: str, tmp_path: Path) -> None:

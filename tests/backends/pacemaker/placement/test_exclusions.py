@@ -203,7 +203,7 @@ BEGUN = '<date_expression id="d" operation="gt" start="2020-01-01 00:00:00Z"/>'
 NOT_DEFINED = '<expression id="e" attribute="disk" operation="not_defined"/>'
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @needs_pacemaker
 @pytest.mark.parametrize(("constraint", "allowed"), [
     (rule("web", expression("#uname", "ne", "node3")), "12"),
@@ -281,6 +281,7 @@ def test_a_stopped_role_has_the_reason_of_each_node(tmp_path: Path) -> None:
     assert found[:3] == ["why-node-avoided node1", "why-agent-missing node2", "why-node-unhealthy node3"]
 
 
+@pytest.mark.slow
 @needs_pacemaker
 def test_a_wrong_configuration_excludes_all_nodes(tmp_path: Path) -> None:
     cib = with_error(alone(), "web", 6)

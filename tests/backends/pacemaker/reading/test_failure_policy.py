@@ -63,6 +63,7 @@ def test_the_consequences_of_failures_are_shown(
     assert shown_codes("a", build_cib(dummy("a", inside), options=options), tmp_path) == expected
 
 
+@pytest.mark.slow
 def test_effective_settings_are_those_of_pacemaker(tmp_path: Path) -> None:
     group = f'<group id="g">{meta("g", migration_threshold=3)}<primitive id="b" template="mould"/>{dummy("c")}</group>'
     own = f'<primitive id="a" template="mould">{meta("a", migration_threshold=8)}</primitive>'
@@ -87,6 +88,7 @@ def test_a_setting_that_depends_on_a_rule_is_unknown(tmp_path: Path) -> None:
     assert with_own_value[0] == "fails-moves 4"
 
 
+@pytest.mark.slow
 def test_a_group_shows_the_policy_that_its_resources_share(tmp_path: Path) -> None:
     inner = dummy("one") + dummy("two")
     same = build_cib(f'<group id="g">{meta("g", migration_threshold=2)}{inner}</group>')
@@ -186,7 +188,7 @@ def test_a_warning_says_when_a_failed_stop_fences_the_node(
     assert ("stop-fails-fences" in shown_codes("vm", cib, tmp_path)) is fences
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("on_fail", "defaults", "reaction"), [
     ("", "", "Recover"), ("restart", "", "Recover"), ("stop", "", "Stop"),
     ("ignore", "", "Migrate"), ("block", "", ""), ("", "block", ""),

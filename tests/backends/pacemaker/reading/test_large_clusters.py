@@ -66,7 +66,7 @@ def programs(*nodes: FileNode) -> list[tuple[str, ...]]:
     return [argv for node in nodes for argv, _ in node.sent]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "file",
     [
@@ -141,6 +141,7 @@ async def test_a_configuration_that_changes_after_the_stamp_is_read_again(node: 
     assert [found.name for found in view[0].nodes if found.standby] == ["node2"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("program", "answer"),
     [
@@ -161,6 +162,7 @@ async def test_a_node_that_refuses_a_program_is_read_completely(
     assert (programs(node).count(program), programs(node).count(MONITOR)) == (1, 3)
 
 
+@pytest.mark.slow
 async def test_crm_mon_runs_again_for_the_same_version_only_after_some_time(
     node: FileNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -201,6 +203,7 @@ async def test_a_cluster_with_few_records_is_read_completely(node: FileNode, mon
     assert [argv[:-1] for argv in programs(node)[1:]] == [SHALLOW]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("no_timeouts")
 async def test_the_newest_node_answers_for_all_with_the_same_coordinator(node: FileNode) -> None:
     def stamp(updates: int, coordinator: int) -> Finished:

@@ -59,7 +59,7 @@ def refusal_of(read: Callable[[str], Any], answer: str) -> Message | None:
     return None
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 @quick
 @given(data=st.data())
@@ -73,6 +73,7 @@ def test_every_accepted_configuration_can_be_shown(name: str, data: st.DataObjec
     assert build_state(ChosenView(view, trusted=True), {"node1": view}, "", State()).cluster
 
 
+@pytest.mark.slow
 @quick
 @given(data=st.data())
 def test_a_machine_is_misplaced_only_if_a_host_reports_it(data: st.DataObject) -> None:
@@ -92,6 +93,7 @@ def test_links_are_read_or_unknown(answer: str, data: st.DataObject) -> None:
     assert links is None or links.node.isdigit()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("log", [LINE, entries("vm1_migrate_to_0@node1 output", FULL, "")])
 @quick
 @given(data=st.data())

@@ -91,7 +91,7 @@ def shown(*views: View) -> tuple[State, str]:
     return build_state(chosen, {view.node: view for view in views}, "", State()), chosen.reason.code
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @needs_pacemaker
 @pytest.mark.parametrize(("policy", "fencing", "reason", "roles"), [
     ("ignore", "false", "", {"web": RoleState.ONLINE, "db": RoleState.OFFLINE}),
@@ -132,6 +132,7 @@ def test_a_frozen_cluster_starts_no_roles(tmp_path: Path) -> None:
     assert "quorum-frozen" in {remark.code for remark in state.cluster.remarks}
 
 
+@pytest.mark.slow
 @needs_pacemaker
 @pytest.mark.parametrize(("policy", "started"), [("ignore", True), ("freeze", False)])
 def test_pacemaker_starts_the_same_roles(policy: str, started: bool, tmp_path: Path) -> None:

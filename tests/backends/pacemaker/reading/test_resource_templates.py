@@ -61,6 +61,7 @@ def test_a_template_is_no_role(tmp_path: Path) -> None:
     assert {(role.id, role.type) for role in roles} == {(name, RoleType.VIRTUAL_MACHINE) for name in ("a", "b")}
 
 
+@pytest.mark.slow
 def test_a_changed_stop_keeps_the_timeout_of_the_template(tmp_path: Path) -> None:
     """With the default timeout of 20 seconds, the node would be fenced while it saves the machine."""
     cib = build_cib(BOTH).replace("<lrm_resources>", f"<lrm_resources>{operation_record('a', AGENT, runs=True)}", 1)
@@ -78,7 +79,7 @@ def test_a_changed_stop_keeps_the_timeout_of_the_template(tmp_path: Path) -> Non
     assert (facts.get("CRM_meta_timeout"), facts.get("CRM_meta_x")) == ("300000", "save")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("own", "template"), [(0, 0), (5, 10), (10, 5), (5, 5)])
 def test_the_attribute_set_with_the_highest_score_applies(own: int, template: int, tmp_path: Path) -> None:
     def scored(owner: str, score: int) -> str:

@@ -89,6 +89,7 @@ def test_a_host_in_another_time_zone_gives_the_same_state(name: str, zone: timez
     assert migration_results(local.view, at) == migration_results(original.view, at)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", NAMES)
 def test_times_without_a_time_zone_are_unknown(name: str) -> None:
     assert chosen_view(name, without_time).view.monitor.at is None

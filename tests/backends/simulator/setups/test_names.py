@@ -77,6 +77,7 @@ def test_no_text_of_the_original_is_left_when_names_are_replaced(state):
     assert len(engine_from_setup(text).facts.all(Role)) == len(original.all(Role))
 
 
+@pytest.mark.slow
 def test_a_copy_with_replaced_names_has_the_same_structure():
     original = windows()
     copy, ids = copy_of(original, replace_names=True), replaced_ids(original)

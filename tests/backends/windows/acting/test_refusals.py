@@ -60,6 +60,7 @@ def test_every_code_and_error_id_has_a_reason_and_a_remedy():
     assert not [name for name in IDS if not has_remedy(reason(Error("Fehler", f"{name},Cmdlet", target="x")))]
 
 
+@pytest.mark.slow
 def test_the_refusals_of_the_lab_have_the_same_reason_in_english_and_german():
     for row in {(row.error_id, row.win32): row for row in REFUSALS if row.error_id is not None}.values():
         if row.error_id != "WsfcPropertyNotSet":

@@ -155,6 +155,7 @@ async def test_https_on_the_port_for_http_is_named(server):
     assert await failure(options(server, port=5985)) in ("windows-tls-failed", "windows-connection-lost")
 
 
+@pytest.mark.slow
 async def test_a_call_that_hangs_ends_at_its_limit(server):
     server.answer = lambda steps: [Pause(600)]
     code = await failure(options(server), errors.RemotingError, limit_s=0.1)
@@ -187,7 +188,7 @@ async def test_without_a_fingerprint_the_certificate_must_be_valid(server, name,
     assert "end" in await read(given)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @TRANSPORTS
 async def test_a_wrong_password_is_sent_once_until_one_is_saved(servers, transport, monkeypatch):
     monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_SECONDS", 600)
@@ -238,6 +239,7 @@ async def test_a_refused_password_is_withheld_while_the_refusal_cannot_be_stored
     assert server.refused_logons == 1
 
 
+@pytest.mark.slow
 async def test_open_sessions_send_a_changed_password_once_after_their_connections_broke(server, monkeypatch):
     for limit in ("OVERDUE_SECONDS", "TRUSTED_OVERDUE_SECONDS"):
         monkeypatch.setattr(f"clustermgr.backends.windows.remoting.logons.{limit}", 600)
@@ -266,6 +268,7 @@ async def test_a_session_that_was_lost_while_idle_is_replaced(server, transport,
     await pool.close()
 
 
+@pytest.mark.slow
 async def test_few_idle_sessions_stay_open_beside_that_of_the_kept_node(servers):
     account = StoredPassword(PASSWORD).account(options(*servers))
     pool = SessionPool(account, 60)

@@ -50,6 +50,7 @@ def test_a_read_only_cluster_has_a_forecast_that_names_its_source(admin_client, 
     assert "assumes that each may run on every node" not in shown
 
 
+@pytest.mark.slow
 def test_a_drain_has_neither_forecast_nor_estimate_while_memory_is_unknown(admin_client, reader):
     for part in (Part.CLUSTER, Part.MACHINES):
         reader.mirror.take(reader.reply_to(Read(part)))

@@ -135,6 +135,7 @@ def test_a_cleared_log_is_read_from_its_beginning(cluster, seconds):
     assert len({event.native_id for event in cluster.events}) == len(cluster.events) == 4
 
 
+@pytest.mark.slow
 def test_a_long_log_comes_in_several_replies_and_reports(cluster):
     for _ in range(3500):
         cluster.write("N1", 4711)

@@ -205,6 +205,7 @@ def test_the_task_for_updates_reports_its_result(lab):
     assert [*results, result()] == [267011, 267009, 1]
 
 
+@pytest.mark.slow
 def test_pypsrp_changes_the_cluster_and_gets_new_objects(winlab):
     lab = winlab(example_lab())
     machine, content = find(lab, "Machine", "web1"), {"Path": f"{VOLUME}\\seed.iso", "Content": b"CD001"}

@@ -120,6 +120,7 @@ def test_pypsrp_sees_and_receives_what_was_recorded(name):
     assert flattened(sent, left_out) == flattened(expected, left_out)
 
 
+@pytest.mark.slow
 def test_refused_pipelines_have_the_recorded_ids_categories_and_states():
     def essence(pipeline):
         errors = [

@@ -44,6 +44,7 @@ def test_a_live_migration_is_no_interruption_although_its_target_is_unknown():
     assert not is_interrupted(migrating, replace(migrating, status="running", owner="2"))
 
 
+@pytest.mark.slow
 def test_the_details_of_an_event_have_the_message_of_windows_and_no_wrong_name(twins_after):
     console = twins_after(Lab.scenario(CLUSTER + "fail link N2@lan\nrun 60s\nheal\nrun 60s", german=True)).windows
     shown = {}

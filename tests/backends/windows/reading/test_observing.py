@@ -21,7 +21,7 @@ from vms.domain.items import Power, VirtualMachine
 longer = pytest.mark.simulation
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("version", ["2012R2", "2025"])
 async def test_a_notification_causes_a_read_of_only_that_role(winlab, version):
     async with observed(lab := winlab(version, nodes=2)) as console:

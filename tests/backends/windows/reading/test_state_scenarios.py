@@ -86,5 +86,6 @@ def test_every_listed_difference_occurs():
     assert sorted(ALLOWED.keys() - used) == []
 
 
+@pytest.mark.slow
 def test_the_demo_cluster_has_the_same_state():
     assert not compare_demo()[0]

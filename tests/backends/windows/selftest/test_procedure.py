@@ -11,6 +11,7 @@ from tests.backends.windows.selftest.running import codes, measure
 READ = "self-test-read"
 
 
+@pytest.mark.slow
 async def test_healthy_cluster_passes_and_is_only_read(winlab):
     lab = winlab(nodes=2, machines=4)
     measurements = await measure(lab)
@@ -62,6 +63,7 @@ async def test_change_without_a_notification_is_a_failure(winlab):
     assert report(measurements).has_failed
 
 
+@pytest.mark.slow
 async def test_reads_are_tested_also_without_a_subscription(winlab):
     lab = winlab("2012R2", nodes=1, machines=1)
     lab.set(failing=["Watch-WsfcCluster", "volumes"], powershell="5.1.14409.1005")
@@ -85,6 +87,7 @@ async def test_each_node_has_its_own_results(winlab):
     assert (found["N3"]["rights"], found["N3"]["log-system"]) == ("self-test-endpoint-lacks-rights", READ)
 
 
+@pytest.mark.slow
 async def test_missing_right_to_the_cluster_is_named(winlab):
     lab = winlab(nodes=1, machines=1)
     lab.set(denied=["cluster"])

@@ -38,6 +38,7 @@ def _three(lab):
     return dict(list(lab.options()["nodes"].items())[:3])
 
 
+@pytest.mark.slow
 def test_no_name_id_or_address_of_the_cluster_survives(recorded):
     lab, measurements, text, _originals = recorded
     rows = [table.values for _node, call in measurements.calls() for table in call.tables.values()]
@@ -52,6 +53,7 @@ def test_no_name_id_or_address_of_the_cluster_survives(recorded):
     assert surviving - PUBLIC_GUIDS == {"255.255.255.0"}
 
 
+@pytest.mark.slow
 def test_recording_gives_the_same_state_apart_from_names(recorded):
     _lab, measurements, text, originals = recorded
     replayed = replies_in(json.loads(text))

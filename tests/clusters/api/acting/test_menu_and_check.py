@@ -1,5 +1,6 @@
 """A program can ask what is possible, and what would happen."""
 
+import pytest
 from django.utils import timezone
 
 from clusters.domain.forecast import Forecast
@@ -67,6 +68,7 @@ def test_a_read_token_gets_the_forecast_of_its_owner(api, monkeypatch):
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_reader_gets_an_estimate_without_work_for_the_cluster(reader):
     answer = reader.post(f"{ACTIONS}/pause-drain", {"objects": ["ams-hv02"]}, check="yes").json()
     assert (answer["forecast_error"]["code"], answer["is_estimate"]) == ("needs-operator", True)

@@ -94,6 +94,7 @@ def test_a_move_is_judged_by_its_target(reader, cluster):
     assert [check.json()["verdict"]["answer"] for check in checks] == ["unknown", "yes"]
 
 
+@pytest.mark.slow
 @with_controller
 def test_of_two_requests_that_passed_at_the_same_moment_only_the_first_starts(api, cluster):
     observe(cluster, three_votes())
@@ -105,6 +106,7 @@ def test_of_two_requests_that_passed_at_the_same_moment_only_the_first_starts(ap
     assert services.repeat(later, api.user).only_if_safe
 
 
+@pytest.mark.slow
 @with_controller
 def test_the_verdict_counts_again_after_an_approval(api, cluster):
     observe(cluster, three_votes())

@@ -29,6 +29,7 @@ def test_an_action_of_the_cluster_needs_no_object_and_shows_its_own_name(api):
     assert Operation.objects.get().command["size_mb"] == 8192
 
 
+@pytest.mark.slow
 def test_one_request_can_have_changed_unchanged_and_refused_objects(api):
     api.post(f"{ACTIONS}/save", {"objects": ["CA-01"]})
     answer = api.post(f"{ACTIONS}/shut-down", {"objects": ["DC-01", "DEV-03", "nowhere", "CA-01"]}).json()
@@ -119,6 +120,7 @@ def test_readers_and_read_tokens_request_nothing(api, reader):
             assert client.post(f"{ACTIONS}/save", {"objects": ["DC-01"]}, **query).json()["code"] == code
 
 
+@pytest.mark.slow
 def test_the_schema_has_the_questions_with_their_limits():
     body = schema()["components"]["schemas"]["CreateMachineAction"]
     assert body["required"] == ["machine", "size_mb"]

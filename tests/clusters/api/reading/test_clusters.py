@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from django.utils import timezone
 
 from clusters.domain import codec
@@ -59,6 +60,7 @@ def test_a_lost_quorum_is_known_while_only_nodes_without_quorum_respond(reader, 
     assert reader.get("clusters/ams").json()["has_quorum"] is False
 
 
+@pytest.mark.slow
 def test_unchanged_data_is_not_sent_again(reader, cluster):
     tags = tags_of(reader)
     assert tags["clusters/ams/nodes"] == f'W/"{reader.get("clusters/ams").json()["position"]}"'

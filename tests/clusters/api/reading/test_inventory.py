@@ -1,5 +1,6 @@
 """The inventory for Ansible: its groups and variables, and names that must not confuse Ansible."""
 
+import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
@@ -43,6 +44,7 @@ def test_names_are_unique_and_mean_nothing_to_ansible(reader, cluster):
     assert found["_oProxy____1___"]["console_name"] == {"__ansible_unsafe": "-oProxy {{ 1 }}"}
 
 
+@pytest.mark.slow
 def test_only_readable_clusters_are_listed_without_more_queries(reader, superuser):
     def queries():
         hosts(superuser)

@@ -45,6 +45,7 @@ def test_the_part_that_is_no_id_is_named(text: str, wrong: str) -> None:
         parse_ids(text)
 
 
+@pytest.mark.slow
 @settings(max_examples=100)
 @given(
     st.lists(st.tuples(st.integers(1, 99999), st.integers(1, 99999)), min_size=1), st.sampled_from([",", " ; ", "\n"])
@@ -54,6 +55,7 @@ def test_separators_make_no_difference(ranges: list[tuple[int, int]], separator:
     assert parse_ids(separator.join(parts)) == parse_ids(", ".join(parts))
 
 
+@pytest.mark.slow
 def test_every_event_is_in_one_log() -> None:
     assert [log_of(code) for code in (1135, 1201, 20418, 90001)] == ["system", "operational", "machines", "system"]
     assert all(sum(ids.contains(code) for ids in LOGS.values()) <= 1 for code in range(100_000))

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -77,6 +78,7 @@ def test_an_open_incident_has_a_problem_or_waits_for_roles(steps: list[list[Item
             assert not incident.is_open or identity in problems or is_waiting or not is_certain, (incident, state)
 
 
+@pytest.mark.slow
 @settings(max_examples=50)
 @given(STEPS)
 def test_every_problem_has_an_open_incident(steps: list[list[Item | str]]) -> None:
@@ -87,6 +89,7 @@ def test_every_problem_has_an_open_incident(steps: list[list[Item | str]]) -> No
                 assert known[problem.identity].is_open, (problem, state)
 
 
+@pytest.mark.slow
 @settings(max_examples=50)
 @given(STEPS)
 def test_a_role_that_does_not_run_belongs_to_one_incident(steps: list[list[Item | str]]) -> None:
@@ -104,6 +107,7 @@ def test_a_role_that_does_not_run_belongs_to_one_incident(steps: list[list[Item 
         assert failed <= waiting.keys()
 
 
+@pytest.mark.slow
 @settings(max_examples=50)
 @given(STEPS, st.lists(st.integers(-90, 90), min_size=12, max_size=12))
 def test_no_duration_is_negative_even_if_the_clock_goes_back(steps: list[list[Item | str]], clock: list[int]) -> None:
@@ -118,6 +122,7 @@ def test_no_duration_is_negative_even_if_the_clock_goes_back(steps: list[list[It
             assert incident.ended_at is None or incident.ended_at >= incident.began_at, incident
 
 
+@pytest.mark.slow
 @settings(max_examples=50)
 @given(STEPS)
 def test_a_role_that_runs_is_not_reported_as_down(steps: list[list[Item | str]]) -> None:

@@ -223,6 +223,7 @@ def slow_best(state: State, subject: Role, hard: bool) -> str:
     return min(possible)[-1] if possible else ""
 
 
+@pytest.mark.slow
 @given(NODES, ROLES, RESOURCES, st.booleans())
 def test_the_best_node_agrees_with_a_complete_comparison(
     nodes: list[Node], roles: list[Role], more: list[Resource], hard: bool
@@ -231,6 +232,7 @@ def test_the_best_node_agrees_with_a_complete_comparison(
     assert rank(state, "R0").best == best(roles[0], Capacity(state)) == slow_best(state, roles[0], hard)
 
 
+@pytest.mark.slow
 @given(NODES, ROLES, RESOURCES, st.booleans())
 def test_every_node_is_possible_or_excluded(
     nodes: list[Node], roles: list[Role], more: list[Resource], hard: bool

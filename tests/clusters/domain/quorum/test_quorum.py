@@ -219,11 +219,13 @@ def slow_quorum(votes: Ballot, side: set[str], holds_witness: bool) -> bool:
     return len(present) > len(absent) and any(voter.id in side for voter in votes.voters)
 
 
+@pytest.mark.slow
 @given(BALLOTS, st.sets(st.sampled_from([f"N{n}" for n in range(7)])), st.booleans())
 def test_quorum_is_more_than_half_of_the_votes(votes: Ballot, side: set[str], holds: bool) -> None:
     assert decide(votes, side, holds).quorum == slow_quorum(votes, side, holds)
 
 
+@pytest.mark.slow
 @given(BALLOTS, st.data())
 def test_two_partitions_never_both_have_quorum(votes: Ballot, data: st.DataObject) -> None:
     one = data.draw(st.sets(st.sampled_from(names(votes))))
@@ -232,6 +234,7 @@ def test_two_partitions_never_both_have_quorum(votes: Ballot, data: st.DataObjec
     assert not (decide(votes, one, holder).quorum and decide(votes, other, not holder).quorum)
 
 
+@pytest.mark.slow
 @given(BALLOTS)
 def test_the_number_of_survivable_failures_holds_for_every_choice(votes: Ballot) -> None:
     up = [voter.id for voter in votes.voters if voter.up]
@@ -241,6 +244,7 @@ def test_the_number_of_survivable_failures_holds_for_every_choice(votes: Ballot)
     assert survives(votes) == slow
 
 
+@pytest.mark.slow
 @given(BALLOTS)
 def test_dynamic_votes_are_odd_and_never_exceed_the_assigned_ones(votes: Ballot) -> None:
     after = adjust(votes)
@@ -249,6 +253,7 @@ def test_dynamic_votes_are_odd_and_never_exceed_the_assigned_ones(votes: Ballot)
         assert (sum(votes_of(after)) + after.witness.vote) % 2 == 1
 
 
+@pytest.mark.slow
 @given(BALLOTS)
 def test_adjusting_votes_again_changes_nothing(votes: Ballot) -> None:
     assert adjust(adjust(votes)) == adjust(votes)

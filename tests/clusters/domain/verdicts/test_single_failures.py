@@ -70,6 +70,7 @@ NODES = st.lists(st.tuples(st.sampled_from([NodeState.UP, NodeState.DOWN]), st.i
 ROLES = st.lists(st.tuples(st.integers(0, 3), st.integers(0, 6), st.booleans()), max_size=8)
 
 
+@pytest.mark.slow
 @given(NODES, ROLES, st.sampled_from(["", "2025"]))
 def test_the_fast_check_finds_every_role_without_a_node(
     nodes: list[tuple[NodeState, int]], roles: list[tuple[int, int, bool]], profile: str

@@ -124,6 +124,7 @@ def test_no_admin_table_lists_filters_or_finds_a_hidden_cluster(staff: Client) -
         assert SECRET not in text_of(staff, admin_path(model), q=SECRET[1:]), model  # the page repeats the search text
 
 
+@pytest.mark.slow
 def test_admin_pages_of_a_hidden_cluster_cannot_be_opened(staff: Client, other: Cluster) -> None:
     for model in MODELS:
         own = "pk" if model is Cluster else "cluster"
@@ -132,11 +133,13 @@ def test_admin_pages_of_a_hidden_cluster_cannot_be_opened(staff: Client, other: 
             assert answer.status_code == 302, model  # a redirect to the index, as for a missing row
 
 
+@pytest.mark.slow
 def test_selection_lists_offer_only_accessible_clusters(staff: Client) -> None:
     query = {"app_label": "clusters", "model_name": "grant", "field_name": "cluster"}
     assert SECRET not in text_of(staff, "/admin/autocomplete/", **query)
 
 
+@pytest.mark.slow
 def test_an_admin_action_finds_no_rows_of_a_hidden_cluster(staff: Client, other: Cluster) -> None:
     machines = apps.get_model("vms", "VirtualMachine")._default_manager.filter(cluster=other)
     selection = {"action": "set-priority", "_selected_action": [row.pk for row in machines], "index": "0"}
@@ -147,6 +150,7 @@ def test_an_admin_action_finds_no_rows_of_a_hidden_cluster(staff: Client, other:
     assert Operation.objects.count() == 1
 
 
+@pytest.mark.slow
 def test_a_member_of_staff_cannot_grant_permissions(staff: Client, other: Cluster) -> None:
     alice = User.objects.get(username="alice")
     staff.post(admin_path(Grant, "add"), {"user": alice.pk, "cluster": other.pk, "tier": 2})
@@ -157,6 +161,7 @@ def test_a_member_of_staff_cannot_grant_permissions(staff: Client, other: Cluste
     assert permissions.audience(alice).may_operate(other.pk) is False
 
 
+@pytest.mark.slow
 def test_a_member_of_staff_cannot_change_the_password_of_a_superuser(staff: Client) -> None:
     root = User.objects.create_superuser("root", password="the old one")
     path = reverse("admin:auth_user_password_change", args=[root.pk])
@@ -180,7 +185,7 @@ def test_every_admin_table_with_clusters_is_restricted() -> None:
     )
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "table",
     [

@@ -155,7 +155,7 @@ def test_the_table_contains_every_address() -> None:
 # Each test requests all addresses, because storing the cluster takes longer than all requests.
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("method", ["get", "post"])
 def test_every_address_needs_a_signed_in_user(cluster: Cluster, method: str) -> None:
     fields = FIELDS if method == "post" else None
@@ -174,7 +174,7 @@ def test_a_cluster_without_a_grant_looks_like_a_missing_one(charlie: Client, met
         assert b"DC-0" not in existing.content, name
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("method", ["get", "post"])
 def test_only_superusers_manage_connections(alice: Client, method: str) -> None:
     for name, args in SUPERUSER_ADDRESSES.items():
@@ -183,12 +183,14 @@ def test_only_superusers_manage_connections(alice: Client, method: str) -> None:
     assert Cluster.objects.filter(slug="ams", enabled=True).exists()
 
 
+@pytest.mark.slow
 def test_a_reader_cannot_request_actions(bob: Client) -> None:
     statuses = {name: bob.post(address(name), FIELDS).status_code for name in CLUSTER_ADDRESSES}
     assert {name: status for name, status in statuses.items() if status not in (403, 404, 405)} == {}
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_an_operator_of_one_cluster_has_no_access_to_another(alice: Client, other: Cluster) -> None:
     statuses = {name: alice.post(address(name, "utr"), FIELDS).status_code for name in CLUSTER_ADDRESSES}
     assert {name: status for name, status in statuses.items() if status not in (404, 405)} == {}

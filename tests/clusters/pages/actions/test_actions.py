@@ -57,6 +57,7 @@ def test_an_action_of_a_reader_is_refused_with_a_message(bob: Client) -> None:
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_process_without_controller_refuses_what_the_cluster_cannot_do(alice: Client, cluster: Cluster) -> None:
     refused = ((LiveMigrate.name, say("backend-failed")),)
     sample_cluster.store(cluster, instead=(Limits(str(Key("role", "dc-02")), refuses=refused),))

@@ -62,6 +62,7 @@ def test_a_machine_can_be_deleted_only_after_its_protection_is_off(alice, cluste
     ]
 
 
+@pytest.mark.slow
 def test_menu_dialog_and_details_show_the_protection(alice, bob, cluster):
     mark = availability(state_of(cluster), [MACHINE])
     assert "Protect from deletion…" in whole_menu(alice, "/clusters/ams/menu/role/dev-03")
@@ -186,7 +187,7 @@ def test_the_protection_of_a_missing_object_can_be_switched_off(alice, cluster):
     assert not is_protected(cluster)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("key", [CLUSTER, MACHINE])
 def test_a_cluster_with_a_protection_stays(root, cluster, operator, key):
     protecting.switch_on(cluster, key, operator)

@@ -105,6 +105,7 @@ def actions_of(client: Client, key: str) -> str:
     )
 
 
+@pytest.mark.slow
 def test_an_operation_in_the_list_can_be_cancelled(alice: Client, bob: Client, cluster: Cluster) -> None:
     end(cluster, Status.RUNNING, 1, minutes_ago=0)
     key = "running-0-0"

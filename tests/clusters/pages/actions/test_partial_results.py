@@ -47,6 +47,7 @@ def test_the_page_names_what_was_refused_and_why(alice: Client, busy: None) -> N
     assert "Try these 2 again" in shown
 
 
+@pytest.mark.slow
 def test_the_audit_contains_each_refusal_once(alice: Client, busy: None) -> None:
     first, second = change_priority(alice), change_priority(alice)
     assert AGAIN.findall(first) == AGAIN.findall(second)
@@ -71,6 +72,7 @@ def test_one_click_requests_the_refused_objects_again(alice: Client, busy: None)
     assert {operation.command["values"][0][1] for operation in changed} == {"1000"}
 
 
+@pytest.mark.slow
 def test_a_refused_request_does_not_replace_a_later_change(alice: Client, busy: None) -> None:
     address = AGAIN.findall(change_priority(alice))[0]
     finish_migrations()
@@ -109,6 +111,7 @@ def test_the_dialog_names_all_reasons_if_nothing_was_requested(alice: Client, bu
     assert "MON-01 is busy: Live migration" in shown
 
 
+@pytest.mark.slow
 def test_the_operations_pane_counts_refused_requests(alice: Client, busy: None) -> None:
     change_priority(alice)
     page = alice.get("/clusters/ams/roles/").content.decode()

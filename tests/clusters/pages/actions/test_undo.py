@@ -55,6 +55,7 @@ def test_each_reason_is_shown_once_with_the_names_of_its_objects(alice: Client) 
     assert "<b>EXCH-02</b>: " in page
 
 
+@pytest.mark.slow
 def test_the_audit_contains_what_was_not_undone(alice: Client) -> None:
     keys = ("app-prod-04", "dc-02")
     alice.post(f"/clusters/ams/do/set-priority?kind=role&key={'&key='.join(keys)}", {"priority": "1000", "token": "t"})

@@ -130,6 +130,7 @@ def test_a_role_is_removed_only_with_its_name(alice: Client, files: Cluster) -> 
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_file_shares_are_listed_added_and_removed(alice: Client, files: Cluster) -> None:
     tab = alice.get("/clusters/ams/roles/fs?tab=shares").content.decode()
     assert "\\\\FS01\\Plans" in tab

@@ -41,6 +41,7 @@ def test_the_selected_disks_are_requested_once(alice: Client, spares: Cluster) -
     assert commands() == [AddDisk("spare"), AddDisk("old")]
 
 
+@pytest.mark.slow
 def test_the_page_says_why_a_disk_cannot_be_added(alice: Client, bob: Client, spares: Cluster) -> None:
     page = alice.get(PAGE).content.decode()
     assert "These nodes cannot reach the disk: AMS-HV02." in page
@@ -76,6 +77,7 @@ def test_a_failed_disk_gets_one_of_the_offered_disks(alice: Client, spares: Clus
     assert commands() == [RepairDisk("csv-01", "spare")]
 
 
+@pytest.mark.slow
 def test_a_real_cluster_says_in_words_what_it_cannot_do(alice: Client, cluster: Cluster) -> None:
     limits = Limits(ANY, refuses=tuple((name_of(kind), reason) for kind, reason in REASONS.items()))
     info = replace(state_of(cluster).cluster, traits=())

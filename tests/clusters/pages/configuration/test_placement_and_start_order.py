@@ -4,6 +4,7 @@ import html
 import re
 from dataclasses import replace
 
+import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
@@ -81,6 +82,7 @@ APART = {"rule_type": "different-nodes", "members": "dc-01, DC-02", "strength": 
 NEW_RULE = "/clusters/ams/do/add-affinity-rule?kind=cluster&key=self"
 
 
+@pytest.mark.slow
 def test_a_rule_is_created_and_its_state_shown(alice: Client, cluster: Cluster) -> None:
     assert alice.post(NEW_RULE, {**APART, "new_name": "DCs", "token": "a"}).status_code == 204
     command = codec.decode(Operation.objects.get().command)
@@ -94,11 +96,13 @@ def test_a_rule_is_created_and_its_state_shown(alice: Client, cluster: Cluster) 
     assert ("Violated" in page) is (len(nodes) == 1)
 
 
+@pytest.mark.slow
 def test_an_unknown_role_is_named_in_the_dialog(alice: Client) -> None:
     answer = alice.post(NEW_RULE, {**APART, "members": "dc-01, dc-99", "new_name": "DCs"})
     assert "No role is called dc-99." in answer.content.decode()
 
 
+@pytest.mark.slow
 def test_a_rule_that_somebody_else_changed_is_not_overwritten(alice: Client, cluster: Cluster) -> None:
     rule = AffinityRule("DCs", "DCs", members=("dc-01", "dc-02"))
     sample_cluster.store(cluster, instead=(rule,))
@@ -130,6 +134,7 @@ def test_the_site_of_a_node_is_changed(alice: Client) -> None:
     assert codec.decode(Operation.objects.get().command) == SetSite("ams-hv01", "Utrecht")
 
 
+@pytest.mark.slow
 def test_an_open_page_shows_new_rules_sets_and_sites(alice: Client, cluster: Cluster) -> None:
     browser = Browser(alice, "/clusters/ams/placement/")
     node = snapshots.current(cluster.pk).state.find(Node, "ams-hv01")

@@ -55,12 +55,14 @@ def test_a_form_without_changes_requests_nothing(alice: Client, kind: str, key: 
     assert commands() == []
 
 
+@pytest.mark.slow
 def test_several_changes_of_a_role_are_one_operation(alice: Client) -> None:
     fields = form_of(alice, "dc-02") | {"priority": ["1000"], "anti_affinity": ["dc, web"]}
     assert alice.post(f"{ADDRESS}?kind=role", fields).status_code == 204
     assert commands() == [SetRole("dc-02", (("priority", "1000"), ("anti_affinity", "dc, web")))]
 
 
+@pytest.mark.slow
 def test_settings_of_the_role_and_of_the_machine_are_changed_together(alice: Client) -> None:
     fields = form_of(alice, "dc-02") | {"priority": ["1000"], "action": ["2"], "cpus": ["8"]}
     assert alice.post(f"{ADDRESS}?kind=role", fields).status_code == 204
@@ -69,6 +71,7 @@ def test_settings_of_the_role_and_of_the_machine_are_changed_together(alice: Cli
     assert len({*Operation.objects.values_list("batch", flat=True)}) == 1
 
 
+@pytest.mark.slow
 def test_different_values_of_several_objects_stay_unless_they_are_changed(alice: Client) -> None:
     keys = ("dc-01", "dc-02")
     page = alice.get(ADDRESS, {"kind": "role", "key": keys}).content.decode()
@@ -84,6 +87,7 @@ def change_outside(cluster: Cluster, **values: object) -> None:
     sample_cluster.store(cluster, instead=(replace(role, **values),))
 
 
+@pytest.mark.slow
 def test_both_values_are_shown_if_somebody_else_has_changed_the_same_setting(alice: Client, cluster: Cluster) -> None:
     fields = form_of(alice, "dc-02") | {"anti_affinity": ["mine"]}
     change_outside(cluster, anti_affinity=("theirs",))
@@ -136,6 +140,7 @@ def test_settings_with_a_page_of_their_own_are_links(alice: Client) -> None:
     assert "/clusters/ams/settings/dc-02" in alice.get(ADDRESS, {"kind": "role", "key": "dc-02"}).content.decode()
 
 
+@pytest.mark.slow
 def test_changes_of_one_request_are_undone_together(alice: Client) -> None:
     fields = form_of(alice, "dc-02") | {"priority": ["1000"], "action": ["2"]}
     alice.post(f"{ADDRESS}?kind=role", fields)
@@ -146,6 +151,7 @@ def test_changes_of_one_request_are_undone_together(alice: Client) -> None:
     assert {type(command) for command in commands()[2:]} == {SetRole, SetOfflineAction}
 
 
+@pytest.mark.slow
 def test_the_object_stays_reserved_until_the_last_of_several_changes_has_ended(alice: Client) -> None:
     alice.post(f"{ADDRESS}?kind=role", form_of(alice, "dc-02") | {"priority": ["1000"], "action": ["2"]})
     save = "/clusters/ams/do/save?kind=role&key=dc-02"
@@ -156,6 +162,7 @@ def test_the_object_stays_reserved_until_the_last_of_several_changes_has_ended(a
     assert alice.post(save, {"token": "save"}).status_code == 204
 
 
+@pytest.mark.slow
 def test_different_values_can_be_removed_from_all_objects(alice: Client, cluster: Cluster) -> None:
     change_outside(cluster, anti_affinity=("theirs",))
     keys = ("dc-01", "dc-02")

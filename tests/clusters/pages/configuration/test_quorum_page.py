@@ -93,6 +93,7 @@ def test_a_choice_that_would_stop_the_cluster_is_refused_with_the_votes(alice: C
     assert not Operation.objects.exists()
 
 
+@pytest.mark.slow
 def test_settings_that_another_user_changed_are_not_overwritten(alice: Client, cluster: Cluster) -> None:
     before = seen(alice)
     node = snapshots.current(cluster.pk).state.find(Node, "ams-hv06")

@@ -65,6 +65,7 @@ def test_validation_does_not_pass_possible_owners_that_are_not_read():
     assert Key("role", IDS["sofs-01"]) not in finding.objects
 
 
+@pytest.mark.slow
 def test_a_separate_resource_monitor_is_shown(bob, cluster):
     page = f"roles/{READ_MACHINE}?tab=resources"
     assert "Resource Monitor" not in shown(bob, page)
@@ -72,6 +73,7 @@ def test_a_separate_resource_monitor_is_shown(bob, cluster):
     assert "(separate Resource Monitor)" in shown(bob, page)
 
 
+@pytest.mark.slow
 def test_sites_without_nodes_are_shown(bob, cluster):
     store(cluster, replace(sample_windows.state().cluster, empty_sites=("<i>Delft", "Utrecht")))
     assert "Sites without nodes: <i>Delft, Utrecht" in shown(bob, "placement/")

@@ -59,6 +59,7 @@ def test_unknown_values_are_stored(cluster):
     assert dict(snapshots.current(cluster.pk).state) == dict(sample_windows.state())
 
 
+@pytest.mark.slow
 def test_the_version_is_named_and_an_unknown_one_is_explained(bob):
     assert "Windows Server build 27000 · real" in shown(bob, "/")
     assert "does not know build 27000 of Windows Server, and applies the rules of Windows Server 2025" in shown(bob, "")
@@ -71,6 +72,7 @@ def test_lists_say_what_is_unknown(bob):
     assert 'Data,Online,SOFS-01,AMS-HV02,"10 GB, use unknown"' in disks
 
 
+@pytest.mark.slow
 def test_nothing_promises_enough_memory(alice):
     assert "Enough memory" not in shown(alice, "")
     assert "Memory unknown" in shown(alice, "nodes/?view=board")
@@ -78,6 +80,7 @@ def test_nothing_promises_enough_memory(alice):
     assert "AMS-HV05 may fit" in shown(alice, f"roles/{READ_MACHINE}?tab=where")
 
 
+@pytest.mark.slow
 def test_a_machine_that_was_not_read_claims_nothing(alice, cluster):
     summary = shown(alice, f"roles/{UNREAD_MACHINE}")
     assert all(f"{fact} unknown" in summary for fact in ("Memory", "Processors", "Integration services"))
@@ -122,11 +125,13 @@ def test_settings_say_why_they_cannot_be_changed(alice, page):
     assert "The console has read-only access to this cluster." in shown(alice, page)
 
 
+@pytest.mark.slow
 def test_placement_offers_no_change_that_the_cluster_refuses(alice):
     page = text(alice.get(reverse("placement", args=["ams"])))
     assert re.search(r"<button[^>]* disabled>\s*Save preferred owners", page)
 
 
+@pytest.mark.slow
 def test_an_automatic_metric_is_the_one_that_windows_reports(alice, cluster):
     state = sample_windows.state()
     network = replace(state.find(Network, IDS["net-1"]), metric=70240)

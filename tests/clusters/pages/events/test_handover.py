@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
+import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
@@ -26,6 +27,7 @@ def test_the_preferred_node_is_the_drained_one_or_the_first_owner() -> None:
     assert preferred_node(Role("web", "WEB", owner="n2")) == ""
 
 
+@pytest.mark.slow
 def test_the_page_lists_open_work(bob: Client, charlie: Client, cluster: Cluster) -> None:
     assert "No operations in progress." in bob.get("/handover/").content.decode()
     moved = replace(state_of(cluster).find(Role, "dc-01"), preferred_owners=("ams-hv06",), owner="ams-hv02")

@@ -56,6 +56,7 @@ def stop(cluster: Cluster, *names: str, **changes: object) -> None:
     sample_cluster.store(cluster, instead=tuple(replace(role, **changes) for role in roles))
 
 
+@pytest.mark.slow
 def test_steps_start_failed_roles_first(alice: Client, cluster: Cluster, lost_node: Incident) -> None:
     stop(cluster, "CA-01", "DEV-01")
     page = alice.get(f"/clusters/ams/incidents/{lost_node.pk}/").content.decode()

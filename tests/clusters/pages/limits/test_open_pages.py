@@ -50,7 +50,7 @@ async def test_a_screen_closes_when_its_machine_leaves_the_limit(cluster, screen
         assert (await browser.receive_output(PATIENCE_SECONDS)).get("code") == FORBIDDEN
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("change", ["changed", "deleted"])
 async def test_an_open_page_notices_a_changed_permission(cluster, connect, change):
     socket = await connect(await sync_to_async(Browser)(await limited(cluster), "/clusters/ams/roles/"))

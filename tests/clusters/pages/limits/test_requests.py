@@ -160,6 +160,7 @@ def test_a_tag_of_somebody_else_cannot_be_set(user):
     assert api.send("PATCH", path, {"tags": ["web", "blue"]}).status_code == 202
 
 
+@pytest.mark.slow
 def test_the_administration_changes_only_own_machines(user, browser):
     User.objects.filter(pk=user.pk).update(is_staff=True)
     user.user_permissions.add(Permission.objects.get(codename="view_virtualmachine"))

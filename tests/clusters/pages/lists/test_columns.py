@@ -75,6 +75,7 @@ def test_every_cell_has_the_class_of_its_column() -> None:
             assert [cell.css for cell in cells] == [column.css for column in KINDS[item.kind].columns]
 
 
+@pytest.mark.slow
 def test_cells_depend_only_on_the_fields_that_their_column_names() -> None:
     items = [item for item in sample_cluster.items() if item.kind in KINDS]
     pairs = [(one, other) for one, other in product(items, repeat=2) if one.kind == other.kind]

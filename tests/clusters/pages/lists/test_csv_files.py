@@ -59,6 +59,7 @@ def test_a_file_has_the_filter_of_its_page(bob: Client) -> None:
     assert [line[0] for line in sheet(bob, "/clusters/ams/sheets/role.csv?q=sofs")[1:]] == ["SOFS-01"]
 
 
+@pytest.mark.slow
 def test_a_file_contains_all_rows_of_a_long_list(bob: Client, cluster: Cluster) -> None:
     facts = {"level": 1, "code": 1201, "at": NOON, "seq": 1}
     LogEntry.objects.bulk_create(

@@ -107,6 +107,7 @@ def test_results_change_nothing_by_themselves(alice: Client) -> None:
         assert "hx-post" not in alice.get("/find/", {"q": text}, headers=HTMX).content.decode()
 
 
+@pytest.mark.slow
 def test_only_accessible_objects_are_found(charlie: Client) -> None:
     for text in ("sql", "drain ams-hv02", "drain ", "hv-ams", "nodes", "live migrate sql-prod-01 to "):
         assert not [result for result in results(charlie, text) if "AMS" in result.upper() or "SQL" in result]

@@ -1,5 +1,6 @@
 import re
 
+import pytest
 from django.test import Client
 
 from clusters.domain.operations import Status
@@ -19,6 +20,7 @@ def test_the_counts_of_role_states_add_up_to_the_total(alice: Client, cluster: C
         assert int(counts[1]) == sum(map(int, re.findall(r"\d+", counts[2]))), counts[0]
 
 
+@pytest.mark.slow
 def test_operations_are_counted_beyond_the_shown_ones(alice: Client) -> None:
     for name in MANY:
         alice.post(f"/clusters/ams/do/set-priority?kind=role&key={name}", {"priority": "1000", "token": name})

@@ -38,11 +38,13 @@ def test_only_the_current_cluster_is_open(alice: Client, other: Cluster) -> None
     assert closed.text() == "hv-utr sim"
 
 
+@pytest.mark.slow
 def test_clusters_that_the_user_has_opened_stay_open(alice: Client, other: Cluster) -> None:
     alice.cookies["opened"] = "tree-removed.tree-utr"
     assert "/clusters/utr/nodes/" in pages_below(line(alice, "/clusters/ams/roles/", "utr"))
 
 
+@pytest.mark.slow
 def test_the_lines_below_another_cluster_are_loaded_with_their_position(alice: Client, other: Cluster) -> None:
     address = line(alice, "/clusters/ams/", "utr").attrs["data-branch"]
     assert pages_below(line(alice, address, "utr")) == pages_below(line(alice, "/clusters/utr/", "utr"))

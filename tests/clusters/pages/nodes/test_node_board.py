@@ -102,6 +102,7 @@ def test_a_large_cluster_has_one_drawing_for_each_node(cluster: Cluster) -> None
     assert found.machines == ()
 
 
+@pytest.mark.slow
 def test_the_choice_between_board_and_list_is_stored_for_the_user(alice: Client, bob: Client) -> None:
     assert page_of(bob, NODES).find("grid")
     assert bob.post("/views/node/", {"view": "board"}).status_code == 204

@@ -51,6 +51,7 @@ def test_the_page_of_the_node_names_the_role_the_reason_and_the_cures(stopped: C
     assert "Try again…" not in banner  # starts without a dialog
 
 
+@pytest.mark.slow
 def test_a_new_drain_is_offered_when_the_causes_are_gone(stopped, alice):
     assert "Drain again…" not in text(alice, "/clusters/ams/nodes/ams-hv03")
     state = snapshots.current(stopped.pk).state
@@ -61,6 +62,7 @@ def test_a_new_drain_is_offered_when_the_causes_are_gone(stopped, alice):
     assert "Plan: drain AMS-HV03" in text(alice, href.replace("&amp;", "&"))
 
 
+@pytest.mark.slow
 def test_the_steps_of_the_drain_have_the_reason(stopped: Cluster, alice: Client) -> None:
     steps = text(alice, "/clusters/ams/nodes/ams-hv03").partition("most severe first")[2]
     assert f"MON-01 Still here AMS-HV03 {TEXT}" in steps

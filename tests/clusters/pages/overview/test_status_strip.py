@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+import pytest
 from django.test import Client
 
 from clusters.domain.items import Item, Node
@@ -43,6 +44,7 @@ def test_a_machine_with_less_memory_is_no_longer_named(alice: Client, cluster: C
     assert "Enough memory if any 1 node fails" in strip(alice)
 
 
+@pytest.mark.slow
 def test_a_role_that_failed_on_all_other_nodes_is_named(alice: Client, cluster: Cluster) -> None:
     role, *rest = sample_cluster.machine("WEB-01", "ams-hv02", memory_mb=20 * GB)
     sample_cluster.store(cluster, instead=(*nodes(220), role, *rest))
