@@ -95,10 +95,10 @@ RUNNING_OUTSIDE = "running-outside"
 ROLE_SEVERITY: dict[str, int] = {
     **dict.fromkeys(("running", "online", "stopped", "offline", "off", "saved"), NORMAL),
     **dict.fromkeys(("starting", "stopping", "shutting-down", "saving", "restoring", "paused"), CHANGING),
-    **dict.fromkeys(("pending", "online-pending", "offline-pending", "waiting", "queued"), CHANGING),
+    **dict.fromkeys(("pending", "online-pending", "offline-pending", "queued"), CHANGING),
     **dict.fromkeys(("live-migrating", "quick-migrating", "moving"), CHANGING),
     **dict.fromkeys(("partial", "move-blocked", "application-critical", "unmonitored", "unmanaged"), WARNING),
-    **dict.fromkeys(("locked", "anti-affinity-conflict"), WARNING),
+    **dict.fromkeys(("locked", "waiting", "anti-affinity-conflict"), WARNING),
     # Worse than a warning, because an unknown state may hide a critical one.
     "unknown": UNKNOWN,
     **dict.fromkeys(("failed", "paused-critical", RUNNING_TWICE, RUNNING_OUTSIDE), CRITICAL),

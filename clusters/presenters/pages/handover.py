@@ -17,6 +17,8 @@ from clusters.domain.values.tables import Rows
 from clusters.models import Cluster, Incident, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.listing import present_incident_line
+from clusters.presenters.lists.down import down_roles
+from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
 from clusters.presenters.pages.start import present_line
@@ -121,7 +123,7 @@ def _incident(cluster: Cluster, row: Incident) -> HandoverLine:
 
 
 def _failures(cluster: Cluster) -> Iterator[HandoverLine]:
-    """Yield the cluster itself if it has no quorum, and its failed roles."""
+    """Yield the cluster itself if it has no quorum, and its roles that have failed or are down."""
     state = state_of(cluster)
     summary = summarize(cluster)
     names = names_of(state)
@@ -129,7 +131,8 @@ def _failures(cluster: Cluster) -> Iterator[HandoverLine]:
     if info is not None and info.has_quorum is not True:
         href = reverse("cluster", args=[cluster.slug])
         yield HandoverLine(cluster.name, href, cluster.name, summary.mark, f"{summary.quorum.sentence}.")
-    failed = (role for role in shown_roles(state) if role_severity(role.status) == CRITICAL)
+    down = set(down_roles(role_counts(cluster)))
+    failed = (role for role in shown_roles(state) if role_severity(role.status) == CRITICAL or role in down)
     for role in sorted(failed, key=lambda role: (role.name, role.id)):
         text = summary.mark_if_old(sentence(role.information, names))
         href = reverse("role", args=[cluster.slug, role.id])

@@ -13,8 +13,8 @@ from clusters.domain.states import RoleState
 
 LIVE_MIGRATING = "live-migrating"
 QUEUED = "queued"
-WAITING = "waiting"
 PLANNED_MOVES = frozenset({*MOVE_STATUSES, QUEUED})
+WAITING = "waiting"
 NOT_LASTING = frozenset({"unmonitored", "unknown", "application-critical"})
 
 
@@ -108,5 +108,5 @@ def keeps_running(role: Role) -> bool:
 
 def _is_lasting(role: Role) -> bool:
     """Return whether the role keeps its status until something else happens."""
-    is_changing = role_severity(role.status) == CHANGING and role.status not in ("paused", WAITING)
+    is_changing = role_severity(role.status) == CHANGING and role.status != "paused"
     return not is_changing and role.status not in NOT_LASTING and role.state is not RoleState.PENDING

@@ -5,13 +5,20 @@ from dataclasses import replace
 import pytest
 from django.utils import timezone
 
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
+from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
+from clustermgr.backends.simulator.scenario import runner
+from clustermgr.backends.simulator.scenario.language import parse
 from clusters.domain.items import Resource
+from clusters.domain.observing.lifecycle import role_severity
 from clusters.domain.states import AccessState, DrainState, NodeState, RoleState
+from clusters.domain.verdicts.outage import failure
 from clusters.models import Operation, Source
 from clusters.presenters.current_state import clear_caches
 from tests.clusters.domain.verdicts.small_cluster import WEB, WINDOWS, access, node
 from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluster
 from tests.rehearsals.pages.test_rehearsals import observe
+from tests.simulation.weak_clusters import suffer
 from tests.support.responses import text
 
 PAGES = ("/", "/clusters/ams/", "/clusters/ams/roles/", "/handover/")
@@ -25,7 +32,9 @@ def show(cluster, *items):
 
 
 def waiting(name):
-    return replace(WEB, id=name, name=name, state=RoleState.OFFLINE, status="waiting", severity=2)
+    return replace(
+        WEB, id=name, name=name, state=RoleState.OFFLINE, status="waiting", severity=role_severity("waiting")
+    )
 
 
 @pytest.mark.slow_variants
@@ -101,3 +110,11 @@ def test_old_data_promises_nothing(alice, cluster, page):
     shown = text(alice.get(f"/clusters/ams/{page}"))
     assert PROMISES[page] not in shown
     assert "The console has no current data of this cluster." in shown
+
+
+def test_a_machine_that_the_simulator_cannot_restart_is_named_as_down(bob, cluster):
+    lines = "cluster nodes=2 memory=16g witness=share\ncsv data\nvm large on=N1 memory=12g\nvm other on=N2 memory=8g"
+    engine = runner.set_up(runner.Progress(VIRTUAL_MACHINES, VOCABULARY), parse(f"{lines}\n----\nok\n").blocks[0].lines)
+    observe(cluster, suffer(engine, failure("N1"))[0].state())
+    for page in PAGES:
+        assert "large is down." in text(bob.get(page))
