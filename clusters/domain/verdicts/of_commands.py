@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 from itertools import groupby
 
 from clusters.domain import commands
-from clusters.domain.actions.dependents import depending_on
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command
 from clusters.domain.faults import FaultType
@@ -12,6 +11,7 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.dependents import depending_on
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse

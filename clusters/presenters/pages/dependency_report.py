@@ -5,8 +5,8 @@ from dataclasses import dataclass
 
 from django.urls import reverse
 
-from clusters.domain.actions.dependents import DEPENDENCY_CODES
 from clusters.domain.items import GroupSet, Resource, Role
+from clusters.domain.placement.dependents import DEPENDENCY_CODES
 from clusters.domain.placement.start_order import roles_before
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of

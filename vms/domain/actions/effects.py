@@ -1,10 +1,10 @@
 """What the actions of virtual machines do to a machine, and what may be lost."""
 
-from clusters.domain.actions import dependents
 from clusters.domain.actions.definition import Effects, kinds
 from clusters.domain.items import Disk, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
+from clusters.domain.placement import dependents
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.values.traits import Trait

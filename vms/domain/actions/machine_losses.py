@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from clusters.domain.actions.definition import Risk
-from clusters.domain.actions.dependents import dependent_roles
 from clusters.domain.actions.field_effects import CommandEffect
 from clusters.domain.actions.role_interruptions import may_run
 from clusters.domain.items import Role, key_of
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import say
+from clusters.domain.placement.dependents import dependent_roles
 from clusters.domain.placement.recovery import MoveMethod, drain_method
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait

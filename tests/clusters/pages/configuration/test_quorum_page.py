@@ -115,10 +115,10 @@ def test_windows_server_2008_r2_has_its_four_models(alice: Client, cluster: Clus
     sample_cluster.store(cluster, instead=(old, disk, Witness("witness", "Disk witness", WitnessKind.DISK, disk="q")))
     page = text(alice.get(PAGE).content.decode())
     labels = [
-        "Node Majority can",
+        "Node Majority keeps quorum",
         "Node and Disk Majority now",
-        "Node and File Share Majority can",
-        "No Majority: Disk Only can",
+        "Node and File Share Majority keeps quorum",
+        "No Majority: Disk Only keeps quorum",
     ]
     assert [label for label in labels if label not in page] == []
     assert "Cloud witness" not in page
