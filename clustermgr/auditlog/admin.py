@@ -22,7 +22,6 @@ TEXTS = (
 class AuditTableAdmin(SeenBySuperusers):
     """Rows that only the console writes."""
 
-    is_internal = True
     show_full_result_count = False
 
     def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:

@@ -16,7 +16,6 @@ TEXTS = (
 class RunAdmin(ReadOnly):
     """What the pages of all runs have in common. The run itself has a page in the console."""
 
-    is_internal = False
     list_filter = ("cluster", "requested_at")
     fields = tuple("cluster reason requested_by requested_by_name requested_at ended_at seq".split())
 

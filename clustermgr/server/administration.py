@@ -1,4 +1,4 @@
-"""The start page of the administration. Tables with internal data of the console are in a collapsed group."""
+"""The start page of the administration. Bulk edits come first. Tables that the console shows itself are folded away."""
 
 from typing import Any
 
@@ -7,14 +7,17 @@ from django.contrib.admin.apps import AdminConfig
 from django.http import HttpRequest
 from django.template.response import TemplateResponse
 from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
+BULK = "bulk"
+ACCOUNTS = "accounts"
 INTERNALS = "internals"
+TITLES = {BULK: lazy("Edit in bulk"), ACCOUNTS: lazy("Local accounts"), INTERNALS: lazy("All other tables")}
+LOCAL = frozenset({"auth.User", "auth.Group"})
 
 
 class Administration(AdminSite):
-    """Groups the tables whose page sets `is_internal`."""
+    """Groups the tables by their use, not by their app."""
 
     site_header = lazy("Cluster Console: administration")
     site_title = site_header
@@ -26,27 +29,31 @@ class Administration(AdminSite):
         self.add_action(delete_selected)
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
-        """Return the tables that the user may see, with the internal ones in a group at the end."""
+        """Return the tables that the user may see: those with bulk edits, the local accounts, and all others."""
         apps: list[Any] = super().get_app_list(request, app_label)
         if app_label is not None:
             return apps
-        internal = [table for app in apps for table in app["models"] if self._is_internal(table)]
-        used = [{**app, "models": [table for table in app["models"] if not self._is_internal(table)]} for app in apps]
-        address = f"{reverse('admin:index', current_app=self.name)}#{INTERNALS}"
-        group = {"name": _("Internal data"), "app_label": INTERNALS, "app_url": address, "models": internal}
-        return [app for app in (*used, group) if app["models"]]
+        groups: dict[str, list[Any]] = {BULK: [], ACCOUNTS: [], INTERNALS: []}
+        for app in apps:
+            for table in app["models"]:
+                has_bulk_edits = hasattr(self.get_model_admin(table["model"]), "bulk_card")
+                group = BULK if has_bulk_edits else ACCOUNTS if table["model"]._meta.label in LOCAL else INTERNALS
+                groups[group].append(table)
+        groups[BULK].sort(key=lambda table: table["model"]._meta.app_label != "vms")
+        index = reverse("admin:index", current_app=self.name)
+        return [
+            {"name": TITLES[name], "app_label": name, "app_url": f"{index}#{name}", "models": tables}
+            for name, tables in groups.items()
+            if tables
+        ]
 
     def index(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> TemplateResponse:
         """Show the start page."""
         apps = self.get_app_list(request)
-        parts = {
-            "app_list": [app for app in apps if app["app_label"] != INTERNALS],
-            INTERNALS: [app for app in apps if app["app_label"] == INTERNALS],
-        }
-        return super().index(request, {**(extra_context or {}), **parts})
-
-    def _is_internal(self, table: dict[str, Any]) -> bool:
-        return bool(getattr(self._registry[table["model"]], "is_internal", False))
+        parts = {name: [app for app in apps if app["app_label"] == name] for name in TITLES}
+        pages: list[Any] = [self.get_model_admin(table["model"]) for app in parts[BULK] for table in app["models"]]
+        content = {**parts, "title": TITLES[BULK], "cards": [page.bulk_card(request) for page in pages]}
+        return super().index(request, {**(extra_context or {}), **content})
 
 
 class AdministrationConfig(AdminConfig):

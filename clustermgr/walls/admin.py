@@ -95,6 +95,5 @@ class ScreenAdmin(SeenBySuperusers, ConsoleRecords):
 class PairingCodeAdmin(SeenBySuperusers, ConsoleRecords):
     """When new screens took a code. Nothing else is shown, so that a strange screen cannot be approved by mistake."""
 
-    is_internal = True
     list_display = ("created_at",)
     fields = ("created_at",)

@@ -15,6 +15,7 @@ from django.db.models import BigIntegerField, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.template.response import TemplateResponse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from clusters.access.permissions import Denied
 from clusters.admin.bulkform import PREFIX, Consent, Questions, is_about_one_cluster
@@ -110,9 +111,11 @@ def _page(
     consent: Consent | None,
 ) -> HttpResponse:
     """Render the questions or, after they are answered, the preview with the confirmation."""
+    count = len(shown.changing)
     context = {
         **page.admin_site.each_context(request),
         "title": action_label(action.name),
+        "confirmation": ngettext("Apply to %(count)s role", "Apply to %(count)s roles", count) % {"count": count},
         "opts": page.model._meta,
         "action": action.name,
         "checkbox": helpers.ACTION_CHECKBOX_NAME,

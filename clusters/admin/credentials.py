@@ -26,7 +26,6 @@ TEXTS = (
 class CredentialAdmin(ReadOnly, SeenBySuperusers):
     """Credentials, which the Connection page and `addcluster` set. Like that page, only superusers can see them."""
 
-    is_internal = False
     list_display = ("name", "cluster", "kind", "fingerprint", "created_at", "refused_at")
     list_filter = ("kind", "cluster")
     search_fields = ("name", "fingerprint")

@@ -4,10 +4,12 @@ from typing import ClassVar
 
 from django.contrib import admin
 from django.http import HttpRequest
+from django.utils.translation import gettext_lazy as lazy
 
 from clusters import models
 from clusters.admin import readonly
 from clusters.admin.bulk import AdminActions, action_named, admin_actions
+from clusters.admin.bulk_cards import BulkList
 from clusters.admin.readonly import ReadOnly
 
 ROLE_ACTIONS = ("start-role", "stop-role", "move-role-best", "move-role", "set-priority", "set-preferred-owners")
@@ -43,11 +45,11 @@ show(models.ActiveFault, "type target since", "type")
 
 
 @admin.register(models.Role)
-class RoleAdmin(ObservedAdmin):
+class RoleAdmin(BulkList, ObservedAdmin):
     """Roles of all types, with actions. Virtual machines also have their own page."""
 
-    is_internal = False
-    cluster_filter = readonly.WithoutCopies
+    bulk_text = lazy("Startup priority and preferred owners, for every type of role. Also move, start and stop.")
+    bulk_button = lazy("Select roles")
     list_display = ("name", "cluster", "type", "status", "owner", "priority", "preferred_owners", "seq", "gone")
     list_filter = ("state", "type", "priority", "cluster", "gone")
 

@@ -106,7 +106,6 @@ class Scoped(InPlainWords):
 class ReadOnly(Scoped):
     """The base of all read-only pages."""
 
-    is_internal = True
     list_select_related: ClassVar[tuple[str, ...]] = ("cluster",)
     list_per_page = 100
     show_full_result_count = False  # counting a long history for every page is slow

@@ -19,7 +19,6 @@ from clusters.presenters.words.sentences import sentence
 class OperationAdmin(ReadOnly):
     """Operations with their user, reason and result."""
 
-    is_internal = False
     cluster_filter = WithoutCopies
     list_display = (
         *"id cluster action subject_name status progress".split(),
@@ -47,7 +46,6 @@ class OperationAdmin(ReadOnly):
 class IncidentAdmin(ReadOnly):
     """Problems of clusters, with who acknowledged them."""
 
-    is_internal = False
     list_display = tuple("id cluster summary name level began_at ended_at acknowledged_by_name note".split())
     list_filter = ("level", "cluster", "began_at")
     search_fields = ("name", "key", "acknowledged_by_name", "note")
@@ -68,7 +66,6 @@ class InquiryAdmin(ReadOnly):
 class TransitionAdmin(ReadOnly):
     """Changes of state and owner, with their cause."""
 
-    is_internal = False
     list_display = ("at", "cluster", "kind", "key", "what", "before", "after", "cause", "operation")
     list_filter = ("cause", "kind", "what", "cluster", "at")
     search_fields = ("key", "before", "after")
@@ -77,7 +74,6 @@ class TransitionAdmin(ReadOnly):
 
 @admin.register(models.LogEntry)
 class LogEntryAdmin(ReadOnly):
-    is_internal = False
     list_display = ("at", "cluster", "level", "code", "subject", "node", "text")
     list_filter = ("level", "code", "cluster", "at")
     search_fields = ("subject", "node", "text")

@@ -8,9 +8,10 @@ from django.urls import URLPattern, path
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.admin.bulk import AdminActions, action_named, admin_actions
+from clusters.admin.bulk_cards import BulkList
 from clusters.admin.names import model_names
 from clusters.admin.observed import ObservedAdmin, show
-from clusters.admin.readonly import ReadOnly, WithoutCopies
+from clusters.admin.readonly import ReadOnly
 from clusters.presenters.words.fields import FIELDS
 from vms.admin import settings_sheet
 from vms.models import GuestService, HostOffer, ScreenTicket, StoredFile, UnclusteredMachine, VirtualMachine
@@ -23,11 +24,15 @@ MACHINE_ACTIONS = (
 
 
 @admin.register(VirtualMachine)
-class VirtualMachineAdmin(ObservedAdmin):
+class VirtualMachineAdmin(BulkList, ObservedAdmin):
     """Machines are changed with actions. What was observed cannot be edited."""
 
-    is_internal = False
-    cluster_filter = WithoutCopies
+    bulk_text = lazy("Memory, processors, offline action, priority and owners. Also migrate, start and take offline.")
+    bulk_button = lazy("Select machines")
+    tools = (
+        (lazy("Export settings (CSV)"), "admin:vms_settings_export"),
+        (lazy("Import settings (CSV)"), "admin:vms_settings_import"),
+    )
     change_list_template = "admin/machines.html"
     list_display = tuple("name cluster power owner offline_action memory_mb cpus heartbeat disk seq gone".split())
     list_filter = ("power", "offline_action", "heartbeat", "migration", "owner", "cluster", "gone")

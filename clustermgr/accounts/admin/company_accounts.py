@@ -40,8 +40,6 @@ TEXTS = (
 class SignInTableAdmin(SeenBySuperusers):
     """Rows that are deleted only with their user or group."""
 
-    is_internal = True
-
     def has_add_permission(self, request: HttpRequest, obj: Any = None) -> bool:
         return False
 

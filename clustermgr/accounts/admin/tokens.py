@@ -61,7 +61,6 @@ class ApiTokenAdmin(KeptRecords):
 class ProgramAdmin(KeptRecords):
     """The accounts that cannot sign in. Their groups are on the pages of the users."""
 
-    is_internal = True
     list_display = ("user", "description")
     search_fields = ("user__username", "description")
     list_select_related = ("user",)

@@ -157,7 +157,6 @@ class RefusedSignInAdmin(ConsoleRecords):
 class HiddenColumnsAdmin(ConsoleRecords):
     """The columns that users have hidden. Deleting a row shows all columns again."""
 
-    is_internal = True
     list_display = ("user", "kind", "names")
     list_filter = ("kind",)
     search_fields = ("user__username",)
@@ -168,7 +167,6 @@ class HiddenColumnsAdmin(ConsoleRecords):
 class SavedQueryAdmin(ConsoleRecords):
     """The queries of the page Events that users saved."""
 
-    is_internal = True
     list_display = ("name", "user", "cluster", "query")
     search_fields = ("name", "user__username")
     list_select_related = ("user", "cluster")

@@ -109,9 +109,11 @@ def test_every_observed_table_can_be_searched_and_filtered() -> None:
     ]
 
 
-def test_the_start_page_collapses_internal_tables(root: Client) -> None:
-    used, _, internal = root.get("/admin/").content.decode().partition('<details id="internals">')
-    assert "/admin/vms/virtualmachine/" in used
-    assert "/admin/clusters/operation/" in used
-    assert "/admin/clusters/claim/" not in used
-    assert "/admin/clusters/claim/" in internal
+def test_the_start_page_begins_with_bulk_edits_and_folds_other_tables_away(root: Client) -> None:
+    used, _, other = root.get("/admin/").content.decode().partition('<details id="internals">')
+    assert re.findall(r'<form action="(/admin/\w+/\w+/)"', used) == [
+        "/admin/vms/virtualmachine/",
+        "/admin/clusters/role/",
+    ]
+    assert "/admin/auth/user/" in used
+    assert ("/admin/clusters/operation/" in used, "/admin/clusters/operation/" in other) == (False, True)
