@@ -16,10 +16,10 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.presenters.actions.cures import TO_LEAVE, CureText
+from clusters.presenters.actions.gentlest_moves import MOVES
 from clusters.presenters.actions.links import PAGES
 from clusters.presenters.actions.list_actions import LIST_ACTIONS
 from clusters.presenters.actions.pages import ObjectPage
-from clusters.presenters.details.return_offer import MOVES
 from clusters.presenters.lists.page import CREATION
 from clusters.presenters.operations.details import REMEDIES, Remedy
 from vms.presenters.unfinished_machines import discard_href

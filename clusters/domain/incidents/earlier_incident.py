@@ -6,7 +6,7 @@ from datetime import datetime
 
 from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.interruptions import QUORUM
-from clusters.domain.incidents.outcomes import as_in_state
+from clusters.domain.incidents.outcomes import as_in_state, is_running
 from clusters.domain.incidents.rules import RuleCode, family
 from clusters.domain.items import Role
 from clusters.domain.state import State
@@ -72,6 +72,7 @@ def _role_before(affected: AffectedRole, incident: Incident, end: datetime, stat
     following = next(outcome for outcome in (*affected.former, affected) if outcome.since >= end)
     role = state.find(Role, affected.id)
     stopped_at = following.stopped_at or incident.began_at
-    if role and stopped_at < end:
+    # A role that still counts as running has stopped, but the cluster has not noticed that yet.
+    if role and stopped_at < end and not is_running(role):
         return as_in_state(following, role, stopped_at)
     return over[-1] if over else None

@@ -5,18 +5,14 @@ from urllib.parse import urlencode
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.choice import first_preferred_owner
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
-from clusters.domain.values.tables import Rows
+from clusters.presenters.actions.gentlest_moves import gentlest_move
 from clusters.presenters.actions.links import address
-
-MOVES = Rows(["move-role"])
-"""Actions that move a role to a selected node, the gentlest first. `vms` adds that of virtual machines."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +34,7 @@ def return_offer(state: State, slug: str, role: Role) -> ReturnOffer | None:
     if not is_away(role):
         return None
     key = key_of(role)
-    action = next((ACTIONS[name] for name in MOVES if ACTIONS[name].applies(state, key)), None)
+    action = gentlest_move(state, key)
     way = Way.LIVE if action and action.uses_migration_slot else Way.STARTS
     target = state.find(Node, first_preferred_owner(role, Capacity(state), way=way))
     if action is None or target is None:

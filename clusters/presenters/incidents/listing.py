@@ -1,7 +1,8 @@
 """The list of incidents of all clusters: open ones first, then those that are over."""
 
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from collections import defaultdict
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlencode
@@ -11,13 +12,17 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain.incidents.incident import Incident
-from clusters.incidents.records import incident_of
+from clusters.domain.incidents.causes import by_cause, lost_paths
+from clusters.domain.incidents.incident import Incident, IncidentOutcome
+from clusters.domain.items import Role
+from clusters.domain.keys import Key
+from clusters.incidents.records import cause_of_row, incident_of, summary_of
 from clusters.models import Cluster
 from clusters.models import Incident as Row
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.texts import incident_title, level_mark, restarted_text, unsettled_text
+from clusters.presenters.lists.down import are_down
 from clusters.presenters.lists.summary import ContactSummary, summarize
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.durations import duration
@@ -27,6 +32,7 @@ from clusters.presenters.words.states import StateMark
 
 PERIODS = (30, 365)  # days
 MAX_CLOSED = 100
+DOWN = frozenset({IncidentOutcome.FAILED, IncidentOutcome.WAITING})
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,14 +98,50 @@ def present_incidents(clusters: Collection[Cluster], chosen: IncidentFilter) -> 
     if newest:
         closed = closed.filter(recorded_at__gte=newest - timedelta(days=chosen.days))
     closed_rows = list(closed[: MAX_CLOSED + 1])
-    lines = tuple(present_incident_line(by_id[row.cluster_id], row) for row in open_rows)
+    lines = tuple(present_cause(by_id[rows[0].cluster_id], rows) for rows in open_causes(open_rows))
     return IncidentList(
         _headline(lines),
         lines,
-        tuple(present_incident_line(by_id[row.cluster_id], row) for row in closed_rows[:MAX_CLOSED]),
+        tuple(present_cause(by_id[rows[0].cluster_id], rows) for rows in _closed_causes(closed_rows[:MAX_CLOSED])),
         chosen.days,
         len(closed_rows) > MAX_CLOSED,
         bool(chosen.query or chosen.cluster),
+    )
+
+
+def open_causes(rows: Iterable[Row]) -> list[list[Row]]:
+    """Return the incidents of each cause, in the order of the first ones. Acknowledged ones stay apart from others."""
+    place = {row: number for number, row in enumerate(rows)}
+    alike = defaultdict[tuple[int, bool], list[Row]](list)
+    for row in place:
+        alike[row.cluster_id, row.acknowledged_at is None].append(row)
+    causes = (cause for same in alike.values() for cause in by_cause(same, cause_of_row))
+    return sorted(causes, key=lambda cause: place[cause[0]])
+
+
+def _closed_causes(rows: Iterable[Row]) -> list[list[Row]]:
+    """Return each incident by itself, except those of paths that were lost at the same moment."""
+
+    def cause(row: Row) -> Hashable:
+        nodes = lost_paths(row.rule, summary_of(row))
+        return (row.cluster_id, nodes, row.began_at) if nodes else row.pk
+
+    return by_cause(rows, cause)
+
+
+def present_cause(cluster: Cluster, rows: Sequence[Row]) -> IncidentLine:
+    """Return the incidents of one cause as one line, which leads to the first."""
+    first, *others = (present_incident_line(cluster, row) for row in rows)
+    nodes = lost_paths(rows[0].rule, summary_of(rows[0]))
+    if not (others and nodes):
+        return replace(first, text=" ".join((first.text, *(line.text for line in others))))
+    names = names_of(state_of(cluster))
+    figures = {"nodes": ", ".join(names.get(node, node) for node in nodes), "count": len(rows)}
+    return replace(
+        first,
+        title=_("%(nodes)s: no direct path to %(count)s volumes") % figures,
+        text=", ".join(sorted(row.name for row in rows)),
+        at=min(row.began_at for row in rows),
     )
 
 
@@ -154,5 +196,10 @@ def _text(cluster: Cluster, incident: Incident) -> str:
         # The title says the same, and is in the past tense after the end.
         is_said = incident.ended_at and incident.summary.code == f"incident-{incident.rule}"
         happened = ("" if is_said else sentence(incident.summary, names_of(state_of(cluster))), "")
+    down = [role.name for role in incident.roles if role.state in DOWN and Key(Role.kind, role.id) != incident.subject]
     often = _("Occurred %(times)s times. The last failure is shown.") % {"times": incident.times}
-    return " ".join(filter(None, (*happened, often if incident.times > 1 else "")))
+    return " ".join(
+        filter(
+            None, (*happened, "" if incident.ended_at else are_down(sorted(down)), often if incident.times > 1 else "")
+        )
+    )

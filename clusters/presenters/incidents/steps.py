@@ -1,5 +1,6 @@
 """What an administrator can do about an incident, most useful first. Steps disappear when they are done."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from urllib.parse import urlencode
@@ -10,15 +11,21 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
+from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.outcomes import MOVE_BLOCKED
 from clusters.domain.incidents.rules import RuleCode
-from clusters.domain.items import Role
+from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
-from clusters.models import Cluster
+from clusters.domain.placement.capacity import node_refusal
+from clusters.domain.states import RoleState
+from clusters.models import Cluster, Transition
 from clusters.presenters.actions.cures import TO_LEAVE, TO_START, possible_cures
+from clusters.presenters.actions.gentlest_moves import gentlest_move
+from clusters.presenters.actions.links import address
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.summary import shown_roles
+from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 
@@ -85,7 +92,9 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
 def next_steps(cluster: Cluster, incident: Incident, names: Names) -> tuple[NextStep, ...]:
     """Return at most five steps; none after the end of the incident, except moving roles back."""
     steps = [*_role_steps(cluster, incident, names), *_cause_steps(cluster, incident)]
-    return tuple(steps[:MAX_STEPS]) or tuple(_return_steps(cluster, incident))
+    return (
+        tuple(steps[:MAX_STEPS]) or tuple(_repaired_steps(cluster, incident)) or tuple(_return_steps(cluster, incident))
+    )
 
 
 def waits_for_quorum(incident: Incident) -> bool:
@@ -162,8 +171,40 @@ def _cause_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
     yield NextStep(str(title), str(text), label, subject_href(cluster, incident.subject))
 
 
+def _repaired_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
+    """Yield the dialogs that move the roles of a failed node back, once it accepts roles: one for each kind of move."""
+    state = state_of(cluster)
+    node = state.find(Node, incident.subject.id) if incident.subject.kind == Node.kind else None
+    if node is None or node_refusal(node):
+        return
+    by_action = defaultdict[str, list[Key]](list)
+    for key in _failed_over(cluster, incident):
+        if action := gentlest_move(state, key):
+            by_action[action.name].append(key)
+    for name, keys in by_action.items():
+        text = ngettext(
+            "%(count)s role of %(node)s still runs where it was restarted.",
+            "%(count)s roles of %(node)s still run where they were restarted.",
+            len(keys),
+        )
+        href = f"{address(ACTIONS[name], cluster.slug, keys)}&{urlencode({'target': node.id})}"
+        figures = {"count": len(keys), "node": node.name}
+        yield NextStep(_("Move the roles back"), text % figures, f"{action_label(name)}…", href, is_action=True)
+
+
+def _failed_over(cluster: Cluster, incident: Incident) -> Iterator[Key]:
+    """Yield the roles that left the node of the incident, and have not been moved since their restart."""
+    moves = Transition.objects.filter(cluster=cluster, kind=Role.kind, what="owner", at__gte=incident.began_at)
+    left = set(moves.filter(before=incident.subject.id).values_list("key", flat=True))
+    for affected in incident.roles:
+        role = state_of(cluster).find(Role, affected.id)
+        is_away = role and role.owner == affected.node != incident.subject.id and not role.target
+        if role and is_away and role.id in left and role.state is RoleState.ONLINE:
+            yield key_of(role)
+
+
 def _return_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
-    """Yield the step that moves roles back to the node that failed, once it is up again."""
+    """Yield the step that shows the roles which a drain has moved away from the node."""
     state = state_of(cluster)
     away = [role for role in incident.roles if (current := state.find(Role, role.id)) and current.home]
     if incident.subject.kind == "node" and away:

@@ -23,8 +23,13 @@ def down_roles(counts: RoleCounts) -> list[Role]:
 def down_sentence(roles: Sequence[Role], state: State) -> str:
     """Return the names of the roles that are down, or else those of the nodes; "" if there are none."""
     down: Sequence[Role | Node] = roles or [node for node in state.nodes() if node.state is NodeState.DOWN]
-    names = [item.name for item in down[:MAX_NAMES]]
-    if more := len(down) - len(names):
+    return are_down([item.name for item in down])
+
+
+def are_down(all_names: Sequence[str]) -> str:
+    """Return the sentence that names the first of these, and counts the others; "" if there are none."""
+    names = all_names[:MAX_NAMES]
+    if more := len(all_names) - len(names):
         text = ngettext("%(names)s and %(count)s more are down.", "%(names)s and %(count)s more are down.", more)
         return text % {"names": ", ".join(names), "count": more}
     if len(names) > 1:

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -16,7 +15,7 @@ from clusters.domain.states import DrainState, NodeState
 from clusters.domain.values.tables import Rows
 from clusters.models import Cluster, Incident, Operation
 from clusters.presenters.current_state import state_of
-from clusters.presenters.incidents.listing import present_incident_line
+from clusters.presenters.incidents.listing import open_causes, present_cause
 from clusters.presenters.lists.down import down_roles
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.summary import shown_roles, summarize
@@ -72,20 +71,18 @@ def present_handover(clusters: Sequence[Cluster]) -> tuple[HandoverSection, ...]
     operations = Operation.objects.filter(cluster__in=by_id, status__in=OPEN).order_by("id")
     incidents = Incident.objects.filter(cluster__in=by_id, ended_at=None).order_by("-level", "-id")
 
-    def stored(present: Callable[[Cluster, Any], HandoverLine], rows: Iterable[Any]) -> list[HandoverLine]:
-        return [present(by_id[row.cluster_id], row) for row in rows]
-
     def current(find: Callable[[Cluster], Iterable[HandoverLine]]) -> list[HandoverLine]:
         return [line for cluster in clusters for line in find(cluster)]
 
     no_failures = _("No role has failed, and all clusters have their quorum.")
-    open_incidents = stored(_incident, incidents)
+    open_incidents = [_incident(by_id[rows[0].cluster_id], rows) for rows in open_causes(incidents)]
+    in_progress = [_operation(by_id[row.cluster_id], row) for row in operations]
     return (
         section("verdicts", _("What is down, and what can still fail"), _("No clusters"), current(_verdict)),
         section("incidents", _("Open incidents"), _("No open incidents"), open_incidents, _("Acknowledged by")),
         section("failed", _("Failed roles and clusters without quorum"), no_failures, current(_failures)),
         section("nodes", _("Unavailable and paused nodes"), _("All nodes are up and accept roles."), current(_nodes)),
-        section("operations", _("Open operations"), _("No operations in progress."), stored(_operation, operations)),
+        section("operations", _("Open operations"), _("No operations in progress."), in_progress),
         *(present(clusters) for present in FURTHER_SECTIONS),
         section(
             "roles",
@@ -108,8 +105,8 @@ def _verdict(cluster: Cluster) -> Iterator[HandoverLine]:
     yield HandoverLine(cluster.name, reverse("cluster", args=[cluster.slug]), cluster.name, line.mark, text)
 
 
-def _incident(cluster: Cluster, row: Incident) -> HandoverLine:
-    line = present_incident_line(cluster, row)
+def _incident(cluster: Cluster, rows: Sequence[Incident]) -> HandoverLine:
+    line = present_cause(cluster, rows)
     return HandoverLine(
         name=line.title,
         href=line.href,
@@ -118,7 +115,7 @@ def _incident(cluster: Cluster, row: Incident) -> HandoverLine:
         text=line.text,
         who=line.acknowledged_by,
         reason=line.note,
-        at=row.recorded_at,
+        at=rows[0].recorded_at,
     )
 
 

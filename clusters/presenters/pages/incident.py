@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, EarlierFailure, Incident, IncidentOutcome
+from clusters.domain.times.moments import with_moment
 from clusters.incidents.records import incident_of
 from clusters.models import Cluster
 from clusters.models import Incident as Row
@@ -34,6 +35,8 @@ from clusters.presenters.words.states import StateMark
 
 MAX_TILES = 200
 """More affected roles are only counted."""
+BEFORE_FAILURE = timedelta(seconds=30)
+"""A cluster notices a failure within this time, so a copy from then does not have it yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,6 +97,7 @@ class IncidentDetails:
     outcome: str
     subject: str
     subject_href: str
+    rehearse_href: str
     tiles: tuple[StateMark, ...]
     counts: tuple[StateMark, ...]
     restarted_after: str
@@ -132,6 +136,7 @@ def present_incident(cluster: Cluster, row: Row) -> IncidentDetails:
         outcome=restarted_text(incident.roles),
         subject=incident.name,
         subject_href=subject_href(cluster, incident.subject),
+        rehearse_href=with_moment(reverse("copy", args=[cluster.slug]), incident.began_at - BEFORE_FAILURE),
         tiles=tuple(role_outcome(role, state) for role in roles) if len(roles) <= MAX_TILES else (),
         counts=tuple(
             StateMark(mark.shape, mark.tone, f"{count} {mark.word.lower()}")

@@ -4,23 +4,20 @@ They are the same for all users. Each browser stores which of them it has shown 
 acknowledged, its notification disappears; the incident stays in the list of incidents.
 """
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 
 from django.urls import reverse
-from django.utils.translation import gettext as _
 
-from clusters.domain.incidents.causes import by_cause, lost_paths
+from clusters.domain.incidents.causes import by_cause
 from clusters.domain.incidents.rules import RuleCode
 from clusters.incidents.acknowledging import unseen
-from clusters.incidents.records import cause_of_row, summary_of
+from clusters.incidents.records import cause_of_row
 from clusters.models import Cluster, Incident
 from clusters.models.lookups import Prepared
-from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.incidents.listing import present_incident_line
+from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.incidents.listing import present_cause
 from clusters.presenters.words.copies import marked_name
-from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
 MAX_ENTRIES = 6  # of one cluster
@@ -65,28 +62,14 @@ def notices(cluster: Cluster) -> Notices:
 
 
 def _notice(cluster: Cluster, rows: list[Incident]) -> Notice:
-    first, *others = (present_incident_line(cluster, row) for row in rows)
-    title = first.title
-    text = " ".join((first.text, *(line.text for line in others)))
-    if others and (nodes := lost_paths(rows[0].rule, summary_of(rows[0]))):
-        title, text = _lost_paths(cluster, nodes, rows)
+    first = present_cause(cluster, rows)
     return Notice(
         kind="operation" if rows[0].rule == RuleCode.OPERATION_FAILED else "incident",
         number=int(rows[0].recorded_at.timestamp() * 1000),
         mark=first.level,
-        title=title,
-        text=text,
+        title=first.title,
+        text=first.text,
         at=first.at,
         href=first.href,
         acknowledge_href=reverse("acknowledge", args=[cluster.slug, first.number]),
-    )
-
-
-def _lost_paths(cluster: Cluster, nodes: Iterable[str], rows: list[Incident]) -> tuple[str, str]:
-    """Return the title and text for nodes that lost their path to several volumes."""
-    names = names_of(state_of(cluster))
-    title = _("%(nodes)s: no direct path to %(count)s volumes")
-    return (
-        title % {"nodes": ", ".join(names.get(node, node) for node in nodes), "count": len(rows)},
-        ", ".join(sorted(row.name for row in rows)),
     )

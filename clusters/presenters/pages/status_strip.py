@@ -55,7 +55,8 @@ class Strip:
 def present_strip(cluster: Cluster) -> Strip:
     summary = summarize(cluster)
     capacity, capacity_tone = _capacity(summary)
-    worst = summary.issues[0] if summary.issues else None
+    # Also if it is acknowledged: the text belongs to the level beside it.
+    worst = max(summary.issues, key=lambda issue: issue.severity, default=None)
     return Strip(
         slug=cluster.slug,
         href=page_address("cluster", cluster.slug),

@@ -13,6 +13,7 @@ from clusters.models import Cluster, Incident
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.notices import notices
+from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.pages.tree import cluster_item
 from tests.support import sample_cluster
 from tests.support.sample_cluster import NOON
@@ -127,3 +128,25 @@ def test_readers_cannot_clear_notifications(cluster: Cluster, bob: Client) -> No
     lose_path(cluster)
     assert bob.post("/clusters/ams/incidents/acknowledge/").status_code == 403
     assert len(notices(cluster).found) == 1
+
+
+@pytest.mark.parametrize("page", ["/incidents/", "/handover/"])
+def test_a_lost_path_is_one_incident(cluster: Cluster, bob: Client, page: str) -> None:
+    lose_path(cluster)
+    shown = bob.get(page).text.partition('id="main"')[2]
+    assert "AMS-HV01: no direct path to 4 volumes" in shown
+    assert "is in redirected access" not in shown
+
+
+def test_the_bell_names_the_roles_that_are_down(cluster: Cluster) -> None:
+    lose_node(cluster)
+    assert "CA-01, DC-01, DC-02 and 1 more are down." in notices(cluster).found[0].text
+
+
+def test_the_strip_names_the_cause_of_its_level_also_after_an_acknowledgement(cluster: Cluster) -> None:
+    failed, redirected = find(Disk, "csv-01", "csv-02")
+    change(cluster, replace(failed, state=DiskState.FAILED), replace(redirected, state=DiskState.REDIRECTED))
+    add(cluster, "volume-failed", "csv-01", say("incident-volume-failed"), acknowledged=True)
+    Incident.objects.update(acknowledged_by_name="alice")
+    strip = present_strip(cluster)
+    assert (strip.mark.word, strip.headline) == ("Critical", "CSV-01: Failed")

@@ -1,0 +1,52 @@
+"""What the page of an incident offers after a node has failed, and what the board showed before that was noticed."""
+
+from datetime import timedelta
+from html import unescape
+
+import pytest
+
+from clusters.domain.incidents.earlier_incident import incident_before
+from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
+from clusters.domain.messages import say
+from clusters.domain.states import NodeState
+from clusters.domain.times.moments import with_moment
+from clusters.incidents.records import incident_of
+from clusters.models import Incident, Transition
+from clusters.presenters.pages.incident import BEFORE_FAILURE, present_incident
+from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluster
+from tests.clusters.domain.verdicts.small_cluster import node
+from tests.clusters.pages.overview.test_headline import show
+from tests.support.sample_cluster import NOON
+from tests.walls.pages.test_wall_problems import add
+
+RESTARTED_AT = NOON + timedelta(minutes=1)
+
+
+@pytest.fixture
+def incident(cluster):
+    """N2 has failed and is repaired. `web` was restarted on N1."""
+    show(cluster)
+    roles = (AffectedRole("web", "web", IncidentOutcome.RESTARTED, "N1", RESTARTED_AT),)
+    row = add(cluster, "node-down", "N2", say("incident-node-down"), roles=roles)
+    Incident.objects.update(began_at=NOON, ended_at=RESTARTED_AT)
+    moved = {"kind": "role", "key": "web", "what": "owner", "before": "N2", "after": "N1"}
+    Transition.objects.create(cluster=cluster, seq=1, at=RESTARTED_AT, recorded_at=RESTARTED_AT, **moved)
+    return Incident.objects.get(pk=row.pk)
+
+
+def test_the_roles_can_be_moved_back_while_the_node_accepts_them(alice, cluster, incident):
+    [step] = present_incident(cluster, incident).steps
+    assert (step.label, step.text) == ("Live migration…", "1 role of N2 still runs where it was restarted.")
+    [field] = alice.get(step.href).context["dialog"].fields
+    assert [option.value for option in field.options if option.selected] == ["N2"]
+    show(cluster, node("N2", state=NodeState.PAUSED, paused=True))
+    assert "Move the roles back" not in alice.get(f"/clusters/ams/incidents/{incident.pk}/").text
+
+
+def test_the_incident_is_rehearsed_on_a_copy_from_before_it(alice, incident):
+    page = unescape(alice.get(f"/clusters/ams/incidents/{incident.pk}/").text)
+    assert f'href="{with_moment("/clusters/ams/copy/", NOON - BEFORE_FAILURE)}"' in page
+
+
+def test_a_role_has_not_restarted_before_the_failure_was_noticed(incident):
+    assert incident_before(incident_of(incident), NOON + timedelta(seconds=5), small_cluster()).roles == ()
