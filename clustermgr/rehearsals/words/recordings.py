@@ -36,7 +36,9 @@ COUNTED_CHANGES: dict[Change, Promise] = {
         "%(count)s role would run on a different node.", "%(count)s roles would run on different nodes.", "count"
     ),
     Change.NOW_MOVES: counted("%(count)s more role would move.", "%(count)s more roles would move.", "count"),
-    Change.NO_MOVE: counted("%(count)s role would no longer move.", "%(count)s roles would no longer move.", "count"),
+    Change.NO_MOVE: counted(
+        "%(count)s role would no longer be affected.", "%(count)s roles would no longer be affected.", "count"
+    ),
 }
 
 

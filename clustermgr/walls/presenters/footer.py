@@ -66,13 +66,13 @@ def _meters(cluster: Cluster, masked: bool) -> tuple[Meter | None, Meter | None]
     fullest = max(volumes, key=volumes.__getitem__, default=None)
     memory = volume = None
     if loss:
-        label = _("%(cluster)s, 1 more node lost") % {"cluster": names.of_cluster}
+        label = _("%(cluster)s: memory if one node fails") % {"cluster": names.of_cluster}
         # There may be no room for one large role although much memory is free.
         margin = margin_now(cache_id(cluster), state)
         is_over = loss[1] >= MEMORY_LIMIT or (not margin.nodes and margin.limit is Limit.MEMORY)
         memory = Meter(label, loss[1], MEMORY_LIMIT, is_over, is_old)
     if fullest:
-        label = _("%(volume)s full") % {"volume": names.of_object("disk", fullest.id, fullest.name)}
+        label = _("Fullest volume: %(volume)s") % {"volume": names.of_object("disk", fullest.id, fullest.name)}
         used = round(volumes[fullest])
         volume = Meter(label, used, VOLUME_LIMIT, used >= VOLUME_LIMIT, is_old)
     return memory, volume
