@@ -25,7 +25,7 @@ VIEWERS: Mapping[str, tuple[int, int, int]] = {
     f"the same and {USERS} users": (SCREENS, WALLS, USERS),
 }
 """The numbers of screens, walls and users."""
-LISTS = ("roles/", "roles/?sort=owner", "roles/?q=00", "nodes/", "disks/")
+LISTS = ("roles/", "roles/?sort=owner", "roles/?q=00", "nodes/?view=list", "disks/")
 CHANGES, COMMITS_PER_SECOND = 10, 2
 COMMITS, WARM_UP = 40, 4
 MIN_BYTES = 500  # of a change; messages that only repeat the position are smaller

@@ -125,6 +125,7 @@ TEMPLATES = [
                 "django.contrib.messages.context_processors.messages",
                 "django.template.context_processors.i18n",
                 "clusters.views.looking_back.moment_context",
+                "clusters.views.navigation.navigation_context",
                 "clustermgr.server.upgrades.version.version_context",
             ],
         },

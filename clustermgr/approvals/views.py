@@ -61,7 +61,7 @@ def page(request: UserRequest) -> HttpResponse:
     if "shown" not in request.GET or not request.htmx:
         if not hasattr(request, "viewer"):  # a superuser who views the page as this person
             mark_seen(request.user, now)
-        return render_access_page(request, "approvals/page.html", "requests", _("Requests"), {"requests": shown})
+        return render_access_page(request, "approvals/page.html", _("Requests"), {"requests": shown})
     if request.GET["shown"] == shown.version:
         return HttpResponse(status=204)
     return render(request, "approvals/_requests.html", {"requests": shown})

@@ -70,7 +70,7 @@ def page(request: UserRequest) -> HttpResponse:
         "is_unfinished": found.rest is not None and len(found.entries) < PAGE_SIZE,
         "is_continued": before is not None,
     }
-    return render_access_page(request, "auditlog/page.html", "audit", _("Audit log"), content)
+    return render_access_page(request, "auditlog/page.html", _("Audit log"), content)
 
 
 @require_safe
@@ -121,7 +121,7 @@ def receiver(request: UserRequest, number: int | None = None) -> HttpResponse:
         except UnreadableSecret as unreadable:
             form.add_error(None, sentence(unreadable.message))
     content = {"form": form, "formats": forms.FORMATS}
-    return render_access_page(request, "auditlog/receiver.html", "audit", title, content, 422 if form.errors else 200)
+    return render_access_page(request, "auditlog/receiver.html", title, content, 422 if form.errors else 200)
 
 
 @require_POST

@@ -19,10 +19,10 @@ def hide_columns(user: User, kind: str, names: Collection[str]) -> None:
 
 
 def chosen_view(user: User, kind: str) -> str:
-    """Return what the user has chosen instead of the list of that kind, or ""."""
+    """Return how the user wants to see objects of that kind, or ""."""
     return HiddenColumns.objects.filter(user=user, kind=kind).values_list("view", flat=True).first() or ""
 
 
 def choose_view(user: User, kind: str, view: str) -> None:
-    """Store what pages show instead of the list of that kind; "" for the list."""
+    """Store how the user wants to see objects of that kind."""
     HiddenColumns.objects.update_or_create(user=user, kind=kind, defaults={"view": view})

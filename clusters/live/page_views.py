@@ -34,7 +34,7 @@ ContentFunction = Callable[[int, Mapping[str, Any], QueryDict], PageContent]
 
 @dataclass(frozen=True, slots=True)
 class LivePage:
-    """A live page of one cluster. A `framed` page also has the status strip, the tree and the operations."""
+    """A live page of one cluster. All have the tree. A `framed` page also has the status strip and the operations."""
 
     content_of: ContentFunction
     framed: bool = True
@@ -67,25 +67,26 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     shown = next((cluster for cluster in readable if cluster.slug == kwargs.get("slug")), None)
     clusters = tuple(cluster.pk for cluster in all_clusters(readable, shown))
     notices_of_all = tuple(PageRegion("notices", cluster) for cluster in clusters)
+    tree = tuple(PageRegion("tree", cluster) for cluster in clusters)
     with_copies = tuple(cluster.pk for cluster in readable)  # for pages that name the copies
     if name == "start":
         lines = (PageRegion("line", cluster) for cluster in clusters)
         around = (PageRegion(part, ALL_CLUSTERS) for part in ("start-strip", "start-head", "start-columns"))
-        return View(with_copies, (*around, *lines, *notices_of_all), None, language, audience)
+        return View(
+            with_copies, (*around, *lines, *tree, *notices_of_all), None, language, audience, frozenset(clusters)
+        )
     if name in ("incidents", "handover"):
         listed = PageRegion("start-strip", ALL_CLUSTERS), PageRegion(name, ALL_CLUSTERS, query=query.urlencode())
         followed = with_copies if name == "incidents" else clusters
-        return View(followed, (*listed, *notices_of_all), None, language, audience)
+        tree = tuple(PageRegion("tree", cluster) for cluster in followed)
+        return View(followed, (*listed, *tree, *notices_of_all), None, language, audience, frozenset(followed))
     if name not in LIVE_PAGES or shown is None:
         return None
     cluster_id = shown.pk
     page = LIVE_PAGES[name]
     own, page_list = page.content_of(cluster_id, kwargs, query)
     others = frozenset(clusters) - {cluster_id}
-    if not page.framed:
-        return View(clusters, (*own, *notices_of_all), page_list, language, audience, others)
-    frame = (PageRegion("strip", cluster_id), PageRegion("tray", cluster_id))
-    tree = tuple(PageRegion("tree", cluster) for cluster in clusters)
+    frame = (PageRegion("strip", cluster_id), PageRegion("tray", cluster_id)) if page.framed else ()
     return View(clusters, (*own, *frame, *tree, *notices_of_all), page_list, language, audience, others)
 
 

@@ -1,4 +1,4 @@
-"""The header and the tabs that all pages about access share."""
+"""What all pages about access share."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -21,13 +21,12 @@ manages_access = superusers_only(
 
 
 def render_access_page(
-    request: UserRequest, template: str, tab: str, title: str, content: Mapping[str, Any], status: int = 200
+    request: UserRequest, template: str, title: str, content: Mapping[str, Any], status: int = 200
 ) -> HttpResponse:
-    """Render a template that extends accounts/access/base.html. `tab` names the current tab in
-    accounts/access/tabs.html."""
+    """Render a template that extends accounts/access/base.html."""
     parents = () if title == _("Access") else (Crumb(_("Access"), reverse("access")),)
     crumbs = (Crumb(_("Clusters"), reverse("start")), *parents, Crumb(title))
-    context = {"crumbs": crumbs, "themes": themes(), "tab": tab, "title": title, **content}
+    context = {"crumbs": crumbs, "themes": themes(), "title": title, **content}
     return render(request, template, context, status=status)
 
 

@@ -11,10 +11,10 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.text.search_text import normalize
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
+from clusters.presenters.pages.places import Account
 from clusters.presenters.pages.search_results import MASKED_NAME_FINDERS, MAX_ON_PAGE, Hit, find_all
 from clusters.presenters.search.corrections import without_mistakes
 from clusters.presenters.search.open_pages import OpenPage, read_page
-from clusters.presenters.search.places import Account
 from clusters.presenters.search.ranking import Searcher, with_numbers
 from clusters.presenters.search.results import search, things_to_do
 from clusters.presenters.search.suggestions import suggestions

@@ -28,11 +28,11 @@ from clusters.presenters.pages.earlier_moment import clusters_then, present_band
 from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.start import present_start
 from clusters.presenters.pages.status_strip import present_strip
-from clusters.presenters.pages.tree import present_tree
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 from clusters.views import looking_back
 from clusters.views.login_required import DIALOG, signed_in
+from clusters.views.navigation import navigation_of, tree_of
 from clusters.views.visit import Visit
 
 
@@ -42,9 +42,6 @@ class UserRequest(HttpRequest):
     user: User
     htmx: HtmxDetails
 
-
-OPENED_COOKIE = "opened"
-"""The ids of the clusters that the user has opened in the tree (`static/clusters/js/frame/panes.js`)."""
 
 ClusterView = Callable[..., HttpResponseBase]
 
@@ -120,22 +117,23 @@ def _frame_context(request: UserRequest, visit: Visit, crumbs: Sequence[Crumb]) 
     clusters = all_clusters(load_states_once(selectors.clusters(visit.audience).order_by("name", "pk")), cluster)
     own = Crumb(cluster.name, reverse("cluster", args=[cluster.slug]))
     loaded = next((readable for readable in clusters if readable.pk == cluster.pk), cluster)
-    opened = request.COOKIES.get(OPENED_COOKIE, "").split(".")
     if visit.moment:
-        tree = present_tree(clusters_then(clusters, cluster, visit.moment.at), cluster, opened)
+        tree = tree_of(request, clusters_then(clusters, cluster, visit.moment.at))
         shown: dict[str, Any] = {
             "strip": present_strip(cluster),
             "tree": tree,
             "band": present_band(loaded, visit.moment),
+            "notices_by_cluster": (),
         }
     else:
-        tree = present_tree(clusters, cluster, opened)
+        tree = tree_of(request, clusters)
         shown = {"strip": present_strip(loaded), "tree": tree, "tray": tray(loaded), "live": True}
         shown["notices_by_cluster"] = tuple(notices(cluster) for cluster in clusters)
     return {
         **shown,
         "cluster": cluster,
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), own, *crumbs),
+        "crumbs": (own, *crumbs),
+        "navigation": navigation_of(request, loaded),
         "themes": themes(),
         "tier_word": _tier_word(visit),
         "reader": visit.tier < Tier.OPERATOR,
@@ -159,6 +157,7 @@ def context_of_all_clusters(request: UserRequest) -> tuple[list[Cluster], dict[s
     clusters = all_clusters(readable)
     return readable, {
         "start": present_start(clusters),
+        "tree": tree_of(request, readable),
         "themes": themes(),
         "notices_by_cluster": tuple(notices(cluster) for cluster in clusters),
         "live": True,

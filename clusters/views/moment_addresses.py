@@ -22,7 +22,7 @@ OWN_MOMENT = ("copy", "compare", "timebar", "look-back")
 # The address is searched for first, because a pattern with a fixed beginning is ten times as fast.
 _ADDRESS = re.compile(r'="((?:/clusters/|\?)[^"]*)"')
 _ATTRIBUTES = frozenset(
-    {"href", "action", "hx-get", "hx-post", "data-href", "data-acts", "data-sub", "data-branch", "data-readings"}
+    "href action hx-get hx-post data-href data-acts data-sub data-branch data-readings data-then".split()
 )
 _HAS_MOMENT = re.compile(rf"[?;&]{PARAMETER}=")
 

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 from tests.processes.waiting import wait_until
 from tests.support.console_process import REQUEST_SECONDS, Visitor
 
-NODES = "/clusters/amsterdam/nodes/"
+NODES = "/clusters/amsterdam/nodes/?view=list"
 
 
 def sign_in(address: str, password: str) -> Visitor:
@@ -28,7 +28,9 @@ def wait_for_page(visitor: Visitor) -> None:
 def pause_a_node(visitor: Visitor) -> str:
     """Pause a node that is not paused, and wait until three open pages show it. Return its name."""
     page = visitor.get(NODES)
-    node = next(name for name in re.findall(rf'href="{NODES}([\w-]+)"', page) if not shows_paused(page, name))
+    node = next(
+        name for name in re.findall(r'href="/clusters/amsterdam/nodes/([\w-]+)"', page) if not shows_paused(page, name)
+    )
     with visitor.follow(NODES) as one, visitor.follow(NODES) as two, visitor.follow(NODES) as three:
         assert visitor.post(f"/clusters/amsterdam/do/pause?kind=node&key={node}", token=f"pause-{node}") == 204
         for updates in (one, two, three):

@@ -172,7 +172,7 @@ class Administrator:
 
     def drains(self, node: str) -> None:
         """Drain a node after its forecast by the scheduler of Pacemaker is shown."""
-        self.opens_dialog("nodes/", node, "pause-drain")
+        self.opens_dialog("nodes/?view=list", node, "pause-drain")
         expect(self.page.locator(".forecast-panel")).to_contain_text("Pacemaker's scheduler", timeout=MAX_WAIT_MS)
         expect(self.page.locator(".plan")).to_contain_text("If one more node fails", timeout=MAX_WAIT_MS)
         refused = self.submits(".action-bar button.primary")
@@ -180,7 +180,7 @@ class Administrator:
         expect(self.page.locator("#details")).to_contain_text("Paused, drained", timeout=MAX_WAIT_MS)
 
     def fences(self, node: str) -> None:
-        self.runs_dangerous_action("nodes/", node, "fence")
+        self.runs_dangerous_action("nodes/?view=list", node, "fence")
 
     def runs_dangerous_action(self, path: str, name: str, action: str) -> None:
         """Run an action that needs the typed name."""

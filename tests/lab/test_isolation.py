@@ -58,7 +58,7 @@ async def test_the_view_of_the_majority_is_shown_and_the_machine_runs_once(
 
 def test_the_page_shows_the_isolated_node(lab: Lab, admin: Administrator, isolated: str) -> None:
     began = time.monotonic()
-    admin.opens("nodes/")
+    admin.opens("nodes/?view=list")
     admin.sees(isolated, "Isolated", "node1 responds to the console, but not to the other nodes.")
     print(f"isolated on the page {time.monotonic() - began:.1f} s after it was cut off")
     admin.opens("roles/")

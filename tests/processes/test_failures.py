@@ -147,7 +147,9 @@ def pages(company: Company) -> list[OpenPage]:
     overviews = ["/", "/wall/room/", *(f"/clusters/{slug}/" for slug in CLUSTERS[:8])]
     for number in range(BROWSERS):
         team, session = tuple(PEOPLE[number // PAGES_PER_PERSON]), company.sessions[number // PAGES_PER_PERSON]
-        addresses = [f"/clusters/{slug}/{part}/" for slug in team for part in ("roles", "nodes")] or overviews
+        addresses = [
+            f"/clusters/{slug}/{part}" for slug in team for part in ("roles/", "nodes/?view=list")
+        ] or overviews
         address = addresses[number % len(addresses)]
         if (team, address) not in loaded:
             loaded[team, address] = caller.send("GET", address, {"Cookie": session}).text

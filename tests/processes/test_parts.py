@@ -112,7 +112,7 @@ def test_a_ticket_for_the_screen_of_a_machine_is_valid_once(company: Company, pl
 
 
 def test_signing_out_closes_the_pages_in_another_process(company: Company, places: tuple[int, int, int]) -> None:
-    anna, address = signed_in(company, "anna", places), f"/{CLUSTER}/nodes/"
+    anna, address = signed_in(company, "anna", places), f"/{CLUSTER}/nodes/?view=list"
     with anna.at(places[2]).websocket(live_path(address, anna.at(places[0]).send("GET", address).text)) as socket:
         assert 'id="at"' in socket.recv(PATIENCE_SECONDS)
         assert anna.at(places[1]).form("/accounts/logout/").status_code == 302

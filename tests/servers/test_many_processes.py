@@ -65,7 +65,7 @@ def test_no_process_logs_an_error(visitors: tuple[Visitor, Visitor], consoles: t
 def _a_node_that_is_up(visitor: Visitor) -> tuple[str, str]:
     """Return the address of the nodes of the first cluster, and the key of its last node."""
     slug = re.findall(r'href="/clusters/(?!add/)([\w-]+)/', visitor.get("/"))[0]
-    nodes = f"/clusters/{slug}/nodes/"
+    nodes = f"/clusters/{slug}/nodes/?view=list"
     return nodes, re.findall(rf'href="{nodes}([\w-]+)"', visitor.get(nodes))[-1]
 
 

@@ -20,7 +20,7 @@ from tests.support.console_process import REQUEST_SECONDS, Console
 
 pytestmark = [pytest.mark.servers, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
 
-NODES = "/clusters/amsterdam/nodes/"
+NODES = "/clusters/amsterdam/nodes/?view=list"
 SCREEN = "127.0.0.3"
 METRICS_TOKEN = "0123456789abcdef"
 PREPARATION = """

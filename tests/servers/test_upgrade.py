@@ -7,6 +7,7 @@ import socket
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
+from urllib.parse import quote
 from uuid import uuid4
 
 import pytest
@@ -20,7 +21,7 @@ from tests.support.source_code import ROOT
 
 pytestmark = [pytest.mark.servers, pytest.mark.thorough]
 
-NODES = "/clusters/amsterdam/nodes/"
+NODES = "/clusters/amsterdam/nodes/?view=list"
 SETTINGS = {"CLUSTERMGR_HTTPS": "yes", "CLUSTERMGR_ALLOWED_HOSTS": HOST}
 NEW_VERSION, NEW_RULE = "99.0", ".of-the-new-version{color:red}"
 PAUSE_SECONDS = 0.05  # between two requests of a user
@@ -87,7 +88,7 @@ def test_no_request_and_no_operation_fails_while_the_processes_are_replaced(inst
         new[1].serve(old[1].port)
         wait_for_each_user()
 
-    with browser.connect(f"/live/?page={NODES}&version={_version(old_page).replace('+', '%2B')}") as updates:
+    with browser.connect(f"/live/?page={quote(NODES)}&version={_version(old_page).replace('+', '%2B')}") as updates:
         assert _close_code(updates) == OTHER_VERSION
     with browser.follow(NODES) as updates:
         assert "data-position" in updates.recv(REQUEST_SECONDS)

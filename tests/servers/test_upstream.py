@@ -10,7 +10,7 @@ from tests.support.console_process import Console
 
 pytestmark = pytest.mark.servers
 
-NODES = "/clusters/amsterdam/nodes/"
+NODES = "/clusters/amsterdam/nodes/?view=list"
 
 
 @pytest.fixture
@@ -33,7 +33,7 @@ def proxy(processes, tmp_path, monkeypatch, only_this_computer):
 def test_every_browser_sees_a_change_also_after_a_process_was_killed(installation, processes, proxy):
     browsers = [proxy.visitor("admin", installation.password) for _ in range(4)]
     # The operations at the end of the page also link to nodes, so a node can be there several times.
-    one, other, *_ = dict.fromkeys(re.findall(rf'href="{NODES}([\w-]+)"', browsers[0].get(NODES)))
+    one, other, *_ = dict.fromkeys(re.findall(r'href="/clusters/amsterdam/nodes/([\w-]+)"', browsers[0].get(NODES)))
     _pause(browsers, one)
     processes[0].kill()
     _pause(browsers, other)

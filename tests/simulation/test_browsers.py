@@ -18,7 +18,7 @@ from tests.simulation.open_pages import OpenPage, start_with_empty_caches
 
 ROLES = "/clusters/lab/roles/"
 ADDRESSES = (
-    "/", "/clusters/lab/", "/clusters/lab/nodes/", ROLES, f"{ROLES}?sort=name", f"{ROLES}?chip=failed",
+    "/", "/clusters/lab/", "/clusters/lab/nodes/?view=list", ROLES, f"{ROLES}?sort=name", f"{ROLES}?chip=failed",
     f"{ROLES}?q=a", f"{ROLES}?sort=-memory&limit=5", f"{ROLES}?sort=name&limit=4&offset=4", f"{ROLES}?sel=id-bravo",
     "/wall/room/", "/wall/visitors/",
 )  # fmt: skip

@@ -25,7 +25,7 @@ from tests.simulation.simulated_site import SimulatedCluster, Site
 CLUSTERS = 20
 ROUNDS = 8
 PAUSES = [timedelta(seconds=5), timedelta(minutes=3), timedelta(hours=2), timedelta(hours=11)]
-PLACES = ("", "", "roles/", "roles/?sel=VM-0001", "nodes/", "events/", "operations/", "break/", "disks/",
+PLACES = ("", "", "roles/", "roles/?sel=VM-0001", "nodes/?view=list", "events/", "operations/", "break/", "disks/",
           "roles/VM-0001", "roles/VM-0001?tab=history", "roles/VM-0001/screen/", "nodes/?view=board")  # fmt: skip
 CHANGING = re.compile(r'name="server-time" content="[^"]*"|name="csrfmiddlewaretoken" value="\w+"|"X-CSRFToken": "\w+"')
 

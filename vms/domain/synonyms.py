@@ -47,5 +47,8 @@ SYNONYMS: Synonyms = {
     },
     "set-machine": {EVERYWHERE: ("CPU", "RAM", "vCPU", "resize")},
     "set-monitoring": {VSPHERE: ("VM monitoring",)},
-    "capacity": {VSPHERE: ("admission control",), EVERYWHERE: ("n+1", "what if", "free memory")},
+    "capacity": {
+        VSPHERE: ("admission control",),
+        EVERYWHERE: ("n+1", "what if", "free memory", "forecast", "voorspelling"),
+    },
 }

@@ -27,8 +27,9 @@ def apply_session_rules(
         is_replaced = signin.REPLACED in session
         if not is_replaced and request.method == "GET" and not is_script_request(request):
             session_keys.renew_if_rights_changed(request, user)
-        is_open = request.path_info.startswith(OPEN_WITHOUT_FACTOR)
-        is_allowed = is_open or not requirement.is_overdue(user, session, timezone.now())
+        lacks_factor = requirement.is_overdue(user, session, timezone.now())
+        vars(request)["lacks_factor"] = lacks_factor  # the pages that stay open then show no clusters
+        is_allowed = not lacks_factor or request.path_info.startswith(OPEN_WITHOUT_FACTOR)
         response = respond(request) if is_allowed else demand_factor(request)
         if is_replaced and signin.REPLACED in session:
             session.modified = False  # otherwise the browser would get its old key back

@@ -4,7 +4,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.alerts.models import QuietHours
-from clusters.presenters.search.places import Account, ConsolePage
+from clusters.presenters.pages.places import Account
+from clusters.presenters.search.places import ConsolePage
 
 
 def _quiet_hours() -> str:

@@ -25,7 +25,7 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
             PROXMOX: ("node maintenance",),
             KUBERNETES: ("cordon",),
             PACEMAKER: ("standby", "node standby"),
-            EVERYWHERE: ("empty a node", "onderhoud"),
+            EVERYWHERE: ("empty a node", "onderhoud", "knooppunt leegmaken"),
         },
         "pause": {KUBERNETES: ("cordon",)},
         "resume-fail-back": {
@@ -63,7 +63,7 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
         "patching": {
             FAILOVER_CLUSTER_MANAGER: ("CAU", "Cluster-Aware Updating"),
             VSPHERE: ("Lifecycle Manager", "vLCM", "Update Manager"),
-            EVERYWHERE: ("update nodes", "updates", "WSUS", "rolling update", "bijwerken"),
+            EVERYWHERE: ("update nodes", "updates", "WSUS", "rolling update", "bijwerken", "patching", "patchen"),
         },
         "placement": {
             VSPHERE: ("affinity rules", "VM/Host rules", "VM overrides"),
@@ -75,10 +75,10 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
             FAILOVER_CLUSTER_MANAGER: ("Get-ClusterLog",),
             VSPHERE: ("export system logs",),
             PACEMAKER: ("crm_report",),
-            EVERYWHERE: ("support bundle", "collect logs"),
+            EVERYWHERE: ("support bundle", "collect logs", "cluster logs", "clusterlogboeken"),
         },
-        "validation": {EVERYWHERE: ("test cluster", "check cluster", "health check")},
-        "nodes": {VSPHERE: ("hosts", "ESXi hosts"), EVERYWHERE: ("servers",)},
+        "validation": {EVERYWHERE: ("test cluster", "check cluster", "health check", "validation", "validatie")},
+        "nodes": {VSPHERE: ("hosts", "ESXi hosts"), EVERYWHERE: ("servers", "board", "bord")},
         "roles": {PROXMOX: ("HA resources",), PACEMAKER: ("resources",), EVERYWHERE: ("VMs", "services")},
         "storage": {VSPHERE: ("datastores",), EVERYWHERE: ("disks", "volumes", "CSV", "LUN", "schijven")},
         "networks": {VSPHERE: ("port groups",), EVERYWHERE: ("subnets", "NIC", "VLAN")},
@@ -88,7 +88,30 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
             EVERYWHERE: ("who changed what", "who changed this", "wie heeft dit gewijzigd", "audit log", "history")
         },
         "changes-friday": {EVERYWHERE: ("changes since Friday", "weekend", "wijzigingen sinds vrijdag")},
-        "changes-yesterday": {EVERYWHERE: ("compare two moments", "differences", "diff", "vergelijken", "verschillen")},
+        "changes-yesterday": {
+            EVERYWHERE: (
+                "changes",
+                "compare two moments",
+                "differences",
+                "diff",
+                "wijzigingen",
+                "vergelijken",
+                "verschillen",
+            )
+        },
+        "rehearsals": {
+            EVERYWHERE: (
+                "what if",
+                "rehearsal",
+                "rehearse",
+                "wat als",
+                "oefening",
+            )
+        },
+        "recordings": {EVERYWHERE: ("recording", "opname")},
+        "copy": {EVERYWHERE: ("make a copy", "kopie maken")},
+        "bulk-edit": {EVERYWHERE: ("bulk edit", "edit machines", "mass edit", "change many machines", "bulkbewerking")},
+        "approvals": {EVERYWHERE: ("approval", "four eyes", "goedkeuring")},
         "break": {EVERYWHERE: ("simulate a failure", "chaos", "fault injection", "training")},
         "connection": {EVERYWHERE: ("SSH key", "credentials", "time zone", "tijdzone")},
         "incidents": {EVERYWHERE: ("outages", "problems", "storingen")},
@@ -101,8 +124,31 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
         "alert-silences": {EVERYWHERE: ("maintenance window", "mute", "downtime", "onderhoudsvenster")},
         "walls": {EVERYWHERE: ("dashboard", "TV", "kiosk", "NOC", "screens")},
         "administration": {EVERYWHERE: ("users", "groups", "gebruikers")},
-        "access": {EVERYWHERE: ("permissions", "rights", "my rights", "RBAC", "rechten", "machtigingen")},
-        "access-sign-in": {EVERYWHERE: ("SSO", "single sign-on", "LDAP", "Active Directory", "OpenID", "Entra", "MFA")},
+        "access": {
+            EVERYWHERE: (
+                "permissions",
+                "rights",
+                "my rights",
+                "RBAC",
+                "console settings",
+                "console-instellingen",
+                "rechten",
+                "machtigingen",
+            )
+        },
+        "access-sign-in": {
+            EVERYWHERE: (
+                "sign-in",
+                "aanmelden",
+                "SSO",
+                "single sign-on",
+                "LDAP",
+                "Active Directory",
+                "OpenID",
+                "Entra",
+                "MFA",
+            )
+        },
         "view-as": {EVERYWHERE: ("impersonate", "effective permissions")},
         "tokens": {EVERYWHERE: ("API", "API key", "access token", "REST", "API-sleutel")},
         "programs": {EVERYWHERE: ("service account", "serviceaccount")},

@@ -1,8 +1,9 @@
 """The navigation tree: clusters and their pages, with badges and counts."""
 
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
+from heapq import nlargest
 
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
@@ -16,12 +17,16 @@ from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.operations.pane import count_by_status
+from clusters.presenters.pages.places import CLUSTER_ENTRIES, Entry
 from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level
 from clusters.presenters.past_records import open_operations
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
 
-MAX_NODES = 64
+MAX_CLUSTERS = 6
+MAX_NODES = 8
+MAX_TROUBLED = 4
+"""Of more clusters or nodes, the tree has only so many that need attention."""
 MAX_CACHED_NODES = 4096
 
 
@@ -46,13 +51,29 @@ class TreeItem:
     branch: str = ""
 
 
-def present_tree(clusters: list[Cluster], current: Cluster, opened: Container[str]) -> tuple[TreeItem, ...]:
+@dataclass(frozen=True, slots=True)
+class Tree:
+    """The clusters of the tree. `more` is the number of those that only the start page lists."""
+
+    clusters: tuple[TreeItem, ...]
+    more: int = 0
+
+
+def present_tree(clusters: Sequence[Cluster], current: Cluster | None, opened: Container[str]) -> Tree:
     """Return the tree of a page. Only the current cluster and those with an id in `opened` have their children, because
     those of many clusters would be most of the page."""
-    lines = ((cluster, cluster_line(cluster)) for cluster in clusters)
-    return tuple(
-        cluster_item(cluster) if cluster.pk == current.pk or line.dom_id in opened else line for cluster, line in lines
-    )
+    listed = clusters if len(clusters) <= MAX_CLUSTERS else _of_many(clusters, current)
+    lines = ((cluster, cluster_line(cluster)) for cluster in listed)
+    items = (cluster_item(cluster) if cluster == current or line.dom_id in opened else line for cluster, line in lines)
+    return Tree(tuple(items), len(clusters) - len(listed))
+
+
+def _of_many(clusters: Sequence[Cluster], current: Cluster | None) -> list[Cluster]:
+    """Return the current cluster, and the worst of those that need attention."""
+    severities = {cluster: summarize(cluster).severity for cluster in clusters if cluster != current}
+    troubled = (cluster for cluster, severity in severities.items() if severity >= NEEDS_ATTENTION)
+    worst = nlargest(MAX_TROUBLED, troubled, key=severities.__getitem__)
+    return [cluster for cluster in clusters if cluster == current or cluster in worst]
 
 
 @cached_until_change
@@ -73,25 +94,16 @@ def cluster_item(cluster: Cluster) -> TreeItem:
     summary = summarize(cluster)
     slug = cluster.slug
     bad = summary.worst_severity
-    children = [
-        _item(slug, "roles", _("Roles"), "list-details", summary.roles, bad["role"] if bad["role"] > 1 else 0),
-        _item(slug, "nodes", _("Nodes"), "server-2", len(summary.nodes), bad["node"], _nodes(slug, summary)),
-        _item(slug, "storage", _("Storage"), "database", summary.disks, bad["disk"]),
-        _item(slug, "networks", _("Networks"), "network", summary.networks, bad["network"]),
-        # The numbers above count all objects of a page. Recent errors and open operations are badges instead.
-        _item_with_badge(
-            slug,
-            "events",
-            _("Cluster Events"),
-            "calendar-event",
-            _recent_errors(cluster, summary),
-            _errors_tone(summary),
-        ),
-        _item_with_badge(slug, "operations", _("Operations"), "clipboard-list", _open_operations(cluster), "work"),
-    ]
-    if summary.simulated:
-        children.append(_item(slug, "break", _("Break panel"), "bug", None))
-    item = replace(cluster_line(cluster), children=tuple(children))
+    lines = {entry.name: _line(slug, entry) for entry in CLUSTER_ENTRIES}
+    lines |= {
+        "roles": _counted(lines["roles"], "roles", summary.roles, bad["role"] if bad["role"] > 1 else 0),
+        "nodes": replace(_counted(lines["nodes"], "nodes", len(summary.nodes), bad["node"]), children=_nodes(summary)),
+        "storage": _counted(lines["storage"], "storage", summary.disks, bad["disk"]),
+        "networks": _counted(lines["networks"], "networks", summary.networks, bad["network"]),
+        # The numbers above count all objects of a page. Recent errors and open operations are a badge instead.
+        "events": replace(lines["events"], badge=_history_badge(cluster, summary)),
+    }
+    item = replace(cluster_line(cluster), children=tuple(lines.values()))
     return item if summary.page_mark == summary.mark else _without_colour(item)
 
 
@@ -115,36 +127,23 @@ def _recent_errors(cluster: Cluster, summary: ClusterSummary) -> int:
     return sum(count for level, count in by_level.items() if level > WARNING)
 
 
-def _errors_tone(summary: ClusterSummary) -> str:
-    """Return the colour of recent errors. Without an open problem, they have been dealt with."""
-    return "crit" if summary.severity >= NEEDS_ATTENTION else "calm"
+def _history_badge(cluster: Cluster, summary: ClusterSummary) -> StateMark | None:
+    """Return what matters most. Recent errors without an open problem have been dealt with, and have no colour."""
+    errors = _recent_errors(cluster, summary)
+    if errors and summary.severity >= NEEDS_ATTENTION:
+        return StateMark("crit", "crit", counts.count_text("events", errors))
+    if operations := _open_operations(cluster):
+        return StateMark("moving", "work", counts.count_text("operations", operations))
+    return StateMark("crit", "calm", counts.count_text("events", errors)) if errors else None
 
 
-def _item(
-    slug: str, page: str, label: str, icon: str, count: int | None, bad: int = 0, children: tuple[TreeItem, ...] = ()
-) -> TreeItem:
-    """Return the item of a page. `page` is the URL name, and `count` the number of objects on the page."""
-    number, count_label = ("", "") if count is None else (str(count), counts.count_text(page, count))
-    href = page_address(page, slug)
-    badge = _badge(bad)
-    return TreeItem(
-        dom_id=f"tree-{slug}-{page}",
-        level=2,
-        icon=icon,
-        label=label,
-        href=href,
-        count=number,
-        count_label=count_label,
-        badge=badge,
-        children=children,
-    )
+def _line(slug: str, entry: Entry) -> TreeItem:
+    return TreeItem(f"tree-{slug}-{entry.name}", 2, entry.icon, str(entry.label), entry.address(slug))
 
 
-def _item_with_badge(slug: str, page: str, label: str, icon: str, count: int, tone: str) -> TreeItem:
-    """Return the item of a page with a badge that contains the count as text. Without a count there is no badge."""
-    shape = "moving" if tone == "work" else "crit"
-    badge = StateMark(shape, tone, counts.count_text(page, count)) if count else None
-    return TreeItem(f"tree-{slug}-{page}", 2, icon, label, page_address(page, slug), badge=badge)
+def _counted(line: TreeItem, page: str, count: int, severity: int) -> TreeItem:
+    """Return the line with the number of objects on its page, and the state of the worst one."""
+    return replace(line, count=str(count), count_label=counts.count_text(page, count), badge=_badge(severity))
 
 
 def flatten(item: TreeItem) -> Iterator[TreeItem]:
@@ -154,9 +153,13 @@ def flatten(item: TreeItem) -> Iterator[TreeItem]:
         yield from flatten(child)
 
 
-def _nodes(slug: str, summary: ClusterSummary) -> tuple[TreeItem, ...]:
+def _nodes(summary: ClusterSummary) -> tuple[TreeItem, ...]:
+    """Return all nodes of a small cluster. More would push the lines below them out of sight."""
+    nodes: Sequence[Node] = summary.nodes
+    if len(nodes) > MAX_NODES:
+        nodes = nlargest(MAX_TROUBLED, filter(states.node_severity, nodes), key=states.node_severity)
     language = get_language()
-    return tuple(_node_item(slug, node, summary.roles_on[node.id], language) for node in summary.nodes[:MAX_NODES])
+    return tuple(_node_item(summary.slug, node, summary.roles_on[node.id], language) for node in nodes)
 
 
 @lru_cache(maxsize=MAX_CACHED_NODES)

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from enum import IntEnum
 
 from django.urls import reverse
 from django.utils.functional import Promise
@@ -16,14 +15,7 @@ from clusters.domain.state import State
 from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.pages import ObjectPage
-
-
-class Account(IntEnum):
-    """Which users may open a page of the console."""
-
-    USER = 1
-    STAFF = 2
-    SUPERUSER = 3
+from clusters.presenters.pages.places import Account
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,6 +46,10 @@ def _is_simulated(state: State, key: Key) -> bool:
     return Trait.SIMULATED in state.cluster.traits
 
 
+def _is_windows(state: State, key: Key) -> bool:
+    return Trait.WINDOWS in state.cluster.traits
+
+
 def _open_to_all(state: State, key: Key, rights: Rights) -> Message:
     return NOTHING
 
@@ -82,6 +78,8 @@ CLUSTER_PAGES = (
     _page("operations", lazy("Operations"), "clipboard-list"),
     _page("break", lazy("Break panel"), "bug", _is_simulated),
     _page("audit", lazy("Audit"), "history"),
+    _page("recordings", lazy("Recorded rehearsals"), "flask"),
+    _page("connection-self-test", lazy("Self-test"), "stethoscope", _is_windows, _open_to_superusers),
     _page("connection", lazy("Connection"), "plug", refusal=_open_to_superusers),
 )
 """Pages of a cluster that its menus do not contain."""
@@ -100,6 +98,10 @@ CONSOLE_PAGES = Rows(
         ConsolePage("walls", lazy("Walls"), "device-tv", "walls", Account.SUPERUSER),
         ConsolePage("add", lazy("Add cluster"), "plus", "add", Account.SUPERUSER),
         ConsolePage("administration", lazy("Administration"), "settings", "admin:index", Account.STAFF),
+        ConsolePage("bulk-edit", lazy("Edit in bulk"), "pencil", "admin:index", Account.STAFF),
+        ConsolePage("timebar-clusters", lazy("Look back on all clusters"), "history", "timebar-clusters"),
+        ConsolePage("audit-log", lazy("Audit log"), "history", "audit-log", Account.SUPERUSER),
+        ConsolePage("approvals", lazy("Requests"), "users", "approvals"),
         ConsolePage("access", lazy("Access"), "users", "access"),
         ConsolePage("access-give", lazy("Give access"), "plus", "access-give", Account.SUPERUSER),
         ConsolePage("access-sign-in", lazy("Ways to sign in"), "login", "access-sign-in", Account.SUPERUSER),

@@ -11,9 +11,9 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.text.search_text import Match
 from clusters.models import Cluster
+from clusters.presenters.pages.places import Account
 from clusters.presenters.pages.search_results import Hit
 from clusters.presenters.search.open_pages import OpenPage
-from clusters.presenters.search.places import Account
 
 MAX_HITS = 12
 

@@ -23,11 +23,12 @@ from clusters.views.login_required import signed_in
 from clusters.views.opened_details import opened_details
 from clusters.views.visit import Visit
 
+LIST = "list"
 MAX_TEXT = 100  # letters to highlight
 
 
 def board_instead_of_list(request: UserRequest, visit: Visit) -> HttpResponse | None:
-    """Return the board of nodes if the address names it, or the way there if the user has chosen it; else None.
+    """Return the board of nodes if the address names it, or the way there unless the user has chosen the list.
 
     The address always names it, because the websocket of a page knows nothing else.
     """
@@ -39,7 +40,7 @@ def board_instead_of_list(request: UserRequest, visit: Visit) -> HttpResponse | 
         return None
     view, _separator, look = columns.chosen_view(request.user, Node.kind).partition(" ")
     at = visit.moment.at if visit.moment else None
-    return redirect(with_moment(f"{request.path}?{board_query(look)}", at)) if view == VIEW else None
+    return redirect(with_moment(f"{request.path}?{board_query(look)}", at)) if view != LIST else None
 
 
 def _board(request: UserRequest, visit: Visit) -> HttpResponse:
@@ -69,7 +70,7 @@ def choose(request: UserRequest, kind: str) -> HttpResponse:
         raise Http404
     _view, _separator, stored = columns.chosen_view(request.user, kind).partition(" ")
     look = chosen_look(request.POST.get(LOOK, stored))
-    view = VIEW if request.POST.get("view") == VIEW else "list"
+    view = VIEW if request.POST.get("view") == VIEW else LIST
     columns.choose_view(request.user, kind, f"{view} {look}".strip())
     return HttpResponse(status=204)
 

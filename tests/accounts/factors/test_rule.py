@@ -68,6 +68,7 @@ def test_after_seven_days_only_the_setup_opens_also_in_open_sessions(required: N
             assert send(address)["Location"].startswith("/accounts/factors/"), address
     assert client.get("/", headers={"HX-Request": "true"})["HX-Redirect"] == "/accounts/factors/"
     assert "Set up later" not in client.get("/", follow=True).text
+    assert not any(part in client.get("/accounts/factors/").text for part in ('id="tree"', "data-bell"))
     assert signed_in_user({"user": root, "session": client.session}) is None  # decides for all websockets
     set_up_app(client)
     assert client.get("/admin/").status_code == 200

@@ -20,7 +20,7 @@ from tests.support.api_client import ApiClient
 
 PROXY = ProxySettings((ip_network("127.0.0.0/30"),), mail_header="Remote-Email", groups_header="Remote-Groups")
 ELSEWHERE = "192.0.2.7"
-PAGE = "/clusters/ams/nodes/"
+PAGE = "/clusters/ams/roles/"
 
 
 @pytest.fixture

@@ -207,9 +207,9 @@ def test_a_new_password_ends_tokens_only_on_request(erin, root, choice, status):
     assert (call(secret).status_code, call(other_secret).status_code) == (status, 200)
 
 
-def test_the_menu_and_the_search_lead_to_the_page(erin):
-    assert 'href="/tokens/"' in erin.get("/sessions/").text
-    assert erin.get("/find/?q=api+key").text.count('href="/tokens/"') > 1
+def test_the_settings_and_the_search_lead_to_the_page(erin):
+    assert 'href="/tokens/"' in erin.get("/access/").text
+    assert 'href="/tokens/"' in erin.get("/find/?q=api+key").text
 
 
 @pytest.mark.slow

@@ -28,7 +28,7 @@ def see_health(admin):
 
 def patch_six_nodes(admin):
     """Patch six nodes one after the other"""
-    admin.begins_at(f"{PATCHED}/nodes/")
+    admin.begins_at(f"{PATCHED}/nodes/?view=list")
     admin.clicks_on("[data-select-all]")
     admin.uses("pause-drain")
     admin.presses("Start patching")
@@ -37,7 +37,7 @@ def patch_six_nodes(admin):
 
 def drain_one_node(admin):
     """Drain one node"""
-    admin.begins_at(f"{AMSTERDAM}/nodes/")
+    admin.begins_at(f"{AMSTERDAM}/nodes/?view=list")
     admin.opens_menu_of("AMS-HV06")
     admin.chooses("Pause, drain roles")
     admin.presses("Start draining")
@@ -138,7 +138,7 @@ def connect_a_wall(admin):
     screen.set_default_timeout(PATIENCE_MILLISECONDS)
     admin.begins_at("/")
     screen.goto(f"{admin.page.url}wall/")
-    admin.presses("Walls")
+    admin.presses("Show on a wall")
     admin.presses("Save the wall")
     admin.enters("#approval [name=code]", screen.locator(".code").inner_text().replace("\n", ""))
     admin.presses("Approve the screen")
@@ -149,7 +149,7 @@ def connect_a_wall(admin):
 def give_a_group_access(admin):
     """Let the service desk see all clusters"""
     admin.begins_at("/")
-    admin.presses("Administration")
+    admin.presses("Edit in bulk")
     admin.clicks_on("#content a[href='/admin/auth/group/add/']")
     admin.enters("#id_name", "Service desk")
     admin.selects("#id_grants-0-tier", "1")
@@ -192,7 +192,7 @@ def adopt_settings_changed_outside(admin):
 
 def evict_a_node(admin):
     """Evict a node"""
-    admin.begins_at("/clusters/three/nodes/")
+    admin.begins_at("/clusters/three/nodes/?view=list")
     admin.opens_menu_of("THREE-HV03")
     admin.chooses("Evict")
     admin.enters("#ask [name=reason]", "Replaced")

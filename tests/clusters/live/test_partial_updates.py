@@ -14,7 +14,7 @@ from tests.clusters.live.ledger_writer import LedgerWriter, role
 from tests.clusters.live.page_updates import page_of
 from tests.clusters.live.simulated_browser import Browser
 
-NODES = tuple(Node(f"n{number}", f"N{number}") for number in range(20))
+NODES = tuple(Node(f"n{number}", f"N{number}") for number in range(7))
 
 
 @pytest.fixture

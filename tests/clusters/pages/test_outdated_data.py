@@ -23,7 +23,7 @@ def test_data_of_a_cluster_that_responds_is_not_marked(bob: Client) -> None:
 
 
 @pytest.mark.slow_variants
-@pytest.mark.parametrize("page", ["roles/", "nodes/", "roles/sql-prod-02", "", "break/"])
+@pytest.mark.parametrize("page", ["roles/", "nodes/?view=list", "roles/sql-prod-02", "", "break/"])
 def test_data_of_a_cluster_that_does_not_respond_is_marked(bob: Client, cluster: Cluster, page: str) -> None:
     fail(cluster, "engine")
     shown = bob.get(f"/clusters/ams/{page}").content.decode()

@@ -218,7 +218,7 @@ def test_a_disabled_cluster_is_hidden(alice: Client, cluster: Cluster) -> None:
 @pytest.mark.parametrize("key", ["a\nb", "a b/../c?d#e", "%00", "<i>", "\u202etxt"])
 def test_an_object_with_any_key_has_a_link(alice: Client, cluster: Cluster, key: str) -> None:
     sample_cluster.store(cluster, instead=(Node(key, "odd"),))
-    assert reverse("node", args=["ams", key]) in alice.get("/clusters/ams/nodes/").content.decode()
+    assert reverse("node", args=["ams", key]) in alice.get("/clusters/ams/nodes/?view=list").content.decode()
     assert alice.get(reverse("node", args=["ams", key])).status_code == 200
 
 
@@ -236,7 +236,7 @@ def test_a_key_of_dots_links_to_its_own_page(alice: Client, cluster: Cluster, ke
 def test_invisible_characters_in_names_are_shown(alice: Client, cluster: Cluster, seen: str) -> None:
     raw = re.sub(r"\[U\+(.{4})\]", lambda found: chr(int(found[1], 16)), seen)
     sample_cluster.store(cluster, instead=(Node(raw, raw),))
-    for place in ("/clusters/ams/nodes/", reverse("node", args=["ams", raw])):
+    for place in ("/clusters/ams/nodes/?view=list", reverse("node", args=["ams", raw])):
         page = alice.get(place).content.decode()
         assert seen in page
         assert f">{raw}<" not in page

@@ -22,7 +22,8 @@ from tests.backends.pacemaker.ssh_node import HOST, USER, Node
 from tests.connections.wizard_client import WizardClient, secret_lines
 
 PAGES = (
-    "/", "/clusters/lab/", "/clusters/lab/connection/", "/clusters/lab/connection/remove/", "/clusters/lab/nodes/",
+    "/", "/clusters/lab/", "/clusters/lab/connection/", "/clusters/lab/connection/remove/",
+    "/clusters/lab/nodes/?view=list",
     "/clusters/lab/operations/", "/clusters/lab/events/", "/admin/", "/admin/clusters/cluster/",
     "/admin/clusters/credential/",
 )  # fmt: skip

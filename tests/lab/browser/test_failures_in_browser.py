@@ -14,7 +14,7 @@ OTHERS = ("node2", "node3")
 def test_a_host_that_crashes_is_fenced_and_its_machine_starts_elsewhere(
     lab: Lab, reset_machines: dict[str, str], repaired: None, admin: Administrator
 ) -> None:
-    admin.opens("nodes/")
+    admin.opens("nodes/?view=list")
     admin.records_row("node1")
     lab.run("power-off", "node1")
     admin.sees("node1", "Down", "node1 was fenced.")
@@ -50,7 +50,7 @@ def test_if_fencing_fails_the_page_says_why_no_machine_is_moved(
     lab.run("unplug", "node1")
     admin.opens("roles/")
     admin.sees("vm1", "Unknown", "node1 has not been fenced yet.")
-    admin.opens("nodes/")
+    admin.opens("nodes/?view=list")
     admin.sees("node1", "Unknown", "node1 left the cluster unexpectedly and has not been fenced yet.")
     admin.sees_events("fencing (off) of node1")
     assert not lab.runs("vm1", *OTHERS)

@@ -38,7 +38,7 @@ def test_a_drained_node_gets_its_roles_back(lab: Lab, reset_machines: dict[str, 
     with Heartbeats(lab, "vm1") as heartbeats:
         admin.drains("node1")
         admin.sees_cause("vm1", "drain")
-        admin.runs_action("nodes/", "node1", "resume-fail-back")
+        admin.runs_action("nodes/?view=list", "node1", "resume-fail-back")
         admin.opens("roles/")
         admin.sees("vm1", "node1", "Running")
         admin.sees_result("node1", "Resume", "Done")

@@ -62,14 +62,14 @@ def test_stopping_the_cluster_service_live_migrates_the_machine(
     lab: Lab, stoppable_node: str, admin: Administrator
 ) -> None:
     guest = Guest(lab, "vm2")
-    admin.runs_action("nodes/", stoppable_node, "stop-node")
+    admin.runs_action("nodes/?view=list", stoppable_node, "stop-node")
     admin.sees(stoppable_node, "Down", f"{stoppable_node} left the cluster.")
     admin.sees_result(stoppable_node, "Stop Cluster service", "Done")
     admin.opens("roles/")
     admin.sees_running_on("vm2", ("node1", "node3"))
     assert owner_node(lab, "vm2") != stoppable_node
     assert "inactive" in lab.run("exec", stoppable_node, "systemctl", "is-active", "pacemaker", exit_codes=(3,))
-    admin.runs_action("nodes/", stoppable_node, "start-node")
+    admin.runs_action("nodes/?view=list", stoppable_node, "start-node")
     admin.sees(stoppable_node, "Up")
     admin.sees_result(stoppable_node, "Start Cluster service", "Done")
     assert all_joined(lab)
@@ -81,12 +81,12 @@ def test_machines_are_not_monitored_on_a_node_in_maintenance(
     lab: Lab, reset_machines: dict[str, str], admin: Administrator
 ) -> None:
     guest, mode = Guest(lab, "vm1"), ("crm_attribute", "--node=node1", "--name=maintenance", "--query", "--quiet")
-    admin.runs_action("nodes/", "node1", "node-maintenance-on")
+    admin.runs_action("nodes/?view=list", "node1", "node-maintenance-on")
     admin.sees("node1", "Paused", "node1 is in maintenance mode. Its roles are not monitored.")
     admin.sees_result("node1", "Maintenance mode", "Done")
     assert query(lab, *mode) == "true"
     assert owner_node(lab, "vm1") == "node1"
-    admin.runs_action("nodes/", "node1", "node-maintenance-off")
+    admin.runs_action("nodes/?view=list", "node1", "node-maintenance-off")
     admin.sees("node1", "Up")
     admin.sees_result("node1", "Maintenance mode", "Done")
     assert query(lab, *mode) != "true"
@@ -97,7 +97,7 @@ def test_machines_are_not_monitored_on_a_node_in_maintenance(
 def test_fencing_a_node_needs_its_typed_name(
     lab: Lab, reset_machines: dict[str, str], repaired: None, admin: Administrator
 ) -> None:
-    admin.opens_dialog("nodes/", "node1", "fence")
+    admin.opens_dialog("nodes/?view=list", "node1", "fence")
     expect(admin.page.locator("#ask button.danger")).to_be_disabled()
     admin.page.fill("#ask [name=typed]", "node2")
     expect(admin.page.locator("#ask button.danger")).to_be_disabled()

@@ -304,6 +304,6 @@ def test_a_paused_run_does_not_say_when_it_begins(alice: Client, nodes: list[str
 
 
 def test_menus_of_the_cluster_and_of_nodes_open_the_plan(alice: Client, nodes: list[str]) -> None:
-    assert f'hx-get="{PLAN}"' in alice.get("/clusters/ams/nodes/").content.decode()
+    assert f'hx-get="{PLAN}"' in alice.get("/clusters/ams/nodes/?view=list").content.decode()
     menu = alice.get(f"/clusters/ams/menu/node/{nodes[0]}").content.decode()
     assert f"{PLAN}?kind=node&amp;key={nodes[0]}" in menu

@@ -152,8 +152,8 @@ def test_only_superusers_see_the_page(alice: Client, root: Client) -> None:
     assert answer.status_code == 403
     assert b"Only superusers" in answer.content
     assert Client().get("/health/details/")["Location"] == "/accounts/login/?next=/health/details/"
-    assert b"/health/details/" in root.get("/").content
-    assert b"/health/details/" not in alice.get("/").content
+    assert b"/health/details/" in root.get("/access/").content
+    assert b"/health/details/" not in alice.get("/access/").content
 
 
 def test_a_changed_library_of_the_web_server_is_named(root: Client, settings: Settings) -> None:

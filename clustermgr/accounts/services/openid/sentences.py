@@ -38,7 +38,7 @@ SENTENCES = {
     Problem.NO_MAPPED_GROUP: _("None of your groups has access to this console. Ask an administrator for access."),
     Problem.EMAIL_IN_USE: _(
         "An account with your e-mail address already exists. A superuser of this console can link it to your company "
-        "account under Access, Sign-in, where your request is now listed. Then sign in again."
+        "account under Console settings, Sign-in, where your request is now listed. Then sign in again."
     ),
     Problem.DISABLED: _("Your account in this console is disabled. Ask an administrator to enable it."),
     Problem.OTHER_PERSON: _("You signed in at the provider as another person. Use the account of this session."),

@@ -18,7 +18,7 @@ def page(request: UserRequest) -> HttpResponse:
     """Show the sessions of each person."""
     found = sessions.list_all(request.session.session_key)
     people = [(user, [line(session) for session in own]) for user, own in found]
-    return render_access_page(request, "accounts/access/sessions.html", "sign-in", _("Sessions"), {"people": people})
+    return render_access_page(request, "accounts/access/sessions.html", _("Sessions"), {"people": people})
 
 
 @manages_access

@@ -73,9 +73,7 @@ def remove(request: UserRequest) -> HttpResponse:
         "confirmation_errors": [error] if error else [],
     }
     title = _("Remove the directory")
-    return render_access_page(
-        request, "accounts/directory/remove.html", "sign-in", title, content, 422 if error else 200
-    )
+    return render_access_page(request, "accounts/directory/remove.html", title, content, 422 if error else 200)
 
 
 @sensitive_variables()
@@ -107,4 +105,4 @@ def _render(
         **(more or {}),
     }
     title = _("Active Directory or LDAP")
-    return render_access_page(request, "accounts/directory/page.html", "sign-in", title, content, status_code)
+    return render_access_page(request, "accounts/directory/page.html", title, content, status_code)

@@ -38,6 +38,4 @@ def page(request: UserRequest) -> HttpResponse:
         "missing": requirement.people_without_factor(timezone.now()),
     }
     title = _("Second factor")
-    return render_access_page(
-        request, "accounts/access/factorrule.html", "sign-in", title, content, 422 if error else 200
-    )
+    return render_access_page(request, "accounts/access/factorrule.html", title, content, 422 if error else 200)

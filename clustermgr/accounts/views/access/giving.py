@@ -45,9 +45,7 @@ def give(request: UserRequest, table: str = "", number: int = 0) -> HttpResponse
         "needs_password": signin.is_password_entry_old(request),
     }
     title = _("Change access") if old else _("Give access")
-    return render_access_page(
-        request, "accounts/access/give.html", "access", title, content, 422 if form.is_bound else 200
-    )
+    return render_access_page(request, "accounts/access/give.html", title, content, 422 if form.is_bound else 200)
 
 
 @manages_access
@@ -84,7 +82,7 @@ def remove(request: UserRequest, table: str, number: int) -> HttpResponse:
         "needs_password": signin.is_password_entry_old(request),
     }
     status = 422 if request.method == "POST" else 200
-    return render_access_page(request, "accounts/access/remove.html", "access", _("Remove access"), content, status)
+    return render_access_page(request, "accounts/access/remove.html", _("Remove access"), content, status)
 
 
 def _why_it_stays(right: Right) -> str:

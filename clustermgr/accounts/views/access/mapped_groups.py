@@ -119,9 +119,7 @@ def page(request: UserRequest, source: str, number: int | None = None) -> HttpRe
         "needs_password": signin.is_password_entry_old(request),
     }
     status = 422 if form.is_bound else 200
-    return render_access_page(
-        request, "accounts/access/mappedgroups.html", "sign-in", _("Mapped groups"), content, status
-    )
+    return render_access_page(request, "accounts/access/mappedgroups.html", _("Mapped groups"), content, status)
 
 
 @manages_access
@@ -148,7 +146,7 @@ def remove(request: UserRequest, source: str, number: int) -> HttpResponse:
     }
     title = _("Remove mapping")
     status = 422 if error else 200
-    return render_access_page(request, "accounts/access/removemapping.html", "sign-in", title, content, status)
+    return render_access_page(request, "accounts/access/removemapping.html", title, content, status)
 
 
 def suggest(request: UserRequest, source: str, groups: Iterable[str]) -> None:

@@ -52,7 +52,7 @@ def page(request: UserRequest) -> HttpResponse:
         "reached": reached,
         "is_alone": len(overview.users) == 1 and not overview.groups,
     }
-    return render_access_page(request, "accounts/access/rights.html", "access", _("Access"), content)
+    return render_access_page(request, "accounts/access/rights.html", _("Access"), content)
 
 
 @manages_access
@@ -80,7 +80,7 @@ def group(request: UserRequest, number: int) -> HttpResponse:
         "page": members,
         "members": [who(overview, user) for user in members],
     }
-    return render_access_page(request, "accounts/access/group.html", "access", shown.name, content)
+    return render_access_page(request, "accounts/access/group.html", shown.name, content)
 
 
 def _person_page(request: UserRequest, user: User, title: str) -> HttpResponse:
@@ -103,7 +103,7 @@ def _person_page(request: UserRequest, user: User, title: str) -> HttpResponse:
         "may_view_as": view_as.is_possible(user),
         **_abilities(request, user),
     }
-    return render_access_page(request, "accounts/access/person.html", "access", title, content)
+    return render_access_page(request, "accounts/access/person.html", title, content)
 
 
 def _abilities(request: UserRequest, user: User) -> dict[str, Any]:

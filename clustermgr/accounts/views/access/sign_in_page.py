@@ -22,4 +22,4 @@ def page(request: UserRequest) -> HttpResponse:
         **factor.context(request),
         **proxy.context(request),
     }
-    return render_access_page(request, "accounts/access/signin.html", "sign-in", _("Sign-in"), content)
+    return render_access_page(request, "accounts/access/signin.html", _("Sign-in"), content)

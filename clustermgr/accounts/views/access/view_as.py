@@ -27,9 +27,7 @@ def start(request: UserRequest) -> HttpResponse:
             return redirect("start")
         error = _why_not(person, name)
     content = {"name": name, "errors": [error] if error else [], "names": suggested_users()}
-    return render_access_page(
-        request, "accounts/access/viewas.html", "access", _("View as"), content, 422 if error else 200
-    )
+    return render_access_page(request, "accounts/access/viewas.html", _("View as"), content, 422 if error else 200)
 
 
 @signed_in

@@ -152,9 +152,7 @@ def _settings_page(
 
 def _page(request: UserRequest, name: str, title: str, content: dict[str, Any], is_refused: bool) -> HttpResponse:
     content["needs_password"] = signin.is_password_entry_old(request)
-    return render_access_page(
-        request, f"accounts/openid/{name}.html", "sign-in", title, content, 422 if is_refused else 200
-    )
+    return render_access_page(request, f"accounts/openid/{name}.html", title, content, 422 if is_refused else 200)
 
 
 def _confirmation_error(request: UserRequest) -> str:

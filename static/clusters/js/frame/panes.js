@@ -147,13 +147,12 @@
     store('opened', JSON.stringify([...expanded]));
     storeExpanded();
   };
-  /* Mark the link of the open page, or else of the nearest page above it. Return its item. */
+  /* Mark the link of the open node, or else of the entry that the server names. Return its item. */
   const markCurrent = () => {
-    const links = [...document.querySelectorAll('.tree-box a.tree-item')];
-    let link = null;
+    const nodes = [...document.querySelectorAll('.tree-box a.level-3')],
+      entry = document.getElementById(document.getElementById('tree')?.dataset.line);
     /* Only the path counts, because links of an earlier moment have a query. */
-    for (let path = location.pathname; path.length > 1 && !link; path = path.replace(/[^/]+\/?$/, ''))
-      link = links.find((candidate) => candidate.pathname === path);
+    const link = nodes.find((node) => node.pathname === location.pathname) ?? entry?.querySelector('a.tree-item');
     for (const other of document.querySelectorAll('.tree-box [aria-current]'))
       if (other !== link) other.removeAttribute('aria-current');
     link?.setAttribute('aria-current', 'page');

@@ -22,7 +22,8 @@
     findBand = () => document.getElementById('band'),
     readPosition = () => document.getElementById('at').dataset,
     address = () => location.pathname + location.search,
-    areOthersClosed = () => document.querySelectorAll('[data-branch] > [role="group"]').length < 2;
+    ownBranches = Number(location.pathname.startsWith('/clusters/')),
+    areOthersClosed = () => document.querySelectorAll('[data-branch] > [role="group"]').length <= ownBranches;
   if (!document.getElementById('at')) return;
 
   let { position, token } = readPosition();

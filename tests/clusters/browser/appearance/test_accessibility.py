@@ -15,7 +15,7 @@ from tests.support.console_process import Console
 pytestmark = pytest.mark.browser
 
 PLACES = (
-    "", "roles/", "roles/?q=nobody", "nodes/", "disks/", "networks/", "events/", "operations/", "break/",
+    "", "roles/", "roles/?q=nobody", "nodes/?view=list", "disks/", "networks/", "events/", "operations/", "break/",
     "roles/?sel=SQL-PROD-02", "roles/?sel=SQL-PROD-01&sel=SQL-PROD-02", "roles/?sel=SQL-PROD-02&tab=offline",
     *(f"roles/SQL-PROD-02?tab={tab}" for tab in ("summary", "resources", "where", "offline", "guests", "history")),
     "nodes/AMS-HV02", "nodes/AMS-HV02?tab=connections", "nodes/?sel=AMS-HV02", "disks/?sel=CSV-PROD-01",

@@ -24,7 +24,7 @@ def test_the_search_field_and_its_button_are_in_one_line(sign_in: Callable[..., 
     assert len({*page.locator(".find-form > *").evaluate_all(TOPS)}) == 1
 
 
-@pytest.mark.parametrize(("size", "rows"), [(WIDE, 1), (NARROW, 3)], ids=["wide", "narrow"])
+@pytest.mark.parametrize(("size", "rows"), [(WIDE, 1), (NARROW, 2)], ids=["wide", "narrow"])
 def test_the_links_of_the_start_page_are_in_rows_of_equal_width(
     sign_in: Callable[..., Page], size: tuple[int, int], rows: int
 ) -> None:

@@ -89,7 +89,7 @@ def test_selecting_the_same_machine_again_keeps_its_readings(sign_in: Callable[.
 
 def test_an_undo_button_is_shown_immediately_after_an_update(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
-    page.goto("/clusters/amsterdam/nodes/")
+    page.goto("/clusters/amsterdam/nodes/?view=list")
     assert not page.evaluate(IS_UNDO_HIDDEN)
 
 

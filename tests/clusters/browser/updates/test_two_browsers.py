@@ -11,7 +11,7 @@ from tests.support.console_process import Console
 
 pytestmark = pytest.mark.browser
 
-NODES = "/clusters/utrecht/nodes/"
+NODES = "/clusters/utrecht/nodes/?view=list"
 NODE = "UTR-HV02"
 OUTAGE_SECONDS = 20
 MAX_RECOVERY_SECONDS = 3

@@ -18,7 +18,7 @@ OBJECTS = {
     "network": ("net-1",),
     "resource": ("cluster-name", "dc-01-vm"),
 }
-LISTS = ("", "roles/", "nodes/", "disks/", "networks/", "events/", "operations/")
+LISTS = ("", "roles/", "nodes/?view=list", "disks/", "networks/", "events/", "operations/")
 FROM_A_MENU = {"HX-Request": "true", "HX-Target": "dialog"}
 
 

@@ -20,7 +20,7 @@ ENTERED = {
 
 
 def test_the_entered_server_is_requested_once(alice: Client, cluster: Cluster) -> None:
-    assert f'"{PAGE}"' in alice.get("/clusters/ams/nodes/").content.decode()
+    assert f'"{PAGE}"' in alice.get("/clusters/ams/nodes/", follow=True).content.decode()
     for _click in range(2):
         assert alice.post(PAGE, ENTERED | {"token": "t"})["Location"] == "/clusters/ams/nodes/"
     wanted = AddNode("AMS-HV09", 64, 524_288, "R760", version="2025", without_networks=("net-2",))

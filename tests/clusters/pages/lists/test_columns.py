@@ -17,7 +17,7 @@ from tests.support.source_code import ROOT
 
 def hidden_columns(browser: Client, path: str = "roles") -> str:
     """Return the numbers of the columns that the page hides."""
-    found = re.search(r'data-hidden="([^"]*)"', browser.get(f"/clusters/ams/{path}/").content.decode())
+    found = re.search(r'data-hidden="([^"]*)"', browser.get(f"/clusters/ams/{path}/?view=list").content.decode())
     assert found
     return found[1].strip()
 

@@ -4,10 +4,16 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
+from clusters.domain.states import NodeState
 from clusters.ledger import positions
 from clusters.models import Cluster, Grant
 from clusters.operations import services
+from clusters.presenters.pages.tree import MAX_CLUSTERS, MAX_NODES, cluster_item, flatten
+from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluster
+from tests.clusters.domain.verdicts.small_cluster import node
 from tests.clusters.live.simulated_browser import Element, read
+from tests.clusters.pages.overview.test_headline import INFO
+from tests.rehearsals.pages.test_rehearsals import observe
 from tests.support import sample_cluster
 
 
@@ -51,3 +57,20 @@ def test_the_lines_below_another_cluster_are_loaded_with_their_position(alice: C
     at = read(alice.get(address).content.decode()).find("branch-at")
     assert at is not None
     assert at.attrs["data-position"] == positions.write(positions.now([other.pk]))
+
+
+def test_of_many_clusters_the_tree_has_the_open_one_and_those_that_need_attention(alice: Client) -> None:
+    user = User.objects.get(username="alice")
+    for number in range(MAX_CLUSTERS):
+        added = services.add_cluster(f"c{number}", f"c{number}", "simulator")
+        Grant.objects.create(user=user, cluster=added, tier=Grant.Tier.READER)
+        observe(added, small_cluster(INFO, node("N3", state=NodeState.UP if number else NodeState.DOWN)))
+    page = alice.get("/clusters/c2/")
+    assert [line.label for line in page.context["tree"].clusters] == ["c0", "c2", "hv-ams"]
+    assert "4 more clusters" in page.text
+
+
+def test_of_many_nodes_the_tree_has_those_that_are_not_up(alice: Client, cluster: Cluster) -> None:
+    more = [node(f"M{number}") for number in range(MAX_NODES)]
+    observe(cluster, small_cluster(INFO, *more, node("N3", state=NodeState.DOWN)))
+    assert [item.label for item in flatten(cluster_item(cluster)) if item.level == 3] == ["N3"]

@@ -104,14 +104,14 @@ def test_a_large_cluster_has_one_drawing_for_each_node(cluster: Cluster) -> None
 
 @pytest.mark.slow
 def test_the_choice_between_board_and_list_is_stored_for_the_user(alice: Client, bob: Client) -> None:
-    assert page_of(bob, NODES).find("grid")
-    assert bob.post("/views/node/", {"view": "board"}).status_code == 204
+    assert bob.get(NODES)["Location"] == BOARD
+    assert bob.post("/views/node/", {"view": "list"}).status_code == 204
     other = Client()
     other.force_login(User.objects.get(username="bob"))
-    assert other.get(NODES)["Location"] == BOARD
-    assert page_of(alice, NODES).find("grid")
-    bob.post("/views/node/", {"view": "list"})
-    assert page_of(bob, NODES).find("grid")
+    assert page_of(other, NODES).find("grid")
+    assert alice.get(NODES)["Location"] == BOARD
+    bob.post("/views/node/", {"view": "board"})
+    assert bob.get(NODES)["Location"] == BOARD
 
 
 def test_an_address_with_a_selected_node_keeps_showing_the_list(bob: Client) -> None:

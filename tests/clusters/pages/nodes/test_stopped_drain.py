@@ -69,7 +69,7 @@ def test_the_steps_of_the_drain_have_the_reason(stopped: Cluster, alice: Client)
 
 
 def test_the_list_of_nodes_has_the_reason(stopped: Cluster, alice: Client) -> None:
-    assert f"MON-01 could not leave. {TEXT}" in text(alice, "/clusters/ams/nodes/")
+    assert f"MON-01 could not leave. {TEXT}" in text(alice, "/clusters/ams/nodes/?view=list")
 
 
 def test_the_incident_offers_the_cures(stopped: Cluster, alice: Client) -> None:
