@@ -26,7 +26,7 @@ NODES = 8
 MACHINES = 100
 CLUSTER = "/clusters/bench001/"
 OPEN_PAGES = ("/", CLUSTER, f"{CLUSTER}roles/")
-PARTS = ("nodes/", "disks/", "events/", "operations/", "compare/", "audit/")
+PARTS = ("nodes/?view=list", "disks/", "events/", "operations/", "compare/", "audit/")
 PAGES = (*OPEN_PAGES, *(CLUSTER + part for part in PARTS), "/incidents/", "/handover/", "/find/?q=VM-0042")
 ROUND_SECONDS = 1  # at least
 GROWTH = "growth in the last third, %"

@@ -11,6 +11,7 @@ from tests.support.console_process import Console, Visitor
 
 pytestmark = pytest.mark.servers
 
+AS_LIST = "?view=list"
 WITHIN_SECONDS = 300  # only a fault takes so long, or a very busy computer
 TAKEOVER_SECONDS = 30  # twice the time that docs/operations.md promises
 
@@ -18,7 +19,7 @@ TAKEOVER_SECONDS = 30  # twice the time that docs/operations.md promises
 def test_an_action_in_one_process_is_shown_by_the_other(visitors: tuple[Visitor, Visitor]) -> None:
     first, second = visitors
     nodes, node = _a_node_that_is_up(first)
-    with second.follow(nodes) as socket:
+    with second.follow(nodes + AS_LIST) as socket:
         _pause(first, nodes, node)
         assert _until(socket, lambda text: _is_paused(node, text))
     _resume(first, nodes, node)
@@ -51,7 +52,7 @@ def test_when_the_controller_dies_the_other_process_takes_over(
 ) -> None:
     nodes, node = _a_node_that_is_up(visitors[1])
     consoles[0].kill()
-    with visitors[1].follow(nodes) as socket:
+    with visitors[1].follow(nodes + AS_LIST) as socket:
         _pause(visitors[1], nodes, node)
         assert _until(socket, lambda text: _is_paused(node, text), TAKEOVER_SECONDS)
     _resume(visitors[1], nodes, node)
@@ -65,8 +66,8 @@ def test_no_process_logs_an_error(visitors: tuple[Visitor, Visitor], consoles: t
 def _a_node_that_is_up(visitor: Visitor) -> tuple[str, str]:
     """Return the address of the nodes of the first cluster, and the key of its last node."""
     slug = re.findall(r'href="/clusters/(?!add/)([\w-]+)/', visitor.get("/"))[0]
-    nodes = f"/clusters/{slug}/nodes/?view=list"
-    return nodes, re.findall(rf'href="{nodes}([\w-]+)"', visitor.get(nodes))[-1]
+    nodes = f"/clusters/{slug}/nodes/"
+    return nodes, re.findall(rf'href="{nodes}([\w-]+)"', visitor.get(nodes + AS_LIST))[-1]
 
 
 def _pause(visitor: Visitor, nodes: str, node: str) -> None:
@@ -83,7 +84,7 @@ def _resume(visitor: Visitor, nodes: str, node: str) -> None:
         == 204
     )
     until = time.monotonic() + WITHIN_SECONDS
-    while _is_paused(node, visitor.get(nodes)):
+    while _is_paused(node, visitor.get(nodes + AS_LIST)):
         assert time.monotonic() < until
         time.sleep(0.5)
 

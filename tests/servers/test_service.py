@@ -100,7 +100,7 @@ def test_the_command_of_the_unit_exists(computer, start):
 
 def test_pages_and_live_updates_pass_the_proxy(browser):
     nodes = "/clusters/amsterdam/nodes/?view=list"
-    node = re.findall(rf'href="{nodes}([\w-]+)"', browser.get(nodes))[-1]
+    node = re.findall(r'href="/clusters/amsterdam/nodes/([\w-]+)"', browser.get(nodes))[-1]
     with browser.follow(nodes) as updates:
         assert browser.post(f"/clusters/amsterdam/do/pause?kind=node&key={node}", token="through-the-proxy") == 204
         assert next(update for update in updates if "Paused" in update)

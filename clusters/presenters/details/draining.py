@@ -249,7 +249,7 @@ def _steps(subject: TabSubject, staying: list[Role], left: Mapping[str, Departur
 
 def _is_arriving(role: Role, departure: Departure | None) -> bool:
     """Return whether the role has a new owner node but is not running there yet."""
-    return role.severity == CHANGING and not (departure and departure.arrived)
+    return (role.severity == CHANGING or role.status == "waiting") and not (departure and departure.arrived)
 
 
 def _step(subject: TabSubject, role: Role, departure: Departure | None) -> DrainStep:

@@ -110,11 +110,11 @@ def present_incidents(clusters: Collection[Cluster], chosen: IncidentFilter) -> 
 
 
 def open_causes(rows: Iterable[Row]) -> list[list[Row]]:
-    """Return the incidents of each cause, in the order of the first ones. Acknowledged ones stay apart from others."""
+    """Return the incidents of each cause, in the order of the first ones. Each acknowledgement keeps its own line."""
     place = {row: number for number, row in enumerate(rows)}
-    alike = defaultdict[tuple[int, bool], list[Row]](list)
+    alike = defaultdict[Hashable, list[Row]](list)
     for row in place:
-        alike[row.cluster_id, row.acknowledged_at is None].append(row)
+        alike[row.cluster_id, row.acknowledged_at is None, row.acknowledged_by_name, row.note].append(row)
     causes = (cause for same in alike.values() for cause in by_cause(same, cause_of_row))
     return sorted(causes, key=lambda cause: place[cause[0]])
 

@@ -25,7 +25,7 @@ def test_an_administrator_connects_and_disconnects_a_screen(screen: Page, sign_i
     administrator = sign_in()
     screen.goto("/wall/")
     code = screen.locator(".code").inner_text().replace("\n", "")
-    administrator.get_by_role("link", name="Walls").click()
+    administrator.get_by_role("link", name="Show on a wall").click()
     administrator.goto("/walls/?new")  # without any wall, the page already shows this form
     administrator.get_by_label("Name", exact=True).fill("Front office")
     administrator.get_by_role("button", name="Save the wall").click()

@@ -71,6 +71,14 @@
       announceNew();
     }
   });
+  /* A page without live updates removes what the user has acknowledged itself. */
+  list.addEventListener('htmx:afterRequest', ({ target, detail }) => {
+    if (document.getElementById('at') || detail.xhr.status !== 204) return;
+    const notice = target.closest('[data-notice]');
+    if (notice?.parentElement.children.length > 1) notice.remove();
+    else target.closest('.notice-list').replaceChildren();
+    render();
+  });
   addEventListener('storage', (event) => {
     if (event.key === storageKey) render();
   });

@@ -138,7 +138,7 @@ def test_a_move_uses_each_offline_action(admin, lab):
 
 
 def test_a_drain_follows_its_forecast(admin, lab):
-    admin.begins_at("/clusters/rtm/nodes/")
+    admin.begins_at("/clusters/rtm/nodes/?view=list")
     admin.opens_menu_of("N1")
     admin.chooses("Pause, drain roles")
     shows(admin.page, "drain-forecast", "all roles fit", "simulator")

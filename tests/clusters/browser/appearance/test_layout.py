@@ -51,7 +51,7 @@ def test_a_table_on_a_narrow_screen_keeps_its_aria_roles(sign_in: Callable[..., 
 
 def test_a_page_without_a_tree_has_a_back_link_on_a_phone(sign_in: Callable[..., Page]) -> None:
     page = sign_in(NARROW)
-    page.goto("/accounts/password_change/")
+    page.goto("/clusters/amsterdam/roles/MON-01/screen/")
     expect(page.get_by_role("button", name="Open navigation")).to_be_hidden()
-    page.get_by_role("link", name="Back to My sessions").click()
-    page.wait_for_url("**/sessions/")
+    page.get_by_role("link", name="Back to MON-01").click()
+    page.wait_for_url("**/roles/MON-01")
