@@ -32,8 +32,7 @@ check: .venv/.development ## lint, format, types, layers, style, documents, Powe
 	$(BIN)/python .ci/templates --check
 	$(BIN)/oxfmt --check static
 	$(BIN)/mypy
-	$(BIN)/pytest -q tests/project/test_architecture.py tests/project/test_style.py tests/project/test_docs.py tests/project/test_translations.py \
-		tests/project/test_wording.py tests/project/test_behaviours.py tests/powershell/test_syntax.py
+	$(BIN)/pytest -q tests/project tests/powershell/test_syntax.py
 	$(BIN)/python manage.py makemigrations --check --dry-run
 
 bench: .venv/.development ## measure: every benchmark prints its figures as JSON

@@ -56,6 +56,7 @@ def test_machines_come_and_go_during_failures(seed: int) -> None:
     assert all(f"creation:{name}" in engine.memo for name in incomplete)
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     "seed",
     [pytest.param(seed, marks=pytest.mark.storm if seed else pytest.mark.simulation) for seed in range(3)],

@@ -11,6 +11,7 @@ from tests.clusters.browser.appearance.test_accessibility import _violations
 pytestmark = pytest.mark.browser
 
 
+@pytest.mark.thorough
 def test_give_a_right_and_view_as_its_holder(sign_in: Callable[..., Page]) -> None:
     name, page = f"desk-{uuid4().hex[:6]}", sign_in()
     page.goto("/admin/auth/user/add/")

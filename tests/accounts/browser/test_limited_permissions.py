@@ -26,6 +26,7 @@ def console(tmp_path_factory):
         yield serving
 
 
+@pytest.mark.thorough
 def test_the_open_page_follows_the_tags_of_its_machine(console, sign_in):
     page = sign_in()
     cookies = Visitor(console, "shop", PASSWORD).cookies

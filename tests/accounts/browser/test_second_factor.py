@@ -114,6 +114,7 @@ def test_a_passkey_is_a_second_factor_a_sign_in_and_a_confirmation(
     expect(page.get_by_text("Passkeys do not work with an IP address")).to_be_visible()
 
 
+@pytest.mark.thorough
 def test_an_open_page_continues_when_its_session_gets_a_new_key(
     open_page: Callable[..., Page], console: Console
 ) -> None:

@@ -93,6 +93,7 @@ class WindowsPages(WizardPages):
         self.next_page()
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("size", "scheme", "language"),
     [

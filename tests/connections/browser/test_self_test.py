@@ -50,6 +50,7 @@ def page(chromium, console):
         yield context.new_page()
 
 
+@pytest.mark.thorough
 def test_self_test_survives_a_crash_of_the_console(page, console, lab):
     lab.set(hanging={"jobs"})
     page.goto("/clusters/hv/self-test/")

@@ -13,6 +13,7 @@ def violations(page):
     return {fault["id"]: fault["nodes"][0]["html"] for fault in Axe().run(page).response["violations"]}
 
 
+@pytest.mark.thorough
 def test_a_rehearsal_is_recorded_saved_and_repeated(sign_in, console):
     page = sign_in()
     page.goto("/clusters/utrecht/break/?sel=UTR-HV02")

@@ -67,6 +67,7 @@ def test_after_a_loss_the_last_picture_stays_and_the_page_connects_again(sign_in
     expect(page.locator("#last")).to_have_count(0)
 
 
+@pytest.mark.thorough
 def test_a_browser_that_does_not_read_fills_no_memory(console, vnc, monkeypatch):
     """The console stops reading from the machine, so that the machine stops sending."""
     visitor = Visitor(console, "admin", console.password)

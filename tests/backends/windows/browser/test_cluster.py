@@ -69,6 +69,7 @@ def shows(page, name, *texts):
     check_page(page, f"windows-{name}")
 
 
+@pytest.mark.thorough
 def test_failures_appear_on_open_pages_and_in_alerts(sign_in, lab, webhook):
     page, wall = sign_in(), sign_in((1920, 1080), "dark")
     wall.goto("/wall/room/")

@@ -66,6 +66,7 @@ def remote_desktop_file(page):
     return download.value.path().read_text()
 
 
+@pytest.mark.thorough
 def test_a_machine_without_a_network_is_repaired_through_its_screen(sign_in, lab, tmp_path):
     page = sign_in()
     open_screen(page)

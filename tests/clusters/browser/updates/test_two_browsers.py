@@ -46,6 +46,7 @@ def test_an_action_in_one_browser_is_shown_in_the_other(pages: tuple[Page, Page]
     assert second.evaluate("window.untouched")
 
 
+@pytest.mark.thorough
 def test_both_browsers_are_updated_after_a_restart_of_the_server(
     pages: tuple[Page, Page], console: Console, port: int
 ) -> None:

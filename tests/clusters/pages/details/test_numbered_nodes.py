@@ -122,6 +122,7 @@ def all_pages(ids):
     return pages
 
 
+@pytest.mark.thorough
 @pytest.mark.simulation
 @pytest.mark.django_db
 def test_every_page_reads_the_same_with_numbered_nodes():
