@@ -27,7 +27,8 @@ from benchmarks.support.screens import connected
 from benchmarks.support.sizes import changed, cluster_of, without_migrations
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.machines.samples import large
-from clusters.access import permissions, session_keys, tokens
+from clusters.access import permissions, selectors, session_keys, tokens
+from clusters.access.permissions import Audience
 from clusters.contract.backend import Observation
 from clusters.domain.commands import InjectFault
 from clusters.domain.faults import Fault, FaultType
@@ -39,15 +40,21 @@ from clusters.ledger.pace import Pace
 from clusters.live import page_views, updates
 from clusters.live.frames import local_frames
 from clusters.live.list_window import ROW_TOKENS
-from clusters.live.regions import PageRegion
+from clusters.live.regions import PageRegion, View
 from clusters.models import Cluster, Ledger
 from clusters.presenters.lists.page import list_page
 from clusters.presenters.pages.start import present_line
 
 GROUP = "plain"
 
-ONE_LINE = page_views.LivePage(lambda cluster, kwargs, query: ((PageRegion("line", cluster),), None), framed=False)
-page_views.LIVE_PAGES.plus_new({"bench": ONE_LINE}).install()
+
+def one_line(slug: str, audience: Audience) -> View:
+    """Return the view of a page that has only the line of a cluster, and no tree."""
+    [cluster] = (cluster.pk for cluster in selectors.outlines(audience) if cluster.slug == slug)
+    return View((cluster,), (PageRegion("line", cluster),), None, "en", audience)
+
+
+page_views.OWN_VIEWS.plus_new({"bench": one_line}).install()
 
 
 class Plain(AsyncWebsocketConsumer):

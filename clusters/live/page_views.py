@@ -72,14 +72,12 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     if name == "start":
         lines = (PageRegion("line", cluster) for cluster in clusters)
         around = (PageRegion(part, ALL_CLUSTERS) for part in ("start-strip", "start-head", "start-columns"))
-        return View(
-            with_copies, (*around, *lines, *tree, *notices_of_all), None, language, audience, frozenset(clusters)
-        )
+        return View(with_copies, (*around, *lines, *tree, *notices_of_all), None, language, audience)
     if name in ("incidents", "handover"):
         listed = PageRegion("start-strip", ALL_CLUSTERS), PageRegion(name, ALL_CLUSTERS, query=query.urlencode())
         followed = with_copies if name == "incidents" else clusters
         tree = tuple(PageRegion("tree", cluster) for cluster in followed)
-        return View(followed, (*listed, *tree, *notices_of_all), None, language, audience, frozenset(followed))
+        return View(followed, (*listed, *tree, *notices_of_all), None, language, audience)
     if name not in LIVE_PAGES or shown is None:
         return None
     cluster_id = shown.pk
@@ -91,8 +89,9 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
 
 
 def with_closed_clusters(whole: View) -> View:
-    """Return the view of a page whose tree has no lines below the other clusters."""
-    trees = {PageRegion("tree", cluster): PageRegion("closed-tree", cluster) for cluster in whole.other_clusters}
+    """Return the view of a page whose tree has lines only below its own cluster, if it has one."""
+    closed = whole.clusters if whole.shows_all_clusters else whole.other_clusters
+    trees = {PageRegion("tree", cluster): PageRegion("closed-tree", cluster) for cluster in closed}
     return replace(whole, regions=tuple(trees.get(region, region) for region in whole.regions))
 
 

@@ -11,6 +11,7 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.text.search_text import normalize
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
+from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.places import Account
 from clusters.presenters.pages.search_results import MASKED_NAME_FINDERS, MAX_ON_PAGE, Hit, find_all
 from clusters.presenters.search.corrections import without_mistakes
@@ -20,6 +21,7 @@ from clusters.presenters.search.results import search, things_to_do
 from clusters.presenters.search.suggestions import suggestions
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.login_required import signed_in
+from clusters.views.navigation import tree_of
 
 MAX_LETTERS = 100
 MAX_RECENT = 8
@@ -45,6 +47,8 @@ def find(request: UserRequest) -> HttpResponse:
         "most": MAX_ON_PAGE,
         "query": query,
         "cluster": searcher.copy,
+        "tree": tree_of(request, searcher.clusters),
+        "notices_by_cluster": tuple(map(notices, searcher.clusters)),
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Find"))),
         "themes": themes(),
     }

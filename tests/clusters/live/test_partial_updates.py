@@ -5,9 +5,11 @@ from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
+from clusters.access import permissions
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.ledger import positions
 from clusters.live import updates
+from clusters.live.page_views import view_of, with_closed_clusters
 from clusters.live.updates import Frame, Page
 from clusters.models import Operation
 from tests.clusters.live.ledger_writer import LedgerWriter, role
@@ -82,3 +84,11 @@ def _add_operations(ledger: LedgerWriter, count: int) -> None:
             action="stop-role", command={}, status="running", progress=1, requested_by_name="alice",
             requested_at=timezone.now(), token=f"t{number}", seq=seq,
         )  # fmt: skip
+
+
+def test_the_start_page_follows_each_cluster_at_once_with_a_closed_tree(
+    ledger: LedgerWriter, administrator: User
+) -> None:
+    view = with_closed_clusters(view_of("/", permissions.audience(administrator), "en"))
+    assert not view.other_clusters
+    assert [region.region for region in view.regions if "tree" in region.region] == ["closed-tree"]
