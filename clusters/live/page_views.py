@@ -76,7 +76,9 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     if name in ("incidents", "handover"):
         listed = PageRegion("start-strip", ALL_CLUSTERS), PageRegion(name, ALL_CLUSTERS, query=query.urlencode())
         followed = with_copies if name == "incidents" else clusters
-        tree = tuple(PageRegion("tree", cluster) for cluster in followed)
+        named = next((cluster for cluster in readable if cluster.slug == query.get("cluster")), None)
+        if named and name == "incidents":  # a copy has a tree of its own
+            tree = tuple(PageRegion("tree", cluster.pk) for cluster in all_clusters(readable, named))
         return View(followed, (*listed, *tree, *notices_of_all), None, language, audience)
     if name not in LIVE_PAGES or shown is None:
         return None
