@@ -46,6 +46,7 @@ def migrates(db, monkeypatch):
     if not recorder.has_table():  # the tests create their tables without migrations
         definition = connection.schema_editor().table_sql(recorder.Migration)
         connection.cursor().execute(definition[0])
+    recorder.migration_qs.all().delete()  # the tests of backups leave theirs
     monkeypatch.setattr(stored_format, "own_migrations", lambda: MIGRATIONS)
     for app, name in MIGRATIONS:
         recorder.record_applied(app, name)
