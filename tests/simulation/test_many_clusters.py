@@ -168,6 +168,7 @@ def short_history(db: None, settings: Settings) -> None:
     settings.SESSION_COOKIE_AGE = 100 * 86_400
 
 
+@pytest.mark.thorough
 @pytest.mark.simulation
 def test_pages_of_many_clusters_show_what_new_pages_show(monkeypatch: pytest.MonkeyPatch) -> None:
     assert not run_seed(0, monkeypatch)

@@ -50,6 +50,7 @@ def test_roles_come_and_go_during_failures(seed: int) -> None:
     assert engine.wanted.keys() == {resource.id for resource in state.all(Resource)}
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     "seed",
     [pytest.param(seed, marks=pytest.mark.storm if seed else pytest.mark.simulation) for seed in range(3)],

@@ -5,6 +5,7 @@ import pytest
 pytestmark = pytest.mark.clients
 
 
+@pytest.mark.thorough
 def test_six_nodes_are_patched_one_by_one_while_their_machines_run(ansible, cluster):
     before = {machine["name"]: (machine["owner"], machine["started_at"]) for machine in cluster.items("machines")}
     output = ansible.patch(cluster.id, "-e", "patch_restart=true patch_reason=December")

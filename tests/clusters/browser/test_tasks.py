@@ -260,6 +260,7 @@ def restart_what_a_failed_node_ran(admin):
 TASKS = [var for var in list(vars().values()) if getattr(var, "__module__", "") == __name__ and var.__doc__]
 
 
+@pytest.mark.thorough
 def test_tasks_need_the_documented_clicks(chromium, tmp_path):
     documented = dict(ROW.findall(DOCUMENT.read_text(encoding="utf-8")))
     found = {}

@@ -69,6 +69,7 @@ def crawl(console, addresses):
         addresses += [found for link in links if (found := urljoin(address, link)).startswith(console.root)]
 
 
+@pytest.mark.thorough
 @pytest.mark.simulation
 def test_pages_and_alerts_show_names(twins_after):
     lab = Lab.scenario(SCENARIO)

@@ -57,6 +57,7 @@ def open_pages(first: Page, places: tuple[str, ...]) -> dict[str, Page]:
     return pages
 
 
+@pytest.mark.thorough
 def test_open_pages_say_the_same_as_new_ones_after_a_node_has_failed(
     sign_in: Callable[..., Page], fail_node: Callable[[], object]
 ) -> None:
