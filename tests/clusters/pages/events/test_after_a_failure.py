@@ -4,6 +4,7 @@ from datetime import timedelta
 from html import unescape
 
 import pytest
+from django.template.loader import render_to_string
 
 from clusters.domain.incidents.earlier_incident import incident_before
 from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
@@ -13,6 +14,7 @@ from clusters.domain.times.moments import with_moment
 from clusters.incidents.records import incident_of
 from clusters.models import Incident, Transition
 from clusters.presenters.pages.incident import BEFORE_FAILURE, present_incident
+from clusters.views.moment_addresses import keep_moment
 from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluster
 from tests.clusters.domain.verdicts.small_cluster import node
 from tests.clusters.pages.overview.test_headline import show
@@ -50,3 +52,9 @@ def test_the_incident_is_rehearsed_on_a_copy_from_before_it(alice, incident):
 
 def test_a_role_has_not_restarted_before_the_failure_was_noticed(incident):
     assert incident_before(incident_of(incident), NOON + timedelta(seconds=5), small_cluster()).roles == ()
+
+
+def test_the_switch_between_board_and_list_keeps_the_moment():
+    path = "/clusters/ams/nodes/"
+    switch = render_to_string("clusters/board/switch.html", {"path": path})
+    assert unescape(keep_moment(switch, NOON, path)).count(f'data-then="{with_moment(path, NOON)}"') == 2
