@@ -61,7 +61,8 @@ def tree_of(request: HttpRequest, clusters: Sequence[Cluster]) -> Tree:
 
 
 def _may_navigate(request: HttpRequest) -> bool:
-    return isinstance(getattr(request, "user", None), User) and not getattr(request, "lacks_factor", False)
+    """Return whether the user has signed in, and the middleware has found that no second factor is overdue."""
+    return isinstance(getattr(request, "user", None), User) and not getattr(request, "lacks_factor", True)
 
 
 def _slug(request: HttpRequest) -> str:

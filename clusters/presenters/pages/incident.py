@@ -36,7 +36,7 @@ from clusters.presenters.words.states import StateMark
 MAX_TILES = 200
 """More affected roles are only counted."""
 BEFORE_FAILURE = timedelta(seconds=30)
-"""A cluster notices a failure within this time, so a copy from then does not have it yet."""
+"""The copy for a rehearsal is from so long before the incident began."""
 
 
 @dataclass(frozen=True, slots=True)
