@@ -1,4 +1,4 @@
-# The images of the console and of the servers in compose.yaml (docs/container.md). The default target is the console.
+# The images of the console and of the servers in compose.yaml (docs/run/container.md). The default target is the console.
 ARG BASE=docker.io/library/debian:12-slim
 
 FROM ${BASE} AS common
@@ -67,7 +67,7 @@ ARG NPM_CONFIG_REGISTRY
 RUN --mount=type=secret,id=pip.conf --mount=type=secret,id=ca.crt \
     pip-install --no-deps . \
     && if [ ! -f static/novnc/core/rfb.js ]; then \
-        echo "noVNC could not be downloaded. Set NPM_CONFIG_REGISTRY (docs/container.md)." >&2; exit 1; \
+        echo "noVNC could not be downloaded. Set NPM_CONFIG_REGISTRY (docs/run/container.md)." >&2; exit 1; \
     fi
 
 

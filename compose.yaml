@@ -1,4 +1,4 @@
-# Three processes of the console, PostgreSQL, Redis, and nginx with HTTPS (docs/container.md).
+# Three processes of the console, PostgreSQL, Redis, and nginx with HTTPS (docs/run/container.md).
 # Start with `podman-compose up -d` or `docker compose up -d`. The variables come from the file .env.
 
 x-build: &build

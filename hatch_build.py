@@ -14,8 +14,8 @@ class FilesHook(BuildHookInterface):
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         # The console shows the documents, but not their pictures.
-        for document in (Path(self.root) / "docs").glob("*.md"):
-            build_data["force_include"][str(document)] = f"clustermgr/docs/{document.name}"
+        for document in (Path(self.root) / "docs").glob("*/*.md"):
+            build_data["force_include"][str(document)] = f"clustermgr/docs/{document.parent.name}/{document.name}"
         sys.path.insert(0, self.root)
         from clustermgr.server import novnc
 

@@ -1,1 +1,1 @@
-"""Measurements of speed and memory (docs/benchmarks.md)."""
+"""Measurements of speed and memory (docs/developers/benchmarks.md)."""

@@ -1,4 +1,4 @@
-"""Django's settings. Administrators change them with environment variables, see docs/operations.md.
+"""Django's settings. Administrators change them with environment variables, see docs/run/install.md.
 
 For several processes, set `DATABASE_URL` (default: SQLite) and `REDIS_URL` (default: a channel layer in memory). The
 first start creates the secret key, the database and the collected static files in `VAR_DIR`.
@@ -176,7 +176,7 @@ BACKEND_SETUPS = "clustermgr.server.backend_table.setups"
 BACKEND_SETUP_CHECK = "clustermgr.server.backend_table.setup_check.check_file"
 BACKEND_SELF_TESTS = "clustermgr.server.backend_table.real.SELF_TESTS"
 
-# Metrics for Prometheus (docs/monitoring.md). Without a token, the address does not exist.
+# Metrics for Prometheus (docs/run/monitoring.md). Without a token, the address does not exist.
 METRICS_TOKEN = secret("CLUSTERMGR_METRICS_TOKEN")
 METRICS_PER_ROLE = is_on("CLUSTERMGR_METRICS_PER_ROLE")
 
@@ -247,7 +247,7 @@ SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = BEHIND_HTTPS
 # Only behind a proxy that sets this header: otherwise browsers could send it themselves.
 if BEHIND_HTTPS:
     SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
-    # The proxy sends HSTS and redirects HTTP to HTTPS (docs/operations.md).
+    # The proxy sends HSTS and redirects HTTP to HTTPS (docs/run/install.md).
     SILENCED_SYSTEM_CHECKS = ["security.W004", "security.W008"]
 
 # Pages may load only files of the console, have no inline scripts and styles, and cannot be put into a frame

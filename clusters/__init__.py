@@ -1,1 +1,1 @@
-"""The core of the console: what every failover cluster has (docs/architecture.md)."""
+"""The core of the console: what every failover cluster has (docs/developers/architecture.md)."""

@@ -1,7 +1,7 @@
 """The states of an operation, and how it gets from one to the next.
 
 The controller stores what `advance` returns before it carries out the effects, so that it can be killed at any moment.
-docs/architecture.md explains the replay rules.
+docs/developers/architecture.md explains the replay rules.
 """
 
 from collections.abc import Container

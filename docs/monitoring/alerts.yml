@@ -1,4 +1,4 @@
-# Alert rules for Prometheus (docs/monitoring.md). The first one expects the job name of the example there.
+# Alert rules for Prometheus (docs/run/monitoring.md). The first one expects the job name of the example there.
 groups:
   - name: clustermgr
     rules:

@@ -1,4 +1,4 @@
-"""compose.yaml starts three processes, PostgreSQL, Redis and the proxy, as docs/container.md describes."""
+"""compose.yaml starts three processes, PostgreSQL, Redis and the proxy, as docs/run/container.md describes."""
 
 import ssl
 

@@ -63,7 +63,7 @@ def test_the_proxy_passes_the_largest_requests_of_the_console():
 def test_every_variable_is_documented():
     names = set(re.findall(r"\$\{(CONSOLE_\w+)", text("compose.yaml")))
     assert names
-    assert not {name for name in names if f"`{name}`" not in text("docs/container.md")}
+    assert not {name for name in names if f"`{name}`" not in text("docs/run/container.md")}
 
 
 @pytest.mark.parametrize("script", [name for name in SCRIPTS if (ROOT / name).is_file()])

@@ -1,4 +1,4 @@
-"""The image of the console: what it contains, and one process with SQLite (docs/container.md)."""
+"""The image of the console: what it contains, and one process with SQLite (docs/run/container.md)."""
 
 import os
 from contextlib import contextmanager

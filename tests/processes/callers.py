@@ -42,7 +42,7 @@ class Caller:
         return self.send("POST", path, data={**fields, "csrfmiddlewaretoken": self.cookies["csrftoken"]})
 
     def api(self, path: str, body: dict[str, Any] | None = None, key: str = "") -> requests.Response:
-        """Call the API, and repeat the request while there is no answer, as docs/api.md advises."""
+        """Call the API, and repeat the request while there is no answer, as docs/programs/api.md advises."""
         method, headers = "GET" if body is None else "POST", {"Idempotency-Key": key} if key else {}
         end = time.monotonic() + PATIENCE_SECONDS
         while True:

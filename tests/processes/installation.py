@@ -1,4 +1,4 @@
-"""Several processes of the console behind nginx, with their own PostgreSQL and Redis (docs/operations.md)."""
+"""Several processes of the console behind nginx, with their own PostgreSQL and Redis (docs/run/install.md)."""
 
 import json
 import signal

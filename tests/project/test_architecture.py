@@ -1,4 +1,4 @@
-"""The packages and their order (docs/architecture.md).
+"""The packages and their order (docs/developers/architecture.md).
 
 Each test lists all violations with their places."""
 

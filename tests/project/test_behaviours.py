@@ -1,4 +1,4 @@
-"""docs/behaviours.md has every id that code, tests and documents cite, and links each to its scenarios."""
+"""docs/reference/behaviours.md has every id that code, tests and documents cite, and links each to its scenarios."""
 
 import re
 
@@ -10,7 +10,7 @@ pytestmark = pytest.mark.slow
 
 ID = re.compile(r"(?<![#\w])[FPDQRCL]\d\d(?!\w)")
 ROW = re.compile(r"^\| ([A-Z]\d\d) \|(.*)$", flags=re.MULTILINE)
-BEHAVIOURS = dict(ROW.findall((ROOT / "docs" / "behaviours.md").read_text(encoding="utf-8")))
+BEHAVIOURS = dict(ROW.findall((ROOT / "docs/reference/behaviours.md").read_text(encoding="utf-8")))
 SCENARIOS = sorted(path.name for path in (ROOT / "tests" / "scenarios").glob("*.txt") if ID.match(path.name))
 
 
@@ -20,7 +20,7 @@ def test_every_id_that_is_cited_is_listed():
 
 
 def test_every_behaviour_links_to_its_own_scenarios():
-    linked = {name: re.findall(r"\(\.\./tests/scenarios/([^)]+)\)", row) for name, row in BEHAVIOURS.items()}
+    linked = {name: re.findall(r"\(\.\./\.\./tests/scenarios/([^)]+)\)", row) for name, row in BEHAVIOURS.items()}
     assert linked == {name: [path for path in SCENARIOS if path.startswith(name)] for name in BEHAVIOURS}
 
 

@@ -66,7 +66,12 @@ def test_the_files_in_the_tree_exist() -> None:
 
 
 def test_the_paths_in_the_documents_for_developers_exist() -> None:
-    documents = ("CONTRIBUTING.md", "docs/architecture.md", "docs/extending.md", "docs/live.md")
+    documents = (
+        "CONTRIBUTING.md",
+        "docs/developers/architecture.md",
+        "docs/developers/extending.md",
+        "docs/developers/live.md",
+    )
     text = "\n".join((ROOT / name).read_text(encoding="utf-8") for name in documents)
     paths = re.findall(r"[` ]((?:clusters|vms|clustermgr|templates|static|tests)/[\w./-]*)(?:[` ]|$)", text, flags=re.M)
     assert paths
@@ -75,7 +80,7 @@ def test_the_paths_in_the_documents_for_developers_exist() -> None:
 
 def _tree() -> dict[Path, str]:
     """Return the folders of the tree in architecture.md, with their descriptions."""
-    block = (ROOT / "docs/architecture.md").read_text(encoding="utf-8").split("```")[1]
+    block = (ROOT / "docs/developers/architecture.md").read_text(encoding="utf-8").split("```")[1]
     parts: list[str] = []
     tree = {}
     for indent, name, description in re.findall(r"^( *)(\S+)/ +(.*)", block, flags=re.MULTILINE):

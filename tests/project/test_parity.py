@@ -1,4 +1,4 @@
-"""docs/parity.md names only what the pages show, and everything that they offer for virtual machines."""
+"""docs/reference/parity.md names only what the pages show, and everything that they offer for virtual machines."""
 
 import re
 
@@ -10,7 +10,7 @@ from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.words.actions import action_label
 from tests.support.source_code import ROOT
 
-TEXT = (ROOT / "docs" / "parity.md").read_text(encoding="utf-8")
+TEXT = (ROOT / "docs/reference/parity.md").read_text(encoding="utf-8")
 NAMED = frozenset(re.findall(r"\*([^*|]+)\*", TEXT))
 PAGES = {"Patch nodes", "Operations", "Add cluster", "Connection", "Clusters", "Copy event"}
 """The titles of pages and the buttons that are named, too."""

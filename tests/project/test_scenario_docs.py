@@ -1,4 +1,4 @@
-"""docs/scenarios.md is complete and correct: its examples run, and every word of the language is described."""
+"""docs/reference/scenarios.md is correct: its examples run, and every word of the language is described."""
 
 import re
 
@@ -12,7 +12,7 @@ from clustermgr.server.backend_table import run_scenario
 from clusters.domain.faults import FaultType
 from tests.support.source_code import ROOT
 
-DOCUMENT = (ROOT / "docs" / "scenarios.md").read_text(encoding="utf-8")
+DOCUMENT = (ROOT / "docs/reference/scenarios.md").read_text(encoding="utf-8")
 EXAMPLES = re.findall(r"```scenario\n(.*?)```", DOCUMENT, flags=re.DOTALL)
 WAITS = ("run", "settle", "cancel", "cluster", "patch")
 

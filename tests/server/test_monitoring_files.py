@@ -36,7 +36,7 @@ def test_queries_name_existing_metrics_and_labels(text: str) -> None:
 
 
 def test_every_metric_is_documented() -> None:
-    page = (ROOT / "docs/monitoring.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs/run/monitoring.md").read_text(encoding="utf-8")
     assert set(re.findall(r"`(clustermgr_\w+)`", page)) == set(METRICS)
 
 

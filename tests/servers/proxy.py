@@ -1,4 +1,4 @@
-"""Runs a real nginx on this computer, with the site from docs/operations.md."""
+"""Runs a real nginx on this computer, with the site from docs/run/install.md."""
 
 import socket
 import subprocess
@@ -17,7 +17,7 @@ from tests.support.console_process import Visitor
 from tests.support.free_ports import free_port
 from tests.support.source_code import ROOT
 
-PAGE = (ROOT / "docs" / "operations.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs/run/install.md").read_text(encoding="utf-8")
 HOST = "console.example.org"
 SECONDS = 300  # only a fault takes so long, or a very busy computer
 NGINX = """

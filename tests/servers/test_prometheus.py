@@ -1,4 +1,4 @@
-"""A real Prometheus reads two consoles with the configuration, rules and dashboard of docs/monitoring.md."""
+"""A real Prometheus reads two consoles with the configuration, rules and dashboard of docs/run/monitoring.md."""
 
 import json
 import subprocess
@@ -22,7 +22,7 @@ from tests.support.source_code import ROOT
 pytestmark = pytest.mark.servers
 
 TOKEN = "a-token-for-prometheus"
-PAGE = (ROOT / "docs/monitoring.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs/run/monitoring.md").read_text(encoding="utf-8")
 WITHIN_SECONDS = 300  # only a fault takes so long, or a very busy computer
 
 Ask = Callable[..., Any]

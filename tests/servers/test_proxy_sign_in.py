@@ -1,4 +1,4 @@
-"""Debian's nginx signs people in to a real console, with the settings and the site from docs/operations.md."""
+"""Debian's nginx signs people in to a real console, with the settings and the site from docs/run/install.md."""
 
 import re
 import shutil

@@ -1,4 +1,4 @@
-"""The systemd unit, the commands and the nginx site in docs/operations.md work as documented."""
+"""The systemd unit, the commands and the nginx site in docs/run/install.md work as documented."""
 
 import http.client
 import os

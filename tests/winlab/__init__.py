@@ -1,1 +1,2 @@
-"""A Windows failover cluster for tests: the simulator behind servers that answer like its nodes (docs/winlab.md)."""
+"""A Windows failover cluster for tests: the simulator behind servers that answer like its nodes
+(docs/developers/winlab.md)."""

@@ -29,7 +29,7 @@ LISTS = {
     "denied_endpoints": ENDPOINTS,
 }
 HELP = f"""\
-A line of a scenario (docs/scenarios.md), such as: fail power N2, heal power N2, live-migrate VM-0001 to=N3
+A line of a scenario (docs/reference/scenarios.md), such as: fail power N2, heal power N2, live-migrate VM-0001 to=N3
 fault N1 NAME        a fault of this node, or of all with *: {", ".join(ACTIONS)}
 fault N1 NAME=true   or false: {", ".join(SWITCHES)}
 fault N1 NAME=2      {", ".join(NUMBERS)}, powershell

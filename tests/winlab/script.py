@@ -1,4 +1,4 @@
-"""Runs the lines of scenarios (docs/scenarios.md) on the simulator of a lab."""
+"""Runs the lines of scenarios (docs/reference/scenarios.md) on the simulator of a lab."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass

@@ -1,1 +1,1 @@
-"""The backend of Windows Server failover clusters, over PowerShell remoting (docs/windows.md)."""
+"""The backend of Windows Server failover clusters, over PowerShell remoting (docs/connect/windows.md)."""

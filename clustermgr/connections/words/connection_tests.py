@@ -106,7 +106,7 @@ FINDINGS = {
     "check-migration-fails": lazy("Live migrations cannot connect to %(nodes)s. %(cause)s"),
     "check-migration-not-allowed": lazy(
         "The account may not run virsh as root on %(node)s, so live migrations were not tested. The section Live "
-        "migrations in docs/pacemaker.md says how to allow or do the test."
+        "migrations in docs/connect/pacemaker.md says how to allow or do the test."
     ),
     "migration-transport-unknown": lazy("%(transport)s is no transport for live migrations. Choose ssh, tls or tcp."),
     "tests-too-slow": lazy("The machines did not respond within %(seconds)s. Check the network, then test again."),

@@ -1,1 +1,1 @@
-"""The metrics of the clusters for Prometheus (docs/monitoring.md)."""
+"""The metrics of the clusters for Prometheus (docs/run/monitoring.md)."""

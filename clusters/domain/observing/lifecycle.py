@@ -1,7 +1,7 @@
 """The states of nodes, resources, roles and drains, the allowed changes between them, and the severity of each status.
 
-Tests check the simulator against these tables, and docs/states.md is generated from them. Real clusters are not
-checked: the console shows the states that they report.
+Tests check the simulator against these tables, and docs/reference/states.md is generated from them. Real clusters are
+not checked: the console shows the states that they report.
 """
 
 from collections.abc import Iterable

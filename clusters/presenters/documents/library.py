@@ -28,7 +28,7 @@ GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
     ),
     (lazy("Programs"), ("api", "command-line", "powershell", "ansible")),
     (lazy("Training"), ("rehearsals", "simulator", "scenarios")),
-    (lazy("Console"), ("operations", "container", "access", "monitoring", "benchmarks")),
+    (lazy("Console"), ("install", "container", "access", "monitoring", "benchmarks")),
     (lazy("For developers"), ("architecture", "extending", "live", "states", "usability")),
 )
 """All documents, by subject."""
@@ -55,7 +55,7 @@ OF_PAGES: Mapping[str, str] = {
 }  # fmt: skip
 """By URL name of a page: the document that explains it, and the section. Other pages are explained by the terms."""
 
-FILE_AS_TEXT = re.compile(r"\[([\w-]+)\.md\]\(\1\.md")
+FILE_AS_TEXT = re.compile(r"\[([\w-]+)\.md\]\((?:\.\./\w+/)?\1\.md")
 """The beginning of a link whose text is the name of its file."""
 
 
@@ -104,7 +104,7 @@ def explanation_of(page: str) -> str:
 
 
 def _text(name: str) -> str:
-    return (folder() / f"{name}.md").read_text(encoding="utf-8")
+    return next(folder().glob(f"*/{name}.md")).read_text(encoding="utf-8")
 
 
 @cache

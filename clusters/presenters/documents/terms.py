@@ -1,4 +1,4 @@
-"""The explanations of terms, which `docs/terms.md` contains in each language."""
+"""The explanations of terms, which `docs/reference/terms.md` contains in each language."""
 
 import re
 from dataclasses import dataclass
@@ -22,7 +22,7 @@ class Term:
 @cache
 def all_terms(language: str) -> tuple[Term, ...]:
     """Return the terms in this language or in English, always in the same order."""
-    text = (folder() / "terms.md").read_text(encoding="utf-8")
+    text = (folder() / "reference/terms.md").read_text(encoding="utf-8")
     rows = [row.split(" | ") for row in ROW.findall(text)]
     # The first table has three columns, and the second one, which is in Dutch, two.
     columns = 2 if language == "nl" else 3

@@ -1,4 +1,4 @@
-"""The common tasks of docs/command-line.md, typed into a shell, against a running console."""
+"""The common tasks of docs/programs/command-line.md, typed into a shell, against a running console."""
 
 import json
 import subprocess

@@ -1,4 +1,4 @@
-"""How many clicks everyday tasks of administrators need. docs/usability.md lists them."""
+"""How many clicks everyday tasks of administrators need. docs/developers/usability.md lists them."""
 
 import re
 from pathlib import Path
@@ -13,7 +13,7 @@ from tests.support.console_process import Console, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(1800)]
 
-DOCUMENT = Path("docs/usability.md")
+DOCUMENT = Path("docs/developers/usability.md")
 ROW = re.compile(r"^\| ([^|]+) \| [^|]+ \| (\d+) \| [^|]+ \|$", re.MULTILINE)
 SIZES = {"patched": (6, 60), "small": (2, 2), "three": (3, 3)}
 AMSTERDAM, PATCHED = "/clusters/amsterdam", "/clusters/patched"

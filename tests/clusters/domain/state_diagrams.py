@@ -1,6 +1,6 @@
-"""Generates docs/states.md from the tables of the program, so that the diagrams are always correct.
+"""Generates docs/reference/states.md from the tables of the program, so that the diagrams are always correct.
 
-.venv/bin/python -m tests.clusters.domain.state_diagrams > docs/states.md
+.venv/bin/python -m tests.clusters.domain.state_diagrams > docs/reference/states.md
 """
 
 import sys
@@ -20,7 +20,8 @@ make only these changes. For real clusters, the console shows every state that t
 Nodes, resources and roles can change from `unknown` to every other state. The diagrams leave out these arrows.
 
 This page is generated from `clusters/domain/observing/lifecycle.py` and `clusters/domain/operations.py`.
-After a change in these files, run `.venv/bin/python -m tests.clusters.domain.state_diagrams > docs/states.md`.
+After a change in these files, run
+`.venv/bin/python -m tests.clusters.domain.state_diagrams > docs/reference/states.md`.
 """
 
 DIAGRAMS: tuple[tuple[str, str, Mapping[Any, Set[Any]]], ...] = (
@@ -40,7 +41,7 @@ DIAGRAMS: tuple[tuple[str, str, Mapping[Any, Set[Any]]], ...] = (
 
 
 def document() -> str:
-    """Return the text of docs/states.md."""
+    """Return the text of docs/reference/states.md."""
     return "\n".join([INTRODUCTION, *(_diagram(*diagram) for diagram in DIAGRAMS)])
 
 

@@ -13,7 +13,7 @@ NAMES = tuple(name for _group, names in GROUPS for name in names)
 
 
 def test_every_document_is_a_page() -> None:
-    assert sorted(NAMES) == sorted(path.stem for path in folder().glob("*.md"))
+    assert sorted(NAMES) == sorted(path.stem for path in folder().glob("*/*.md"))
 
 
 @pytest.mark.slow_variants
@@ -69,7 +69,9 @@ def test_every_page_links_to_the_document_that_explains_it(alice: Client) -> Non
 
 def test_each_term_is_explained_in_both_languages() -> None:
     english, dutch = explained_terms("en"), explained_terms("nl")
-    translated = re.findall(r"^\| [^|]+ \| ([^|]+) \| [^|]+ \|$", (folder() / "terms.md").read_text(), re.MULTILINE)
+    translated = re.findall(
+        r"^\| [^|]+ \| ([^|]+) \| [^|]+ \|$", (folder() / "reference/terms.md").read_text(), re.MULTILINE
+    )
     assert [names for names in translated[1:] if names not in ORDINARY_WORDS] == [
         ", ".join(term.names) for term in dutch
     ]

@@ -1,4 +1,4 @@
-"""Carries out the pipelines that change a cluster, as commands of the simulator. docs/winlab.md describes them."""
+"""Carries out the pipelines that change a cluster, as commands of the simulator (docs/developers/winlab.md)."""
 
 from tests.winlab.commands import screens  # noqa: F401 (registers its translations)
 from tests.winlab.commands.pipeline import carry_out

@@ -1,8 +1,8 @@
 """Resuming a node, with failback of the roles that its drain moved away (D11, D12). Pure.
 
 Each failback is a move whose key contains that of the operation. Roles that are still migrating off the node get a
-constraint for their target; otherwise Pacemaker would restart them (docs/pacemaker.md). If they are to come back too,
-the pause ends first, and all roles come back when no migration is in progress.
+constraint for their target; otherwise Pacemaker would restart them (docs/connect/pacemaker.md). If they are to come
+back too, the pause ends first, and all roles come back when no migration is in progress.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence

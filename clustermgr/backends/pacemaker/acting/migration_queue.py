@@ -2,8 +2,8 @@
 
 Every change of the configuration makes Pacemaker plan again. If the new plan has another node for a virtual machine
 that is migrating, Pacemaker stops the machine when it arrives. Version 2.1.5 can even run it on both nodes
-(docs/pacemaker.md). So commands that may move roles are sent only when nothing migrates. The queue is in memory: after
-a restart, the controller submits the stored operations again.
+(docs/connect/pacemaker.md). So commands that may move roles are sent only when nothing migrates. The queue is in
+memory: after a restart, the controller submits the stored operations again.
 """
 
 import time

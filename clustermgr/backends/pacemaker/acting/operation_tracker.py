@@ -93,8 +93,8 @@ class OperationTracker:
         }
 
     def confirm_live_migrations(self, roles: Container[str], known_moves: Iterable[MoveConstraint]) -> dict[str, Task]:
-        """Correct the results of moves of these roles from restart to live migration (docs/pacemaker.md). Return those
-        that are operations of their own."""
+        """Correct the results of moves of these roles from restart to live migration (docs/connect/pacemaker.md).
+        Return those that are operations of their own."""
         corrected = [move.key for move in known_moves if move.role in roles and is_restart(self.ended.get(move.key))]
         self.ended |= dict.fromkeys(corrected, SUCCEEDED)
         return {key: self.ended[key] for key in corrected if not parent_key(key)}

@@ -1,6 +1,6 @@
 """Parses scenarios into a reason, blocks of lines, and the expected transcript of each block.
 
-A block ends with `----`; its transcript ends with the next empty line (docs/scenarios.md).
+A block ends with `----`; its transcript ends with the next empty line (docs/reference/scenarios.md).
 """
 
 import re

@@ -1,4 +1,4 @@
-"""Prints a cluster as the set-up of a scenario (docs/scenarios.md)."""
+"""Prints a cluster as the set-up of a scenario (docs/reference/scenarios.md)."""
 
 from argparse import ArgumentParser
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""Runs scenarios on the simulator and compares the results with their transcripts (docs/scenarios.md)."""
+"""Runs scenarios on the simulator and compares the results with their transcripts (docs/reference/scenarios.md)."""
 
 import json
 import os

@@ -109,7 +109,7 @@ class Command(BaseCommand):
             self.stdout.write(f"Serving on {web_address(host, port)}")
             if not settings.BEHIND_HTTPS and host not in LOOPBACK:
                 self.stdout.write(
-                    "Passwords are sent without encryption. For other computers, use HTTPS (docs/operations.md)."
+                    "Passwords are sent without encryption. For other computers, use HTTPS (docs/run/install.md)."
                 )
             self.stdout.flush()
 

@@ -1,4 +1,4 @@
-"""The behaviours F01 to F24 of docs/behaviours.md, through the Windows backend."""
+"""The behaviours F01 to F24 of docs/reference/behaviours.md, through the Windows backend."""
 
 import pytest
 

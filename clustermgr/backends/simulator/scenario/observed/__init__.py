@@ -1,1 +1,1 @@
-"""Set-ups that describe an observed state, as copies of clusters do (docs/scenarios.md)."""
+"""Set-ups that describe an observed state, as copies of clusters do (docs/reference/scenarios.md)."""

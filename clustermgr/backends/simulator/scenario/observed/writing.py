@@ -16,7 +16,7 @@ from clusters.domain.versions.properties import normalized
 
 INDENT = "  "
 INTRODUCTION = (
-    "# The state of a cluster at one moment. Times are in UTC. docs/scenarios.md explains the lines.",
+    "# The state of a cluster at one moment. Times are in UTC. docs/reference/scenarios.md explains the lines.",
     "# An indented line belongs to the line above. Words that are left out have their usual value.",
 )
 
