@@ -13,8 +13,8 @@ class FilesHook(BuildHookInterface):
     """Called by hatchling before it collects the files of the wheel."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        # The console shows the documents, but not their pictures.
-        for document in (Path(self.root) / "docs").glob("*/*.md"):
+        docs = Path(self.root) / "docs"
+        for document in (*docs.glob("*/*.md"), *docs.glob("screenshots/*.png")):
             build_data["force_include"][str(document)] = f"clustermgr/docs/{document.parent.name}/{document.name}"
         sys.path.insert(0, self.root)
         from clustermgr.server import novnc

@@ -23,6 +23,7 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("", pages.start, name="start"),
     path("find/", find.find, name="find"),
     path("help/terms/<slug:language>/", documents.terms, name="terms"),
+    path("help/pictures/<slug:name>.png", documents.picture, name="document-picture"),
     path("help/<slug:name>/", documents.document, name="document"),
     path("downloads/ClusterConsole.zip", powershell_module.download, name="powershell-module"),
     path("handover/", reports.handover, name="handover"),

@@ -3,7 +3,7 @@
 from django import template
 from django.template import Context
 
-from clusters.presenters.documents.library import explanation_of
+from clusters.presenters.documents.help_links import explanation_of
 
 register = template.Library()
 

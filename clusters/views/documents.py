@@ -1,13 +1,13 @@
 """The documentation inside the console, and the explanations of terms for its pages."""
 
 from django.http import Http404, HttpResponse, JsonResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
-from clusters.presenters.documents.library import contents, read
+from clusters.presenters.documents import library
 from clusters.presenters.documents.terms import explained_terms
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.login_required import signed_in
@@ -17,16 +17,28 @@ from clusters.views.login_required import signed_in
 @require_safe
 def document(request: UserRequest, name: str) -> HttpResponse:
     """Show one document."""
-    found = read(name)
-    if found is None:
+    if name not in library.files():
+        if name in library.FORMER_NAMES:
+            return redirect(library.address_of(library.FORMER_NAMES[name]), permanent=True)
         raise Http404
     context = {
         "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Documentation"))),
         "themes": themes(),
-        "document": found,
-        "contents": contents(name),
+        "document": library.read(name),
+        "contents": library.contents(name),
     }
     return render(request, "clusters/documents/document.html", context)
+
+
+@signed_in
+@require_safe
+@cache_control(private=True, max_age=3600)
+def picture(request: UserRequest, name: str) -> HttpResponse:
+    """Return a picture of a document."""
+    content = library.picture(name)
+    if content is None:
+        raise Http404
+    return HttpResponse(content, content_type="image/png")
 
 
 @signed_in

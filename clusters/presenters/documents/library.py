@@ -1,4 +1,4 @@
-"""The documents of the console (the folder `docs`), and which of them explains a page."""
+"""The documents of the console (the folder `docs`), and their pictures."""
 
 import re
 from collections.abc import Mapping
@@ -10,50 +10,34 @@ from django.conf import settings
 from django.urls import reverse
 from django.utils.functional import Promise
 from django.utils.safestring import SafeString
-from django.utils.translation import gettext_lazy as lazy
+from django.utils.translation import pgettext_lazy
 
 from clusters.presenters.documents.rendering import SECTION, render
 
-GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
-    (
-        lazy("Clusters"),
-        ("terms", "actions", "verdicts", "machines", "walls", "alerts", "history", "behaviours", "parity"),
+PARTS: Mapping[str, tuple[Promise, str]] = {
+    "start": (pgettext_lazy("part of the manual", "Start"), "tour"),
+    "use": (
+        pgettext_lazy("part of the manual", "Use"),
+        "actions machines maintenance verdicts alerts walls history rehearsals simulator",
     ),
-    (
-        lazy("Real clusters"),
-        (
-            *("windows", "windows-actions", "windows-maintenance", "winlab"),
-            *("pacemaker", "pacemaker-agent", "patch-command", "lab"),
-        ),
-    ),
-    (lazy("Programs"), ("api", "command-line", "powershell", "ansible")),
-    (lazy("Training"), ("rehearsals", "simulator", "scenarios")),
-    (lazy("Console"), ("install", "container", "access", "monitoring", "benchmarks")),
-    (lazy("For developers"), ("architecture", "extending", "live", "states", "usability")),
-)
-"""All documents, by subject."""
+    "connect": (pgettext_lazy("part of the manual", "Connect"), "windows windows-actions pacemaker"),
+    "run": (pgettext_lazy("part of the manual", "Run"), "install container processes backup sign-in access"),
+    "programs": (pgettext_lazy("part of the manual", "Programs"), "api command-line powershell"),
+    "developers": (pgettext_lazy("part of the manual", "Developers"), "architecture extending live tests tested"),
+    "reference": (pgettext_lazy("part of the manual", "Reference"), "terms settings parity"),
+}
+"""By folder: the title of the part, and the documents that come first. The others follow by name."""
 
-OF_PAGES: Mapping[str, str] = {
-    "alerts": "alerts", "incidents": "alerts", "incident": "alerts",
-    "walls": "walls",
-    "break": "simulator",
-    "connection": "pacemaker", "add": "pacemaker", "add-step": "pacemaker",
-    "connection-self-test": "windows#run-the-self-test",
-    "patching": "actions#patch-several-nodes", "patching-run": "actions#patch-several-nodes",
-    "new-machine": "machines", "machine-settings": "machines",
-    "copy": "rehearsals#copy-a-cluster", "rehearsals": "rehearsals#ready-made-rehearsals",
-    "compare": "history#compare-two-moments",
-    "health": "monitoring",
-    **dict.fromkeys("tokens token-new token-renew program program-new program-token".split(), "api#tokens"),
-    **dict.fromkeys("access access-give access-change access-person access-group".split(), "access#the-page-access"),
-    "access-sign-in": "access", "mapped-groups": "access#mapped-groups", "mapped-group": "access#mapped-groups",
-    "openid-add": "access#openid-connect", "openid-provider": "access#openid-connect",
-    "directory": "access#active-directory-and-ldap",
-    "factors": "access#set-up-a-second-factor", "factor-rule": "access#require-it", "all-sessions": "access#sessions",
-    "approvals": "access#approval-by-a-second-person",
-    **dict.fromkeys("audit-log audit-receiver audit-receiver-add".split(), "access#audit-log"),
-}  # fmt: skip
-"""By URL name of a page: the document that explains it, and the section. Other pages are explained by the terms."""
+FORMER_NAMES: Mapping[str, str] = {
+    "operations": "install",
+    "pacemaker-agent": "pacemaker",
+    "patch-command": "pacemaker",
+    "windows-maintenance": "windows-actions",
+    "lab": "tests",
+    "winlab": "tests",
+    "usability": "tests",
+}
+"""Documents of released versions, and where their text is."""
 
 FILE_AS_TEXT = re.compile(r"\[([\w-]+)\.md\]\((?:\.\./\w+/)?\1\.md")
 """The beginning of a link whose text is the name of its file."""
@@ -83,39 +67,63 @@ def folder() -> Path:
 
 
 @cache
-def read(name: str) -> Document | None:
-    """Return a document as a page; None if there is none with this name."""
-    if not any(name in names for _group, names in GROUPS):
-        return None
-    text = _text(name).partition("\n")[2]
-    with_titles = FILE_AS_TEXT.sub(lambda link: f"[{_title(link[1])}]({link[1]}.md", text)
-    return Document(name, _title(name), render(with_titles, _address))
-
-
-def contents(current: str) -> tuple[tuple[Promise, tuple[Entry, ...]], ...]:
-    """Return all documents by subject."""
-    return tuple((group, tuple(_entry(name, name == current) for name in names)) for group, names in GROUPS)
-
-
-def explanation_of(page: str) -> str:
-    """Return the address of the document that explains the page with this URL name."""
-    name, _, part = OF_PAGES.get(page, "terms").partition("#")
-    return reverse("document", args=[name]) + (f"#{SECTION}{part}" if part else "")
-
-
-def _text(name: str) -> str:
-    return next(folder().glob(f"*/{name}.md")).read_text(encoding="utf-8")
+def files() -> Mapping[str, Path]:
+    """Return the file of each document by its name, in the order of the manual."""
+    ordered: dict[str, Path] = {}
+    for part, (_label, first) in PARTS.items():
+        found = {path.stem: path for path in sorted((folder() / part).glob("*.md"))}
+        ordered |= {name: found[name] for name in first.split() if name in found} | found
+    return ordered
 
 
 @cache
-def _title(name: str) -> str:
-    return _text(name).partition("\n")[0].removeprefix("# ").strip()
+def read(name: str) -> Document:
+    """Return a document as a page. Raises KeyError if there is none with this name."""
+    text = _text(name).partition("\n")[2]
+    with_titles = FILE_AS_TEXT.sub(lambda link: f"[{title_of(link[1])}]({link[1]}.md", text)
+    return Document(name, title_of(name), render(with_titles, _address))
+
+
+def picture(name: str) -> bytes | None:
+    """Return a picture of the manual as PNG; None if there is none with this name."""
+    path = _pictures().get(name)
+    return path.read_bytes() if path else None
+
+
+def contents(current: str) -> tuple[tuple[Promise, tuple[Entry, ...]], ...]:
+    """Return all documents by part."""
+    return tuple(
+        (label, tuple(_entry(name, name == current) for name, path in files().items() if path.parent.name == part))
+        for part, (label, _first) in PARTS.items()
+    )
+
+
+def address_of(target: str) -> str:
+    """Return the address of a document ("actions") or of one of its sections ("actions#undo")."""
+    name, _, section = target.partition("#")
+    return reverse("document", args=[name]) + (f"#{SECTION}{section}" if section else "")
+
+
+@cache
+def title_of(name: str) -> str:
+    """Return the title of a document; its name if it does not exist."""
+    return _text(name).partition("\n")[0].removeprefix("# ").replace("`", "").strip() if name in files() else name
+
+
+def _text(name: str) -> str:
+    return files()[name].read_text(encoding="utf-8")
+
+
+def _pictures() -> Mapping[str, Path]:
+    return {path.stem: path for path in (folder() / "screenshots").glob("*.png")}
 
 
 def _entry(name: str, is_current: bool) -> Entry:
-    return Entry(_title(name), reverse("document", args=[name]), is_current)
+    return Entry(title_of(name), address_of(name), is_current)
 
 
 def _address(file: str) -> str:
-    name = re.sub(r"\.md$", "", file)
-    return reverse("document", args=[name]) if any(name in names for _group, names in GROUPS) else ""
+    name, _, ending = file.partition(".")
+    if ending == "png":
+        return reverse("document-picture", args=[name]) if name in _pictures() else ""
+    return address_of(name) if name in files() else ""

@@ -1,5 +1,5 @@
 """Turns a document into HTML. Each element is written here, so a document can contain neither HTML nor scripts, and its
-links lead only to documents and websites."""
+links lead only to documents and websites. Only pictures of the manual are shown."""
 
 import re
 from collections.abc import Callable, Iterator
@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 from markdown import Markdown
 
 Address = Callable[[str], str]
-"""Returns the address of the page that shows a document, by its file name; "" if there is none."""
+"""Returns the address of a document or a picture, by its file name; "" if there is none."""
 
 TAGS = frozenset("p h2 h3 h4 ul ol li table thead tbody tr th td pre code em strong blockquote a".split())
 """Of all other elements, only the text is shown."""
@@ -20,6 +20,7 @@ SECTION = "section-"
 FENCE = re.compile(r"^```.*\n((?:.*\n)*?)```$", re.MULTILINE)
 ITEM = re.compile(r"( {0,3})([-*]|\d+\.) ")
 LINK = re.compile(r"(?:\.\./\w+/)?(?P<file>[\w-]+\.md)?(?:#(?P<section>[\w-]+))?")
+PICTURE = re.compile(r"\.\./screenshots/([\w-]+\.png)")
 
 
 class _Tree:
@@ -73,6 +74,8 @@ def _content(element: Element, address: Address) -> SafeString:
 
 
 def _html(element: Element, address: Address) -> SafeString:
+    if element.tag == "img":
+        return _picture(element, address)
     content = _content(element, address)
     href = _target(element.get("href", ""), address) if element.tag == "a" else ""
     if element.tag not in TAGS or (element.tag == "a" and not href):
@@ -81,6 +84,15 @@ def _html(element: Element, address: Address) -> SafeString:
     all_attributes = ("id", element.get("id")), ("href", href), ("tabindex", "0" if element.tag == "pre" else "")
     attributes = (pair for pair in all_attributes if pair[1])
     return format_html("<{0}{1}>{2}</{0}>", element.tag, format_html_join("", ' {}="{}"', attributes), content)
+
+
+def _picture(element: Element, address: Address) -> SafeString:
+    """Return a picture as a link to its full size."""
+    found = PICTURE.fullmatch(element.get("src", ""))
+    source = address(found[1]) if found else ""
+    if not source:
+        return SafeString()
+    return format_html('<a href="{0}"><img src="{0}" alt="{1}"></a>', source, element.get("alt", ""))
 
 
 def _target(href: str, address: Address) -> str:

@@ -28,6 +28,7 @@ HEADINGS = {
     "disk": lazy("Disks"),
     "network": lazy("Networks"),
     "terms": lazy("Terms"),
+    "documents": lazy("Help"),
     "events": lazy("Events"),
 }
 """For objects, by their kind."""

@@ -1,4 +1,4 @@
-"""The best results for a text: objects, actions, settings, pages, terms and events.
+"""The best results for a text: objects, actions, settings, pages, terms, events and documents.
 
 "drain hv03" offers the drain of that node, and "live migrate SQL-01 to" lists the nodes. Each result opens a page or a
 dialog; none changes anything by itself.
@@ -16,6 +16,7 @@ from clusters.domain.items import key_of
 from clusters.domain.text.search_text import Match, match, normalize, object_name
 from clusters.presenters.documents.terms import all_terms
 from clusters.presenters.pages.search_results import Hit, SearchCandidate, best_matches, candidate_hit, event_hits
+from clusters.presenters.search.manual import documents
 from clusters.presenters.search.name_results import offered
 from clusters.presenters.search.offers import KINDS
 from clusters.presenters.search.open_pages import OpenPage
@@ -55,16 +56,16 @@ def search(searcher: Searcher, text: str, masked: Iterable[Hit] = ()) -> tuple[R
     # Last, because only the database can search them.
     if wanted.isdecimal() or len(found) < MAX_HITS:
         found += _events(searcher, wanted)
-    return best_groups(found, wanted)
+    return best_groups([*found, *documents(wanted)], wanted)
 
 
 def things_to_do(searcher: Searcher, text: str) -> tuple[ResultGroup, ...]:
-    """Return only actions, settings and pages, for a page that lists objects and events itself."""
+    """Return only actions, settings, pages and documents, for a page that lists objects and events itself."""
     wanted = normalize(text)
     if not wanted:
         return ()
     objects = objects_to_select(searcher, wanted) if text[-1].isspace() else []
-    return best_groups(objects or [*requested(searcher, wanted), *offered(searcher, wanted)], "")
+    return best_groups(objects or [*requested(searcher, wanted), *offered(searcher, wanted), *documents(wanted)], "")
 
 
 def _objects(searcher: Searcher, wanted: str) -> Iterator[Ranked]:

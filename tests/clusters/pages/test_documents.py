@@ -5,15 +5,21 @@ import re
 import pytest
 from django.test import Client
 
-from clusters.presenters.documents.library import GROUPS, OF_PAGES, explanation_of, folder, read
+from clusters.presenters.documents.help_links import OF_PAGES, explanation_of
+from clusters.presenters.documents.library import files, folder, read, title_of
 from clusters.presenters.documents.rendering import render
 from clusters.presenters.documents.terms import ORDINARY_WORDS, explained_terms
 
-NAMES = tuple(name for _group, names in GROUPS for name in names)
+NAMES = tuple(files())
+RELEASED_NAMES = """
+    access actions alerts ansible api architecture behaviours benchmarks command-line container history lab live
+    machines monitoring operations pacemaker-agent pacemaker parity patch-command powershell rehearsals scenarios
+    simulator states terms usability walls windows-actions windows-maintenance windows winlab
+""".split()
 
 
 def test_every_document_is_a_page() -> None:
-    assert sorted(NAMES) == sorted(path.stem for path in folder().glob("*/*.md"))
+    assert sorted(NAMES) == sorted(path.stem for path in folder().rglob("*.md"))
 
 
 @pytest.mark.slow_variants
@@ -22,12 +28,26 @@ def test_a_document_is_shown_with_its_links(alice: Client, name: str) -> None:
     page = alice.get(f"/help/{name}/")
     assert page.status_code == 200
     document = read(name)
-    assert document
     assert re.search("<(h2|li|table)", document.content)
     for target, section in re.findall(r'href="/help/([\w-]+)/(?:#([\w-]+))?"', document.content):
         linked = read(target)
-        assert linked
         assert not section or f'id="{section}"' in linked.content, (target, section)
+
+
+@pytest.mark.slow
+def test_the_addresses_of_released_versions_lead_to_a_document(alice: Client) -> None:
+    for name in set(RELEASED_NAMES) - set(NAMES):
+        page = alice.get(f"/help/{name}/", follow=True)
+        assert page.status_code == 200, name
+        section = page.redirect_chain[0][0].partition("#")[2]
+        assert not section or f'id="{section}"' in page.content.decode(), name
+
+
+@pytest.mark.slow
+def test_the_search_finds_each_document_by_its_title(alice: Client) -> None:
+    for name in NAMES:
+        page = alice.get("/find/", {"q": title_of(name)}).content.decode()
+        assert f'href="/help/{name}/"' in page.partition("<main")[2], name
 
 
 def test_only_signed_in_users_read_the_documentation(db: None) -> None:
@@ -36,6 +56,7 @@ def test_only_signed_in_users_read_the_documentation(db: None) -> None:
 
 def test_a_document_that_does_not_exist_is_not_found(alice: Client) -> None:
     assert alice.get("/help/secrets/").status_code == 404
+    assert alice.get("/help/pictures/secrets.png").status_code == 404
 
 
 @pytest.mark.parametrize(
@@ -47,6 +68,8 @@ def test_a_document_that_does_not_exist_is_not_found(alice: Client) -> None:
         ("[x](data:text/html,y)", "<p>x</p>"),
         ("![x](https://example.com/a.png)", "<p></p>"),
         ("[x](other.md#a-b)", '<p><a href="/other#section-a-b">x</a></p>'),
+        ("[x](../use/other.md#a-b)", '<p><a href="/other#section-a-b">x</a></p>'),
+        ('![a "b"](../screenshots/c.png)', '<p><a href="/c.png"><img src="/c.png" alt="a &quot;b&quot;"></a></p>'),
         ("[x](../secret.md)", "<p>x</p>"),
         ("&lt;b&gt; `&lt;` `<b>`", "<p>&amp;lt;b&amp;gt; <code>&amp;lt;</code> <code>&lt;b&gt;</code></p>"),
         ("One:\n- a\n- b", "<p>One:</p>\n<ul>\n<li>a</li>\n<li>b</li>\n</ul>"),
@@ -63,7 +86,6 @@ def test_every_page_links_to_the_document_that_explains_it(alice: Client) -> Non
     for page in OF_PAGES:
         name, _, section = explanation_of(page).removeprefix("/help/").partition("/#")
         document = read(name.strip("/"))
-        assert document
         assert not section or f'id="{section}"' in document.content
 
 
