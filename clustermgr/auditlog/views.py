@@ -31,7 +31,7 @@ from clusters.presenters.sheets.sheets import csv_text
 from clusters.presenters.words.sentences import sentence
 from clusters.views.access_frame import render_access_page
 from clusters.views.frame import UserRequest
-from clusters.views.sheets import streamed
+from clusters.views.sheets import separator_of, streamed
 from clusters.views.superusers import superusers_only
 
 PAGE_SIZE = 100
@@ -83,7 +83,7 @@ def export(request: UserRequest, kind: str) -> HttpResponseBase:
     record(AuditEvent.AUDIT_EXPORTED, request.user, kind, values=[f"{name}: {text}" for name, text in asked.items()])
     entries = searching.every(_filter(asked))
     if kind == "csv":
-        separator = ";" if request.GET.get("separator") == "semicolon" else ","
+        separator = separator_of(request)
         chunks = csv_text(audit_lines(entries), separator)
         content_type = "text/csv; charset=utf-8"
     else:

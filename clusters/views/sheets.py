@@ -37,9 +37,14 @@ def moves(request: UserRequest, visit: Visit, kind: str, key: str) -> StreamingH
     return sheet_response(request, f"{visit.cluster.slug}-{key}", lines)
 
 
+def separator_of(request: UserRequest) -> str:
+    """Return the separator that the address names, or else the one that the user has chosen in this browser."""
+    return ";" if request.GET.get("separator", request.COOKIES.get("separator")) == "semicolon" else ","
+
+
 def sheet_response(request: UserRequest, name: str, lines: Iterable[Line]) -> StreamingHttpResponse:
     """Return the lines as a download."""
-    separator = ";" if request.GET.get("separator") == "semicolon" else ","
+    separator = separator_of(request)
     written = streamed(sheets.csv_text(lines, separator), translation.get_language() or "en")
     response = StreamingHttpResponse(written, content_type="text/csv; charset=utf-8")
     # Keys come from clusters and may contain line breaks, which are not allowed in a header.

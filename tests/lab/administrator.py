@@ -126,9 +126,10 @@ class Administrator:
         if submenu is PROPERTIES:
             choose(self.page, action)
             return
-        if submenu:
-            self.page.locator(f"#act-{submenu.name}").click(timeout=MAX_WAIT_MS)
-        button = self.page.locator(f"#menu-item-{action}" if submenu else f"#act-{action}")
+        button = self.page.locator(f"#act-{action}" + (f", #act-{submenu.name}" if submenu else "")).first
+        if button.get_attribute("data-act", timeout=MAX_WAIT_MS) != action:
+            button.click(timeout=MAX_WAIT_MS)
+            button = self.page.locator(f"#menu-item-{action}")
         try:
             button.click()
         except TimedOut:

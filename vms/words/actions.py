@@ -114,6 +114,7 @@ HINTS = {
     "shut-down-forced": lazy("Does not wait for applications"),
     "reset-machine": lazy("Like the reset button. Data can be lost."),
     "turn-off": lazy("Like cutting the power. Data can be lost."),
+    "live-migrate": lazy("Keeps it running. No interruption."),
     "quick-migrate": lazy("Saves it and continues on another node. Short interruption."),
     "move-machine": lazy("Uses the offline action, and starts it on another node"),
     "move-storage": lazy("Moves the disks to another volume, also while it runs"),

@@ -14,7 +14,7 @@ from clusters.domain.actions.definition import (
     Unanswered,
     kinds,
 )
-from clusters.domain.actions.submenus import ADD, MORE_SETTINGS, POWER, PROPERTIES
+from clusters.domain.actions.submenus import ADD, POWER, PROPERTIES
 from clusters.domain.commands import Command
 from clusters.domain.commands.quorum import is_share
 from clusters.domain.editing import new_nodes, quorum_settings
@@ -111,7 +111,7 @@ ACTIONS = (
             Question("share", AnswerKind.TEXT, optional=True),
         ),
         refuses=impossible_quorum,
-        submenu=MORE_SETTINGS,
+        submenu=PROPERTIES,
     ),
     Action(
         name="set-balancer",

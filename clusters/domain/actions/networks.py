@@ -2,7 +2,7 @@
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, kinds
-from clusters.domain.actions.submenus import MORE_SETTINGS, PROPERTIES
+from clusters.domain.actions.submenus import PROPERTIES
 from clusters.domain.commands import SetMigrationNetworks, SetNetwork
 from clusters.domain.editing import networks
 from clusters.domain.messages import say
@@ -39,6 +39,6 @@ ACTIONS = (
         check=when.has_quorum,
         questions=(Question("networks", AnswerKind.TEXT),),
         refuses=networks.refusal,
-        submenu=MORE_SETTINGS,
+        submenu=PROPERTIES,
     ),
 )

@@ -2,7 +2,7 @@
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import Action, Group, Risk, kinds
-from clusters.domain.actions.submenus import REPORTS
+from clusters.domain.actions.submenus import IN_TABS
 from clusters.domain.commands import CreateWindowsReport
 from clusters.domain.messages import say
 from clusters.domain.values.traits import Trait
@@ -19,6 +19,6 @@ WINDOWS_REPORT = Action(
     check=when.has_quorum,
     effects=lambda state, key: (say("report-interrupts-nothing"), say("report-is-on-validation-page")),
     applies=lambda state, key: Trait.WINDOWS in state.cluster.traits,
-    submenu=REPORTS,
+    submenu=IN_TABS,
 )
 ACTIONS = (WINDOWS_REPORT,)

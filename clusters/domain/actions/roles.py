@@ -132,6 +132,7 @@ ACTIONS = (
         questions=(TARGET,),
         letter="m",
         applies=is_not_machine,
+        submenu=MOVES,
     ),
     # Settings can be changed in every state of the role.
     Action(

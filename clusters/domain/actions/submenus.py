@@ -9,7 +9,7 @@ from clusters.domain.actions.definition import Group, Submenu
 ADD = Submenu("add", Group.POWER, 50, "plus")
 POWER = Submenu("power", Group.POWER, 60, "power")
 SHARED_VOLUME = Submenu("shared-volume", Group.POWER, 70, "stack-2")
-MOVES = Submenu("moves", Group.MOVE, 70, "arrow-right")
+MOVES = Submenu("moves", Group.MOVE, 20, "arrows-right-left")
 CHECKPOINTS = Submenu("checkpoints", Group.MOVE, 80, "history")
 MAINTENANCE = Submenu("maintenance", Group.MORE, 10, "stethoscope")
 PROPERTIES = Submenu("properties", Group.MORE, 50, "settings")
@@ -17,6 +17,8 @@ MORE_SETTINGS = Submenu("more-settings", Group.MORE, 55, "adjustments")
 REPORTS = Submenu("reports", Group.MORE, 70, "calendar-event")
 PACEMAKER = Submenu("pacemaker", Group.MORE, 80, "heartbeat")
 REMOVE = Submenu("remove", Group.DANGER, 90, "trash")
+IN_TABS = Submenu("tabs", Group.MORE, 90, "")
+"""For actions and pages that a tab of the cluster leads to. The search finds them, but no menu has their line."""
 
 SUBMENUS = {
     submenu.name: submenu

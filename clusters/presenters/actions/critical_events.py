@@ -11,7 +11,7 @@ from clusters.presenters.actions.pages import ObjectPage
 from clusters.presenters.lists.conditions import Conditions
 from clusters.presenters.lists.specification import ListSpec
 
-KINDS = frozenset({"cluster", "node", "role", "resource", "disk", "network"})
+KINDS = frozenset({"node", "role", "resource", "disk", "network"})
 
 
 def events_address(slug: str, key: Key, chip: str = "") -> str:

@@ -9,7 +9,7 @@ from clusters.presenters.actions.menu import Menu, MenuGroup, MenuItem
 
 WORKING = frozenset({"history", "dependency-report"})
 """The lines that open a page with a past."""
-REPLACED = frozenset({"look-back", "copy", "changes-friday", "changes-yesterday", "changes-week"})
+REPLACED = frozenset({"look-back"})
 """The lines that `clusters/past/actions.html` has for this moment."""
 REASON_ID = "earlier"  # `clusters/past/actions.html` shows the reason once
 
@@ -17,7 +17,7 @@ REASON_ID = "earlier"  # `clusters/past/actions.html` shows the reason once
 def earlier_menu(menu: Menu) -> Menu:
     """Return the menu with its actions disabled."""
     groups = (earlier_items(group.items) for group in menu.groups)
-    return replace(menu, groups=tuple(MenuGroup(items) for items in groups if items), notice="")
+    return replace(menu, groups=tuple(MenuGroup(items) for items in groups if items), notice="", shortcuts=())
 
 
 def earlier_items(items: Iterable[MenuItem]) -> tuple[MenuItem, ...]:

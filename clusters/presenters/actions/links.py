@@ -17,6 +17,8 @@ from clusters.presenters.words.sentences import sentence
 
 BEST = "-best"
 """Ends the name of an action for which the cluster selects the node. Without it, the user selects the node."""
+MOVE_LETTER = "m"
+"""The key of the usual move of each kind of object."""
 PAGES: Table[str, Callable[[str, Key], str]] = Table(
     {
         "add-disk": lambda slug, key: reverse("add-disk", args=[slug]),

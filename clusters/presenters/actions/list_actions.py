@@ -18,6 +18,7 @@ LIST_ACTIONS = Table(
         "role": Rows(["create-role"]),
         "node": Rows(["add-node", "patching"]),
         "disk": Rows(["add-disk"]),
+        "event": Rows(["reset-events"]),
         "network": Rows(["set-migration-networks"]),
     }
 )

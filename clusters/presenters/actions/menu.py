@@ -10,13 +10,14 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Group, Risk, Submenu, Tier, any_selection
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import OfferedAction
-from clusters.domain.actions.submenus import POWER, PROPERTIES
+from clusters.domain.actions.submenus import IN_TABS, MOVES, POWER, PROPERTIES
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.links import (
     BEST,
+    MOVE_LETTER,
     WITH_PROPERTIES,
     address,
     opens_node_menu,
@@ -69,6 +70,7 @@ class Menu:
     groups: tuple[MenuGroup, ...] = ()
     notice: str = ""
     is_submenu: bool = False
+    shortcuts: tuple[MenuItem, ...] = ()  # actions in submenus that a letter opens
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,14 +99,13 @@ def action_menu(
     """
     state = state_of(cluster)
     entries = _entries(state, keys, rights)
-    has_node_menus = not pane and not submenu
     names = names_of(state)
     actions = [
         Line(
             entry.action.group,
             entry.action.place,
             entry.action.submenu,
-            menu_item(entry, keys, cluster.slug, names, list_filter, has_node_menus),
+            menu_item(entry, keys, cluster.slug, names, list_filter, submenus=not pane),
         )
         for entry in entries
     ]
@@ -114,7 +115,17 @@ def action_menu(
         title = f"{SUBMENUS[submenu]} · {title}" if submenu in SUBMENUS else title
         return Menu(title, "", _in_groups(shown), is_submenu=True)
     notice = sentence(entries[0].refusal) if rights is Tier.READER and entries else ""
-    return Menu(title, state_word, _in_groups(_folded(lines, cluster.slug, keys, list_filter)), notice)
+    folded = _folded(lines, cluster.slug, keys, list_filter)
+    visible = {line.item.name for line in folded}
+    shortcuts = tuple(line.item for line in actions if line.item.letter and line.item.name not in visible)
+    return Menu(title, state_word, _in_groups(map(_for_pane, folded) if pane else folded), notice, shortcuts=shortcuts)
+
+
+def _for_pane(line: Line) -> Line:
+    """Return the line as the pane has it: the moves in its submenu open their dialog, which lists the nodes."""
+    if line.item.name != MOVES.name:
+        return line
+    return replace(line, item=replace(line.item, submenu_href=f"{line.item.submenu_href}&pane=1"))
 
 
 def _entries(state: State, keys: Sequence[Key], rights: Rights) -> list[OfferedAction]:
@@ -135,7 +146,7 @@ def _one_by_one(entry: OfferedAction, state: State, keys: Sequence[Key], rights:
 def _folded(lines: Sequence[Line], slug: str, keys: Sequence[Key], list_filter: str) -> list[Line]:
     """Return the lines of the menu itself. A submenu is one line. If it has one action, that action is the line."""
     folded = [line for line in lines if line.submenu is None]
-    for submenu in dict.fromkeys(line.submenu for line in lines if line.submenu):
+    for submenu in dict.fromkeys(line.submenu for line in lines if line.submenu and line.submenu is not IN_TABS):
         inside = [line.item for line in lines if line.submenu == submenu]
         if submenu is PROPERTIES and keys[0].kind in WITH_PROPERTIES:
             item = _properties_item(slug, keys, list_filter)
@@ -262,7 +273,7 @@ def menu_item(
         post=not has_dialog,
         reason=reason,
         hint=accepted,
-        letter=action.letter.upper() if action.letter == "m" else "",
+        letter=action.letter.upper() if action.letter == MOVE_LETTER else "",
         danger=action.risk is Risk.DESTROYS,
         submenu_href=address(action, slug, keys, page="targets") if has_submenu else "",
     )

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain import protections
 from clusters.domain.actions.definition import Group, Submenu, Tier
 from clusters.domain.actions.permits import Rights, operator_refusal
-from clusters.domain.actions.submenus import MORE_SETTINGS, REMOVE, REPORTS
+from clusters.domain.actions.submenus import IN_TABS, PROPERTIES, REMOVE, REPORTS
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -63,7 +63,9 @@ def _may_fail(state: State, key: Key) -> bool:
     return node is not None and node.state is not NodeState.DOWN
 
 
-def _cluster_page(name: str, label: Promise, icon: str, url_name: str, submenu: Submenu, place: int) -> ObjectPage:
+def _cluster_page(
+    name: str, label: Promise, icon: str, url_name: str, submenu: Submenu | None, place: int
+) -> ObjectPage:
     """Return a page about a whole cluster, which all its users can open."""
     return ObjectPage(
         name=name,
@@ -72,21 +74,16 @@ def _cluster_page(name: str, label: Promise, icon: str, url_name: str, submenu: 
         applies=lambda state, key: key.kind == "cluster",
         refusal=lambda state, key, rights: NOTHING,
         address=lambda slug, key: reverse(url_name, args=[slug]),
-        group=Group.CHANGE,
+        group=Group.POWER,
         place=place,
         submenu=submenu,
     )
 
 
-def _changes_page(since: str, label: Promise, place: int, submenu: Submenu | None = REPORTS) -> ObjectPage:
+def _changes_page(since: str, label: Promise, place: int) -> ObjectPage:
     """Return the comparison of an earlier moment with the present."""
-    page = _cluster_page(f"changes-{since}", label, "arrows-right-left", "compare", REPORTS, place)
-    return replace(
-        page,
-        address=lambda slug, key: f"{reverse('compare', args=[slug])}?from={since}",
-        group=page.group if submenu else Group.MORE,
-        submenu=submenu,
-    )
+    page = _cluster_page(f"changes-{since}", label, "arrows-right-left", "compare", IN_TABS, place)
+    return replace(page, address=lambda slug, key: f"{reverse('compare', args=[slug])}?from={since}")
 
 
 def _protection_page(name: str, label: Promise, *, on: bool) -> ObjectPage:
@@ -118,13 +115,13 @@ OBJECT_PAGES: Rows[ObjectPage] = Rows(
             place=60,
         ),
         _cluster_page(
-            "validation", format_lazy("{}…", lazy("Validate cluster")), "stethoscope", "validation", REPORTS, 10
+            "validation", format_lazy("{}…", lazy("Validate cluster")), "stethoscope", "validation", None, 10
         ),
-        _cluster_page("rehearsals", lazy("What the cluster survives"), "flask", "rehearsals", REPORTS, 30),
+        _cluster_page("rehearsals", lazy("What the cluster survives"), "flask", "rehearsals", IN_TABS, 30),
         _cluster_page(
-            "validation-report", lazy("View validation report"), "file-text", "validation-latest", REPORTS, 20
+            "validation-report", lazy("View validation report"), "file-text", "validation-latest", IN_TABS, 20
         ),
-        _changes_page("friday", lazy("What has changed since Friday?"), 62, None),
+        _changes_page("friday", lazy("What has changed since Friday?"), 22),
         _changes_page("yesterday", lazy("What has changed since yesterday?"), 24),
         _changes_page("week", lazy("What has changed in the last week?"), 26),
         ObjectPage(
@@ -140,7 +137,7 @@ OBJECT_PAGES: Rows[ObjectPage] = Rows(
             format_lazy("{}…", lazy("Placement and start order")),
             "affiliate",
             "placement",
-            MORE_SETTINGS,
+            PROPERTIES,
             50,
         ),
         ObjectPage(
@@ -150,6 +147,7 @@ OBJECT_PAGES: Rows[ObjectPage] = Rows(
             lambda state, key: key.kind == "cluster",
             lambda state, key, rights: NOTHING,
             lambda slug, key: reverse("copy", args=[slug]),
+            submenu=IN_TABS,
         ),
         ObjectPage(
             "history",
@@ -191,7 +189,7 @@ OBJECT_PAGES: Rows[ObjectPage] = Rows(
             address=lambda slug, key: reverse("logs", args=[slug]),
             group=Group.CHANGE,
             place=30,
-            submenu=REPORTS,
+            submenu=IN_TABS,
         ),
         ObjectPage(
             name="reset-events",
@@ -202,7 +200,7 @@ OBJECT_PAGES: Rows[ObjectPage] = Rows(
             address=lambda slug, key: reverse("reset-events", args=[slug]),
             group=Group.CHANGE,
             place=40,
-            submenu=REPORTS,
+            submenu=IN_TABS,
             posts=True,
         ),
         ObjectPage(

@@ -80,7 +80,6 @@ class ListPage:
     empty_text: str
     searched: str
     sheet: str  # address of the list as a CSV file
-    semicolons: str  # the same with semicolons
     report: str  # address of the list on paper, only for operations
     form: QueryForm | None = None  # only for events and operations
     never_responded: ContactSummary | None = None  # set if the cluster has never responded
@@ -131,7 +130,6 @@ def list_page(cluster: Cluster, spec: ListSpec) -> ListPage:
         after=around.after,
         sorted=spec.sort != kind.sort,
         sheet=sheet,
-        semicolons=f"{sheet}{'' if sheet.endswith('?') else '&'}separator=semicolon",
         report=reverse("audit", args=[cluster.slug]) + spec.url(offset=0) if spec.kind == "operation" else "",
         empty_title=str(kind.empty[0]),
         empty_text=str(kind.empty[1]),

@@ -13,7 +13,14 @@ from clusters.domain.actions.submenus import PROPERTIES
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
-from clusters.presenters.actions.links import BEST, WITH_PROPERTIES, action_title, address, properties_address
+from clusters.presenters.actions.links import (
+    BEST,
+    MOVE_LETTER,
+    WITH_PROPERTIES,
+    action_title,
+    address,
+    properties_address,
+)
 from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage
 from clusters.presenters.search.phrases import Phrase, phrases_of, without_object
 from clusters.presenters.search.places import CLUSTER_PAGES
@@ -43,7 +50,7 @@ class Offer:
     refusals: Refusals  # the reasons for the objects that are refused
     address: Callable[[str, Key], str]
     place: tuple[int, int]  # in menus
-    is_frequent: bool  # a line of the menu itself, and not dangerous
+    is_frequent: bool  # a line of the menu itself or the usual move, and not dangerous
     action: Action | None = None
     has_dialog: bool = False
 
@@ -100,7 +107,7 @@ def _action_offer(action: Action) -> Offer:
         refusals=partial(_action_refusals, replace(action, together=any_selection)),
         address=lambda slug, key: address(action, slug, [key]),
         place=(action.group, action.place),
-        is_frequent=action.submenu is None and action.group is not Group.DANGER,
+        is_frequent=(action.submenu is None or action.letter == MOVE_LETTER) and action.group is not Group.DANGER,
         action=action,
     )
 

@@ -46,7 +46,8 @@ def menu(request: UserRequest, visit: Visit, kind: str = "", key: str = "") -> H
     kind = kind or request.GET.get("kind", "")
     ids = [key, *request.GET.getlist("also")] if key else selected_ids(request, visit.cluster, kind)
     submenu = request.GET.get("submenu", "")
-    context = {"menu": actions_of(request, visit, kind, ids, pane=False, submenu=submenu), "cluster": visit.cluster}
+    shown = actions_of(request, visit, kind, ids, pane="pane" in request.GET, submenu=submenu)
+    context = {"menu": shown, "cluster": visit.cluster}
     return render(request, "clusters/actions/menu.html", context)
 
 

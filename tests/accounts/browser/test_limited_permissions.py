@@ -39,5 +39,5 @@ def test_the_open_page_follows_the_tags_of_its_machine(console, sign_in):
     admin = Visitor(console, "admin", console.password)
     assert admin.post("/clusters/amsterdam/do/configure-machine?kind=role", key="WEB-PROD-01", tags="Shop") == 204
     expect(migrate).not_to_have_attribute("aria-disabled", "true")
-    migrate.click()
+    page.keyboard.press("m")
     expect(page.locator("#dialog, #menu").filter(visible=True)).not_to_contain_text(ONLY_SHOP)

@@ -24,8 +24,9 @@ def test_enter_confirms_the_chosen_target_node(sign_in: Callable[..., Page]) -> 
     row = page.locator("#rows > .row")
     row.click()
     row.press("Shift+F10")
-    page.get_by_role("menuitem", name="Live migration", exact=True).press("ArrowRight")
-    page.locator("#submenu [hx-get]").last.press("Enter")
+    page.get_by_role("menuitem", name="Move", exact=True).press("ArrowRight")
+    page.locator("#menu-item-live-migrate").press("ArrowRight")
+    page.locator("#node-menu [hx-get]").last.press("Enter")
     expect(page.locator("#dialog .choice input:checked")).to_be_focused()
     with page.expect_response("**/do/live-migrate?*") as answer:
         page.keyboard.press("Enter")

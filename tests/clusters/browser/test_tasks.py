@@ -70,8 +70,9 @@ def migrate_one_machine(admin):
     """Live migrate a virtual machine to a chosen node"""
     admin.begins_at(f"{AMSTERDAM}/roles/")
     admin.opens_menu_of("MON-01")
+    admin.menu_item("Move").hover()
     admin.menu_item("Live migration").hover()
-    admin.clicks_on("#submenu [hx-get]")
+    admin.clicks_on("#node-menu [hx-get]")
     admin.confirms()
 
 
@@ -81,6 +82,7 @@ def move_many_machines(admin):
     admin.filters("VDI")
     admin.clicks_on("[data-select-all]")
     admin.opens_menu_of("VDI")
+    admin.menu_item("Move").hover()
     admin.chooses("Live migration")
     admin.confirms()
 

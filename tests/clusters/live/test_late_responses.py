@@ -7,6 +7,7 @@ from playwright.sync_api import Locator, Page, Request, Route, WebSocketRoute, e
 
 from benchmarks.console import Console
 from tests.clusters.live.page_clock import stop_clock
+from tests.support.browser.choosing import choose
 from tests.support.delayed_responses import DelayedResponse
 
 pytestmark = pytest.mark.browser
@@ -111,7 +112,7 @@ def test_a_tab_pressed_before_the_response_shows_the_selected_role(page: Page) -
 def test_an_action_pressed_before_the_response_applies_to_the_selected_role(page: Page) -> None:
     select(page, 2)
     response = select_with_delay(page, 3, "")
-    page.locator("#act-live-migrate").click()
+    page.keyboard.press("m")
     response.deliver()
     expect(page.locator("#dialog")).to_contain_text(name(page, 3))
 
@@ -128,7 +129,7 @@ def test_a_failed_selection_is_requested_again(page: Page) -> None:
 def test_the_last_requested_dialog_opens(page: Page) -> None:
     select(page, 3)
     response = DelayedResponse(page, "**/do/live-migrate?*")
-    page.locator("#act-live-migrate").click()
+    choose(page, "live-migrate")
     response.wait_for_request()
     page.locator("#act-power").click()
     page.locator("#menu-item-turn-off").click()
@@ -139,14 +140,14 @@ def test_the_last_requested_dialog_opens(page: Page) -> None:
 
 def test_a_closed_dialog_does_not_open_again(page: Page) -> None:
     select(page, 3)
-    page.locator("#act-live-migrate").click()
+    choose(page, "live-migrate")
     page.locator("#dialog [data-close]").click()
     expect(page.locator("#dialog > *")).to_have_count(0)
 
 
 def test_a_button_pressed_twice_sends_one_request(page: Page) -> None:
     select(page, 3)
-    page.locator("#act-live-migrate").click()
+    choose(page, "live-migrate")
     accepted = accept_requests(page, "**/do/live-migrate?*")
     page.locator("#ask button.primary").evaluate("button => { button.click(); button.click() }")
     expect(page.locator("#dialog")).to_be_hidden()
@@ -158,7 +159,7 @@ def test_a_button_pressed_twice_sends_one_request(page: Page) -> None:
 def test_a_finished_operation_does_not_close_an_open_dialog(page: Page) -> None:
     select(page, 3)
     delayed = press_cancel(page)
-    page.locator("#act-live-migrate").click()
+    choose(page, "live-migrate")
     expect(page.locator("#dialog")).to_be_visible()
     with page.expect_event("requestfinished"):
         delayed().fulfill(status=204)
@@ -168,7 +169,7 @@ def test_a_finished_operation_does_not_close_an_open_dialog(page: Page) -> None:
 def test_a_refusal_is_shown_after_the_open_dialog_is_closed(page: Page) -> None:
     select(page, 3)
     delayed = press_cancel(page)
-    page.locator("#act-live-migrate").click()
+    choose(page, "live-migrate")
     expect(page.locator("#dialog-title")).to_contain_text("Live migrate")
     with page.expect_event("requestfinished"):
         refused = '<form id="refused"><h1 id="dialog-title">The action was not carried out</h1></form>'

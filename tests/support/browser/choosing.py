@@ -16,11 +16,12 @@ def choose(page: Page, name: str) -> None:
     if not page.locator("#actions").is_visible():
         page.locator("#main [data-acts]").first.click()
         prefix = "menu-item"
-    line = page.locator(f"#{prefix}-{first}")
+    line = page.locator(f"#{prefix}-{first}, #{prefix}-{name}").first  # the only action of a submenu replaces it
     if submenu is PROPERTIES and (form := line.get_attribute("hx-get")):
         # The form "Properties" contains the setting. Its own dialog still has an address.
         page.evaluate(OPEN_DIALOG, form.replace("/properties/", f"/do/{name}"))
         return
+    is_in_submenu = line.get_attribute("id") != f"{prefix}-{name}"
     line.click()
-    if submenu:
+    if is_in_submenu:
         page.locator(f"#menu-item-{name}").click()

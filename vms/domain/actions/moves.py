@@ -91,6 +91,7 @@ ACTIONS = (
         uses_migration_slot=True,
         refuses=against_target,
         together=one_at_a_time,
+        submenu=MOVES,
     ),
     Action(
         name="quick-migrate-best",

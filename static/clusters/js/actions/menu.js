@@ -1,7 +1,7 @@
 /* The context menu, its submenus, and dialogs. The menu has the same lines as the actions pane, whose submenus it shows, too. */
 (() => {
   const menu = document.getElementById('menu'),
-    submenu = document.getElementById('submenu'),
+    boxes = [menu, document.getElementById('submenu'), document.getElementById('node-menu')],
     dialog = document.getElementById('dialog');
   const page = () => window.clusterConsole || {};
   let opener = null,
@@ -18,7 +18,7 @@
       return;
     if (answer?.status === 401) location.reload();
     if (!answer?.ok) return;
-    closeSubmenu(false);
+    closeSubmenus(menu);
     fill(menu, text);
     opener = source;
     source.classList.add('menu-open');
@@ -50,7 +50,7 @@
   const items = (box) => [...box.querySelectorAll('[role="menuitem"]')].filter((item) => item.offsetParent !== null);
   const closeMenu = (returnFocus = true) => {
     if (menu.hidden) return;
-    closeSubmenu(false);
+    closeSubmenus(menu);
     menu.hidden = true;
     opener?.classList.remove('menu-open');
     if (opener?.matches('[aria-expanded][data-acts]')) opener.setAttribute('aria-expanded', 'false');
@@ -58,23 +58,27 @@
   };
 
   /* Further actions, or the target nodes of a move. They are loaded when the submenu is opened, so that they are up to date. */
-  let submenuItem = null,
-    latestSubmenuRequest = 0,
+  const openItems = new Map(); /* for each menu the item whose submenu is open */
+  let latestSubmenuRequest = 0,
     pointerTimer = 0,
     itemUnderPointer = null;
+  const below = (box) => boxes[boxes.indexOf(box) + 1],
+    above = (box) => boxes[boxes.indexOf(box) - 1];
   const openSubmenu = async (item, byKeyboard) => {
-    if (item === submenuItem && !submenu.hidden) {
+    const parent = item.closest('.menu'),
+      submenu = below(parent);
+    if (item === openItems.get(parent) && !submenu.hidden) {
       if (byKeyboard) items(submenu)[0]?.focus();
       return;
     }
-    closeSubmenu(false);
+    closeSubmenus(parent);
     const number = ++latestSubmenuRequest;
-    submenuItem = item;
+    openItems.set(parent, item);
     item.setAttribute('aria-expanded', 'true');
     const [answer, text] = await request(item.dataset.sub);
     if (number !== latestSubmenuRequest) return;
     if (!answer?.ok) {
-      closeSubmenu(false);
+      closeSubmenus(parent);
       return;
     }
     fill(submenu, text);
@@ -85,19 +89,22 @@
     if (byKeyboard) items(submenu)[0]?.focus();
     else if (innerWidth <= 720) submenu.focus();
   };
-  const closeSubmenu = (returnFocus) => {
-    const item = submenuItem;
+  const closeSubmenus = (parent, returnFocus = false) => {
+    const item = openItems.get(parent);
     clearTimeout(pointerTimer);
     latestSubmenuRequest += 1;
-    submenuItem = null;
-    submenu.hidden = true;
-    item?.setAttribute('aria-expanded', 'false');
+    for (const box of boxes.slice(boxes.indexOf(parent), -1)) {
+      openItems.get(box)?.setAttribute('aria-expanded', 'false');
+      openItems.delete(box);
+      below(box).hidden = true;
+    }
     if (returnFocus) item?.focus();
   };
   /* Resting the pointer on an item opens its submenu. The delay lets the pointer cross other items on the way to the submenu.
      A menu that opens under a resting pointer opens no submenu. */
-  menu.addEventListener('pointermove', (event) => {
-    const item = event.target.closest('[role="menuitem"]');
+  const handlePointer = (event) => {
+    const box = event.currentTarget,
+      item = event.target.closest('[role="menuitem"]');
     if (
       event.pointerType !== 'mouse' ||
       innerWidth <= 720 ||
@@ -107,16 +114,14 @@
       return;
     itemUnderPointer = item;
     clearTimeout(pointerTimer);
-    if (!item || item === submenuItem) return;
+    if (!item || item === openItems.get(box)) return;
     pointerTimer = setTimeout(() => {
+      const isFocusBelow = boxes.indexOf(document.activeElement.closest('.menu')) > boxes.indexOf(box);
       if (item.dataset.sub) openSubmenu(item, false);
-      else if (!submenu.contains(document.activeElement)) closeSubmenu(false);
+      else if (!isFocusBelow) closeSubmenus(box);
     }, 300);
-  });
-  submenu.addEventListener('pointerover', () => {
-    clearTimeout(pointerTimer);
-    itemUnderPointer = null;
-  });
+  };
+  for (const box of boxes) box.addEventListener('pointermove', handlePointer);
   /* The menu of a line of the tree has the address of its page, with "menu" in it. */
   const openTreeMenu = (item, event) => {
     const link = item.querySelector('a.tree-item'),
@@ -174,7 +179,7 @@
   document.addEventListener('keydown', (event) => {
     const line = event.target.closest?.('#actions .action');
     if (!line) return;
-    const lines = [...document.querySelectorAll('#actions .action')],
+    const lines = [...document.querySelectorAll('#actions .action')].filter((each) => each.checkVisibility()),
       to = { ArrowDown: lines.indexOf(line) + 1, ArrowUp: lines.indexOf(line) - 1 }[event.key];
     if (event.key === 'ArrowRight' && line.matches('[data-acts]')) line.click();
     else if (to !== undefined) lines.at(to % lines.length).focus();
@@ -209,10 +214,10 @@
     if (to !== undefined) {
       event.preventDefault();
       all[to % all.length]?.focus();
-    } else if (box === submenu && (event.key === 'Escape' || event.key === 'ArrowLeft')) {
+    } else if (box !== menu && (event.key === 'Escape' || event.key === 'ArrowLeft')) {
       event.preventDefault();
       event.stopPropagation();
-      closeSubmenu(true);
+      closeSubmenus(above(event.currentTarget), true);
     } else if (event.key === 'Escape' || event.key === 'Tab') {
       event.preventDefault();
       event.stopPropagation();
@@ -229,7 +234,7 @@
         ?.focus();
     }
   };
-  for (const box of [menu, submenu]) box.addEventListener('keydown', handleKey);
+  for (const box of boxes) box.addEventListener('keydown', handleKey);
   const handleClick = (event) => {
     const opens = event.target.closest('[data-sub]');
     if (opens) {
@@ -237,14 +242,14 @@
       return;
     }
     if (event.target.closest('[data-back]')) {
-      closeSubmenu(true);
+      closeSubmenus(above(event.currentTarget), true);
       return;
     }
     const item = event.target.closest('[role="menuitem"]');
     /* Return the focus first: a dialog returns it to the element that had it before, which must be visible. */
     if (item && item.getAttribute('aria-disabled') !== 'true') setTimeout(closeMenu, 0);
   };
-  for (const box of [menu, submenu]) box.addEventListener('click', handleClick);
+  for (const box of boxes) box.addEventListener('click', handleClick);
   document.addEventListener(
     'keydown',
     (event) => {
@@ -261,7 +266,7 @@
   );
   document.addEventListener('pointerdown', (event) => {
     closedOpener = null;
-    if (menu.hidden || event.target.closest('#menu, #submenu')) return;
+    if (menu.hidden || event.target.closest('.menu')) return;
     closedOpener = opener?.matches('[data-acts]') ? opener : null;
     closeMenu(false);
   });

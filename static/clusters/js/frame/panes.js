@@ -85,10 +85,10 @@
     [
       '#list :is([role="row"], .machine)[tabindex="0"]',
       '.scrolling-main [role="tab"][aria-selected="true"]',
-      '#main a',
+      '#main a:not(.page-actions a)',
     ],
     ['#details [role="tab"][aria-selected="true"]'],
-    ['#actions .action'],
+    ['#actions .action', '.page-actions .btn'],
     ['#tray button'],
     ['#time-seek'],
   ];
@@ -97,8 +97,8 @@
     if (event.key !== 'F6') return;
     event.preventDefault();
     const all = panes();
-    const current = all.findIndex((element) =>
-      (element.closest('.tree, .list, .details, .actions, .tray, .timebar, #main') || element).contains(
+    const current = all.findLastIndex((element) =>
+      (element.closest('.tree, .list, .details, .actions, .page-actions, .tray, .timebar, #main') || element).contains(
         document.activeElement,
       ),
     );

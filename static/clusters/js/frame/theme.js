@@ -1,4 +1,4 @@
-/* Sets theme, contrast and density before the first paint, and keeps them per browser. */
+/* Sets theme, contrast and density before the first paint, and keeps them per browser, like the separator of CSV files. */
 (() => {
   const root = document.documentElement;
   const store = (name, value) => {
@@ -29,6 +29,7 @@
       ['theme', theme],
       ['contrast', more ? 'more' : 'normal'],
       ['density', root.dataset.density],
+      ['separator', document.cookie.split('; ').includes('separator=semicolon') ? 'semicolon' : 'comma'],
     ])
       for (const button of document.querySelectorAll(`[data-${name}-set]`))
         button.setAttribute('aria-pressed', String(button.getAttribute(`data-${name}-set`) === now));
@@ -41,6 +42,11 @@
   root.classList.remove('no-js');
   document.addEventListener('DOMContentLoaded', apply);
   document.addEventListener('click', (event) => {
+    const separator = event.target.closest('[data-separator-set]')?.dataset.separatorSet;
+    if (separator) {
+      document.cookie = `separator=${separator}; path=/; max-age=31536000; samesite=lax`;
+      apply();
+    }
     for (const name of ['theme', 'contrast', 'density']) {
       const button = event.target.closest(`[data-${name}-set]`);
       if (button) {

@@ -9,8 +9,10 @@
   const OWN_ATTRIBUTES = 'aria-selected tabindex aria-expanded open data-open data-filter data-changed style'.split(
     ' ',
   );
-  const OWN_ELEMENTS = 'menu submenu dialog outcome plan-form find keys person said band live printed'.split(' ');
-  const PRESSED_BY_USER = '[data-ops], [data-theme-set], [data-contrast-set], [data-density-set]';
+  const OWN_ELEMENTS = 'menu submenu node-menu dialog outcome plan-form find keys person said band live printed'.split(
+    ' ',
+  );
+  const PRESSED_BY_USER = '[data-ops], [data-theme-set], [data-contrast-set], [data-density-set], [data-separator-set]';
   const RULES = {
     keepsAttribute: (name, element) =>
       OWN_ATTRIBUTES.includes(name) ||

@@ -310,7 +310,7 @@
   });
 
   /* While the page is old, it sends no actions. */
-  const ACTIONS = '#actions .action, :is(#menu, #submenu) [role="menuitem"], [data-act], [hx-post]';
+  const ACTIONS = '#actions .action, .menu [role="menuitem"], [data-act], [hx-post]';
   const refuseAction = (event) => {
     if (!body.matches('.stale, .actions-off')) return;
     const action =

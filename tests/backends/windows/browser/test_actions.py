@@ -89,8 +89,9 @@ def request_for(admin, machine, action):
 def test_a_live_migration_shows_its_progress(admin, lab):
     lab.follow_real_time(0)
     admin.opens_menu_of("web01")
+    admin.menu_item("Move").hover()
     admin.menu_item("Live migration").hover()
-    admin.clicks_on(admin.page.locator("#submenu [hx-get]", has_text="N2"))
+    admin.clicks_on(admin.page.locator("#node-menu [hx-get]", has_text="N2"))
     shows(admin.page, "migration-dialog", "N2")
     admin.confirms()
     wait_until(admin, lambda: lab.commands.count("Move-ClusterVirtualMachineRole"))

@@ -20,15 +20,17 @@ def test_the_submenu_can_be_used_with_arrow_keys(sign_in: Callable[..., Page]) -
     page.keyboard.press("Shift+F10")
     expect(page.locator("#menu [role=menuitem]").first).to_be_focused()
     for _ in range(30):
-        if page.evaluate("document.activeElement.id") == "menu-item-live-migrate":
+        if page.evaluate("document.activeElement.id") == "menu-item-moves":
             break
         page.keyboard.press("ArrowDown")
+    page.keyboard.press("ArrowRight")
+    expect(page.locator("#menu-item-live-migrate")).to_be_focused()
     page.keyboard.press("ArrowRight")
     expect(page.locator("#to-best")).to_be_focused()
     assert not Axe().run(page).response["violations"]
     page.keyboard.press("ArrowLeft")
     expect(page.locator("#menu-item-live-migrate")).to_be_focused()
-    expect(page.locator("#submenu")).to_be_hidden()
+    expect(page.locator("#node-menu")).to_be_hidden()
     page.keyboard.press("Enter")
     expect(page.locator("#to-best")).to_be_focused()
     page.keyboard.press("ArrowDown")
@@ -42,10 +44,11 @@ def test_the_submenu_can_be_used_on_a_touch_screen(sign_in: Callable[..., Page])
     page = sign_in(NARROW)
     page.goto("/clusters/amsterdam/roles/DC-PROD-02")
     page.locator("#main [data-acts]").first.click()
+    page.locator("#menu-item-moves").click()
     page.locator("#menu-item-live-migrate").click()
     expect(page.locator("#to-best")).to_be_visible()
     assert not Axe().run(page).response["violations"]
-    page.locator("#submenu [data-back]").click()
+    page.locator("#node-menu [data-back]").click()
     expect(page.locator("#menu-item-live-migrate")).to_be_visible()
     page.locator("#menu-item-live-migrate").click()
     page.locator("#to-0").click()

@@ -116,9 +116,9 @@ def test_what_can_interrupt_a_machine_is_at_the_end_of_its_menus() -> None:
     ]  # fmt: skip
 
 
-def test_only_daily_actions_of_a_machine_are_outside_submenus() -> None:
+def test_all_actions_of_a_machine_are_in_submenus() -> None:
     entries = menu(cluster(), [Key("role", "web")], Tier.OPERATOR)
-    assert [entry.action.name for entry in entries if entry.action.submenu is None] == ["live-migrate"]
+    assert [entry.action.name for entry in entries if entry.action.submenu is None] == []
 
 
 def test_the_menu_of_a_node_has_the_order_of_fcm() -> None:

@@ -23,7 +23,7 @@ from tests.support.menus import whole_menu
 
 MACHINE = "/clusters/ams/menu/role/dc-02"
 LINES = [
-    "Connect…", "Power", "Live migration", "Other moves", "Checkpoints", "Properties…", "Why did it move?",
+    "Connect…", "Power", "Move", "Checkpoints", "Properties…", "Why did it move?",
     "Events and reports", "Remove",
 ]  # fmt: skip
 
@@ -34,12 +34,17 @@ def lines_of(menu: str) -> list[str]:
     return [unescape(text.strip()) for text in texts]
 
 
-def test_a_virtual_machine_has_nine_lines(alice: Client) -> None:
+def test_a_virtual_machine_has_eight_lines(alice: Client) -> None:
     assert lines_of(alice.get(MACHINE).content.decode()) == LINES
 
 
 def test_the_pane_has_the_same_lines(alice: Client) -> None:
-    pane = alice.get("/clusters/ams/roles/dc-02").content.decode().partition('id="actions"')[2].partition("</aside>")[0]
+    pane = (
+        alice.get("/clusters/ams/roles/dc-02")
+        .content.decode()
+        .partition('id="actions"')[2]
+        .partition("<div hidden>")[0]
+    )
     assert [line.rstrip("…") for line in lines_of(pane)] == [line.rstrip("…") for line in LINES]
 
 
@@ -53,11 +58,18 @@ def test_other_objects_have_at_most_ten_lines(alice: Client, path: str) -> None:
     assert 1 < len(lines_of(alice.get(f"/clusters/ams/menu/{path}").content.decode())) <= 10
 
 
-def test_a_cluster_has_three_more_lines_for_its_history_and_its_copy(alice: Client) -> None:
+def test_the_menu_of_a_cluster_leaves_its_pages_to_the_tabs(alice: Client) -> None:
     lines = lines_of(alice.get("/clusters/ams/menu/cluster/self").content.decode())
-    added = {"Look back…", "What has changed since Friday?", "Copy as a simulated cluster…"}
-    assert added <= set(lines)
-    assert len(lines) - len(added) <= 10
+    assert lines[:5] == ["New virtual machine…", "Configure role…", "Validate cluster…", "Add", "Power"]
+    assert not {"More settings", "Events and reports"} & set(lines)
+    assert len(lines) <= 10
+
+
+def test_one_menu_has_all_moves_of_a_machine(alice: Client) -> None:
+    moves = alice.get("/clusters/ams/menu/?kind=role&key=dc-02&submenu=moves&pane=1").content.decode()
+    assert lines_of(moves)[1:] == [
+        "Live migration…", "Quick migration…", "Move…", "Virtual machine storage…", "Cancel live migration…"
+    ]  # fmt: skip
 
 
 def test_every_action_is_in_the_menu_or_in_a_submenu(alice: Client, cluster: Cluster) -> None:

@@ -18,7 +18,7 @@ OF_ANOTHER = "/clusters/ams/targets/live-migrate?kind=role&key=app-prod-01"
 
 
 def test_moving_one_role_opens_a_submenu_with_nodes(alice: Client) -> None:
-    menu = alice.get(MENU).content.decode()
+    menu = whole_menu(alice, MENU)
     assert 'data-sub="/clusters/ams/targets/live-migrate?' in menu
     assert "menu-item-live-migrate-best" not in menu
 

@@ -165,10 +165,10 @@ def test_no_cell_becomes_a_formula_with_another_separator(begins: str) -> None:
 
 
 def test_a_file_with_semicolons_is_available(bob: Client) -> None:
-    page = bob.get("/clusters/ams/roles/?q=sofs").content.decode()
-    address = re.search(r'href="([^"]+separator=semicolon)"', page)
-    assert address
-    lines = text(bob.get(address[1].replace("&amp;", "&"))).splitlines()
+    address = "/clusters/ams/sheets/role.csv?q=sofs"
+    lines = text(bob.get(f"{address}&separator=semicolon")).splitlines()
+    bob.cookies["separator"] = "semicolon"
+    assert text(bob.get(address)).splitlines() == lines
     assert lines[0].startswith("\ufeffName;Status;Type;")
     assert lines[1].startswith("SOFS-01;")
 
