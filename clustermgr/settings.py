@@ -1,4 +1,4 @@
-"""Django's settings. Administrators change them with environment variables, see docs/run/install.md.
+"""Django's settings. Administrators change them with environment variables, see docs/reference/settings.md.
 
 For several processes, set `DATABASE_URL` (default: SQLite) and `REDIS_URL` (default: a channel layer in memory). The
 first start creates the secret key, the database and the collected static files in `VAR_DIR`.

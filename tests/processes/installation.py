@@ -1,4 +1,4 @@
-"""Several processes of the console behind nginx, with their own PostgreSQL and Redis (docs/run/install.md)."""
+"""Several processes of the console behind nginx, with their own PostgreSQL and Redis (docs/run/processes.md)."""
 
 import json
 import signal

@@ -1,4 +1,4 @@
-"""The Python names that the manual calls stable (docs/run/install.md) exist, and take the same arguments.
+"""The Python names that the manual calls stable (docs/reference/settings.md) exist, and take the same arguments.
 
 In the recorded arguments, `name=` has a default value, and those after `*` are given by keyword.
 """

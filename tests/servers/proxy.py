@@ -1,14 +1,13 @@
 """Runs a real nginx on this computer, with the site from docs/run/install.md."""
 
+import re
 import socket
 import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from itertools import takewhile
 from pathlib import Path
-from textwrap import dedent
 from types import SimpleNamespace
 
 import pytest
@@ -17,7 +16,7 @@ from tests.support.console_process import Visitor
 from tests.support.free_ports import free_port
 from tests.support.source_code import ROOT
 
-PAGE = (ROOT / "docs/run/install.md").read_text(encoding="utf-8")
+MANUAL = "\n".join(page.read_text(encoding="utf-8") for page in sorted((ROOT / "docs/run").glob("*.md")))
 HOST = "console.example.org"
 SECONDS = 300  # only a fault takes so long, or a very busy computer
 NGINX = """
@@ -32,11 +31,10 @@ http {
 """
 
 
-def printed(first_line: str, page: str = PAGE) -> str:
-    """Return the block of the page that begins with this line."""
-    lines = page.splitlines()
-    block = takewhile(lambda line: not line or line.startswith("    "), lines[lines.index(f"    {first_line}") :])
-    return dedent("\n".join(block)).strip() + "\n"
+def printed(first_line: str) -> str:
+    """Return the only block of code in docs/run that begins with this line."""
+    (block,) = re.findall(rf"^```\w*\n({re.escape(first_line)}\n.*?)^```$", MANUAL, re.MULTILINE | re.DOTALL)
+    return block
 
 
 SITE = printed('map $http_upgrade $connection_upgrade { default upgrade; "" close; }')

@@ -17,12 +17,10 @@ from tests.server.test_monitoring_files import QUERIES, RULES
 from tests.servers.proxy import printed
 from tests.support.console_process import Console
 from tests.support.free_ports import free_port
-from tests.support.source_code import ROOT
 
 pytestmark = pytest.mark.servers
 
 TOKEN = "a-token-for-prometheus"
-PAGE = (ROOT / "docs/run/monitoring.md").read_text(encoding="utf-8")
 WITHIN_SECONDS = 300  # only a fault takes so long, or a very busy computer
 
 Ask = Callable[..., Any]
@@ -38,7 +36,7 @@ def prometheus(token: None, consoles: tuple[Console, Console], tmp_path: Path) -
     """Prometheus on loopback. Only the places of the files, the ports and the interval differ from the page."""
     (tmp_path / "clustermgr-token").write_text(TOKEN)
     (tmp_path / "clustermgr-alerts.yml").write_bytes(RULES.read_bytes())
-    config = printed("rule_files:", PAGE).replace("/etc/prometheus", str(tmp_path))
+    config = printed("rule_files:").replace("/etc/prometheus", str(tmp_path))
     config = config.replace("127.0.0.1:8000", consoles[1].address.removeprefix("http://"))
     (tmp_path / "prometheus.yml").write_text(f"global: {{scrape_interval: 5s, evaluation_interval: 1s}}\n{config}")
     port = free_port()

@@ -1,4 +1,4 @@
-"""Debian's nginx signs people in to a real console, with the settings and the site from docs/run/install.md."""
+"""Debian's nginx signs people in to a real console, with the settings and the site from docs/run/sign-in.md."""
 
 import re
 import shutil
@@ -15,7 +15,7 @@ import pytest
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import connect
 
-from tests.servers.proxy import HOST, PAGE, SITE, nginx, printed
+from tests.servers.proxy import HOST, MANUAL, SITE, nginx, printed
 from tests.support.console_process import REQUEST_SECONDS, Console
 
 pytestmark = [pytest.mark.servers, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
@@ -49,7 +49,7 @@ class SignInService(BaseHTTPRequestHandler):
 
 @pytest.fixture(scope="module")
 def console(tmp_path_factory):
-    settings = dict(re.findall(r"^ +(CLUSTERMGR_SIGN_IN_\w+)=(\S+)$", PAGE, re.MULTILINE))
+    settings = dict(re.findall(r"^(CLUSTERMGR_SIGN_IN_\w+)=(\S+)$", MANUAL, re.MULTILINE))
     settings |= {"CLUSTERMGR_HTTPS": "yes", "CLUSTERMGR_ALLOWED_HOSTS": HOST, "CLUSTERMGR_METRICS_TOKEN": METRICS_TOKEN}
     with Console(tmp_path_factory.mktemp("console"), DATABASE_URL="", REDIS_URL="", **settings) as console:
         console.prepare().manage("shell", "-c", PREPARATION)
@@ -145,7 +145,7 @@ def test_a_direct_connection_cannot_pose_as_the_proxy(console, browser):
     assert Browser(console.port, source="127.0.0.2").get(NODES, forged)[0] == 403  # without the secret
     direct = Browser(console.port)
     direct.cookies = dict(browser.cookies)
-    forged["Console-Proxy-Secret"] = re.search(r"CLUSTERMGR_SIGN_IN_SECRET=(\S+)", PAGE)[1]
+    forged["Console-Proxy-Secret"] = re.search(r"CLUSTERMGR_SIGN_IN_SECRET=(\S+)", MANUAL)[1]
     assert not direct.is_live(page, forged)
     assert "<title>Sign in" in direct.get(NODES, forged)[1]
 

@@ -12,7 +12,7 @@ from contextlib import closing
 
 import pytest
 
-from tests.servers.proxy import HOST, PAGE, SITE, nginx, printed
+from tests.servers.proxy import HOST, MANUAL, SITE, nginx, printed
 from tests.support.source_code import ROOT
 
 pytestmark = pytest.mark.servers
@@ -31,7 +31,7 @@ settings = dict(line.split("=", 1) for line in open(file).read().splitlines() if
 os.chdir(options["--working-directory"])
 os.execve(sys.argv[first], sys.argv[first:], os.environ | settings)
 """
-STARTS = re.findall(r"ExecStart=([^\n`]+)", PAGE)
+STARTS = re.findall(r"ExecStart=([^\n`]+)", MANUAL)
 
 
 @pytest.fixture(scope="module")

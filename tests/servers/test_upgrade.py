@@ -1,4 +1,4 @@
-"""Two processes behind nginx are replaced one by one with another version (docs/run/install.md, Upgrade)."""
+"""Two processes behind nginx are replaced one by one with another version (docs/run/backup.md, Upgrade)."""
 
 import re
 import shutil

@@ -1,4 +1,4 @@
-"""Browsers use three processes behind one nginx as one console (docs/run/install.md, Several processes)."""
+"""Browsers use three processes behind one nginx as one console (docs/run/processes.md)."""
 
 import re
 from contextlib import ExitStack

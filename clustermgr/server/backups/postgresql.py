@@ -66,7 +66,7 @@ def migrations(backup: Path) -> set[tuple[str, str]]:
     if sqlite.is_database(backup):
         raise CommandError(
             f"{backup} is a backup of SQLite, but this console uses PostgreSQL. Restore it without DATABASE_URL, then "
-            'follow "Move from SQLite to PostgreSQL" in docs/run/install.md.'
+            'follow "Move from SQLite to PostgreSQL" in docs/run/processes.md.'
         )
     text = _run({}, "pg_restore", ["--data-only", "--table=django_migrations", "--file=-", str(backup)])
     rows = [line.split("\t") for line in text.splitlines() if line.count("\t") == 3]

@@ -173,5 +173,5 @@ def test_the_screens_of_a_backup_keep_their_access_on_a_new_installation(alice, 
 def test_a_backup_of_sqlite_is_refused_by_postgresql_with_the_way_to_move(tmp_path):
     with closing(sqlite3.connect(tmp_path / "copy")) as database:
         database.execute("CREATE TABLE django_migrations (app, name)")
-    with pytest.raises(CommandError, match=r'"Move from SQLite to PostgreSQL" in docs/run/install\.md'):
+    with pytest.raises(CommandError, match=r'"Move from SQLite to PostgreSQL" in docs/run/processes\.md'):
         postgresql.migrations(tmp_path / "copy")
