@@ -15,7 +15,6 @@ from django.db.models import BigIntegerField, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.template.response import TemplateResponse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 
 from clusters.access.permissions import Denied
 from clusters.admin.bulkform import PREFIX, Consent, Questions, is_about_one_cluster
@@ -111,11 +110,10 @@ def _page(
     consent: Consent | None,
 ) -> HttpResponse:
     """Render the questions or, after they are answered, the preview with the confirmation."""
-    count = len(shown.changing)
     context = {
         **page.admin_site.each_context(request),
         "title": action_label(action.name),
-        "confirmation": ngettext("Apply to %(count)s role", "Apply to %(count)s roles", count) % {"count": count},
+        "confirmation": _confirmation(page, len(shown.changing)),
         "opts": page.model._meta,
         "action": action.name,
         "checkbox": helpers.ACTION_CHECKBOX_NAME,
@@ -128,6 +126,12 @@ def _page(
         "consent": consent,
     }
     return TemplateResponse(request, "admin/bulk.html", context)
+
+
+def _confirmation(page: "ModelAdmin[Any]", count: int) -> str:
+    options = page.model._meta
+    objects = options.verbose_name if count == 1 else options.verbose_name_plural
+    return _("Apply to %(count)s %(objects)s") % {"count": count, "objects": objects}
 
 
 def _effects(action: Action, changing: Sequence[PreviewLine], answers: dict[str, str] | None) -> list[str]:

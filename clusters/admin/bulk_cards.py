@@ -1,52 +1,79 @@
 """The lists with bulk edits, as the first page of the administration shows them."""
 
 from dataclasses import dataclass
+from typing import Any
 from urllib.parse import urlencode
 
-from django.http import HttpRequest
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.functional import Promise
 from django.utils.text import capfirst
+from django.utils.translation import gettext_lazy as lazy
 
 from clusters.admin.readonly import ReadOnly, WithoutCopies, readable
+from clusters.admin.wording import say_of
 from clusters.models.cluster import all_clusters
 
 MAX_CLUSTERS = 6
 """Of more, the filter of the list is the quicker way."""
 
+Links = tuple[tuple[str, str], ...]
+"""Texts and addresses."""
+
 
 @dataclass(frozen=True, slots=True)
 class BulkCard:
-    """`clusters` and `tools` are links: their texts and addresses."""
+    """`links` are by the heading of their line."""
 
     title: str
     count: int
     text: Promise
     button: Promise
     href: str
-    clusters: tuple[tuple[str, str], ...]
-    tools: tuple[tuple[Promise, str], ...]
+    links: tuple[tuple[Promise, Links], ...]
 
 
 class BulkList(ReadOnly):
-    """The base of lists with actions. `tools` are further pages: their texts and the names of their addresses."""
+    """The base of lists with actions.
+
+    `shortcuts` are filters that the first page offers: their headings and fields. `tools` are further pages: their
+    texts and the names of their addresses.
+    """
 
     cluster_filter = WithoutCopies
+    bulk_title: Promise
     bulk_text: Promise
     bulk_button: Promise
+    shortcuts: tuple[tuple[Promise, str], ...] = ()
     tools: tuple[tuple[Promise, str], ...] = ()
+
+    def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
+        """Show the list under its own title. Django's would say "to view"."""
+        return super().changelist_view(request, {"title": self.bulk_title, **(extra_context or {})})
 
     def bulk_card(self, request: HttpRequest) -> BulkCard:
         options = self.model._meta
         href = reverse(f"admin:{options.app_label}_{options.model_name}_changelist")
         clusters = all_clusters(readable(request))
         named = clusters if 1 < len(clusters) <= MAX_CLUSTERS else ()
+        rows = self.get_queryset(request).filter(cluster__in=clusters, gone=False)
+        lines = (
+            (lazy("By cluster"), tuple((one.name, f"{href}?cluster__id__exact={one.pk}") for one in named)),
+            *((heading, self._filtered_by(field, rows, href)) for heading, field in self.shortcuts),
+            (lazy("Spreadsheet"), tuple((str(text), reverse(name)) for text, name in self.tools)),
+        )
         return BulkCard(
             title=capfirst(str(options.verbose_name_plural)),
-            count=self.get_queryset(request).filter(cluster__in=clusters, gone=False).count(),
+            count=rows.count(),
             text=self.bulk_text,
             button=self.bulk_button,
             href=href,
-            clusters=tuple((one.name, f"{href}?{urlencode({'cluster__id__exact': one.pk})}") for one in named),
-            tools=tuple((text, reverse(name)) for text, name in self.tools),
+            links=tuple((heading, links) for heading, links in lines if links),
         )
+
+    def _filtered_by(self, field: str, rows: QuerySet[Any], href: str) -> Links:
+        """Return a link for each value that occurs."""
+        word = say_of(self.model, field) or str
+        found = rows.order_by(f"-{field}").values_list(field, flat=True).distinct()
+        return tuple((word(value), f"{href}?{urlencode({field: value})}") for value in found)

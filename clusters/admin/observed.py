@@ -48,8 +48,10 @@ show(models.ActiveFault, "type target since", "type")
 class RoleAdmin(BulkList, ObservedAdmin):
     """Roles of all types, with actions. Virtual machines also have their own page."""
 
+    bulk_title = lazy("Select roles to change")
     bulk_text = lazy("Startup priority and preferred owners, for every type of role. Also move, start and stop.")
     bulk_button = lazy("Select roles")
+    shortcuts = ((lazy("By priority"), "priority"), (lazy("By type"), "type"))
     list_display = ("name", "cluster", "type", "status", "owner", "priority", "preferred_owners", "seq", "gone")
     list_filter = ("state", "type", "priority", "cluster", "gone")
 

@@ -27,8 +27,10 @@ MACHINE_ACTIONS = (
 class VirtualMachineAdmin(BulkList, ObservedAdmin):
     """Machines are changed with actions. What was observed cannot be edited."""
 
+    bulk_title = lazy("Select machines to change")
     bulk_text = lazy("Memory, processors, offline action, priority and owners. Also migrate, start and take offline.")
     bulk_button = lazy("Select machines")
+    shortcuts = ((lazy("By offline action"), "offline_action"),)
     tools = (
         (lazy("Export settings (CSV)"), "admin:vms_settings_export"),
         (lazy("Import settings (CSV)"), "admin:vms_settings_import"),

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from django.apps import apps
 from django.contrib import admin
-from django.contrib.auth.models import User
+from django.contrib.auth.models import Permission, User
 from django.db.models import Model
 from django.test import Client
 from django.urls import reverse
@@ -117,3 +117,24 @@ def test_the_start_page_begins_with_bulk_edits_and_folds_other_tables_away(root:
     ]
     assert "/admin/auth/user/" in used
     assert ("/admin/clusters/operation/" in used, "/admin/clusters/operation/" in other) == (False, True)
+
+
+def test_the_start_page_leads_to_the_machines_with_an_offline_action(root):
+    href = re.search(r'<a href="([^"]+)">Save</a>', root.get("/admin/").content.decode())[1]
+    listed = root.get(href).context
+    assert listed["title"] == "Select machines to change"
+    assert {machine.offline_action for machine in listed["cl"].result_list} == {1}
+
+
+def test_the_latest_bulk_edits_are_shown_to_those_who_may_read_their_cluster(root, client):
+    rows = list(VirtualMachine.objects.filter(name__startswith="VDI").values_list("pk", flat=True)[:2])
+    edit = {"action": "set-priority", "_selected_action": rows, "rows": ",".join(map(str, rows)), "token": "a" * 32}
+    root.post("/admin/vms/virtualmachine/", {**edit, "ask-priority": "0", "agreed": "1"})
+    (shown,) = root.get("/admin/").context["edits"]
+    assert (shown.roles, shown.who) == (2, "root")
+    assert root.get(shown.href).context["cl"].result_count == 2
+
+    stranger = User.objects.create_user("stranger", is_staff=True)
+    stranger.user_permissions.add(Permission.objects.get(codename="view_operation"))
+    client.force_login(stranger)
+    assert not client.get("/admin/").context["edits"]
