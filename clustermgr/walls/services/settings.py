@@ -1,6 +1,7 @@
 """The settings of walls, and how a change reaches the screens."""
 
 from functools import partial
+from statistics import mode
 
 from django.conf import settings
 from django.db import transaction
@@ -11,13 +12,21 @@ from clustermgr.walls.models import Wall
 from clustermgr.walls.services import screens
 from clusters.forms.time_zones import own_zone
 from clusters.ledger import notify
+from clusters.models import Cluster
+from clusters.models.cluster import all_clusters
 
 
 def new_wall(language: str) -> Wall:
     """Return a wall with the usual settings, which is not stored yet."""
     supported = language if language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE
     name = "" if Wall.objects.exists() else _("Operations room")
-    return Wall(name=name, language=supported, time_zone=own_zone())
+    return Wall(name=name, language=supported, time_zone=_usual_zone())
+
+
+def _usual_zone() -> str:
+    """Return the time zone of most clusters, or that of this computer if there is no cluster."""
+    zones = [cluster.time_zone for cluster in all_clusters(Cluster.objects.order_by("pk"))]
+    return mode(zones) if zones else own_zone()
 
 
 def free_slug(name: str) -> str:

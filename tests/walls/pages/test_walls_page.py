@@ -10,7 +10,7 @@ from django.test import Client
 from django.utils import timezone
 
 from clustermgr.walls.models import Screen, Wall
-from clustermgr.walls.services.settings import free_slug
+from clustermgr.walls.services.settings import free_slug, new_wall
 from clusters.models import Cluster
 from clusters.operations import services
 
@@ -190,3 +190,9 @@ def test_the_administration_checks_a_wall_as_the_page_does(root: Client) -> None
     assert root.post(f"/admin/clusters/wall/{wall.pk}/delete/", {"post": "yes"}).status_code == 302
     assert not Wall.objects.exists()
     assert not Screen.objects.exists()
+
+
+def test_a_new_wall_has_the_time_zone_of_the_clusters(cluster):
+    cluster.time_zone = "Asia/Tokyo"
+    cluster.save(update_fields=["time_zone"])
+    assert new_wall("en").time_zone == "Asia/Tokyo"
