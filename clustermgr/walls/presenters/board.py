@@ -14,6 +14,7 @@ from clusters.presenters.board.layout import LETTER_WIDTH, Column, TileSize, arr
 from clusters.presenters.board.names import WallNames, short_labels
 from clusters.presenters.board.tiles import Tiles, tiles_by_node
 from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.lists.node_order import nodes_in_order
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words import counts, states
 
@@ -110,7 +111,7 @@ def present_board(clusters: Sequence[Cluster], settings: WallSettings) -> Board:
 def _block(cluster: Cluster, masked: bool) -> _Block:
     """Return the nodes of a cluster. Roles without a node, or on a node that is gone, are in a column of their own."""
     state = state_of(cluster)
-    nodes = state.nodes()
+    nodes = nodes_in_order(state)
     by_node = tiles_by_node(cluster.pk, state).tiles
     node_ids = {node.id for node in nodes}
     homeless = [tiles for owner, tiles in by_node.items() if owner not in node_ids]

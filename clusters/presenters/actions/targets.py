@@ -20,6 +20,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.verdicts.can_run import judged_ranking
 from clusters.presenters.lists.facts import Meter, percent
+from clusters.presenters.lists.node_order import nodes_in_order
 from clusters.presenters.words import states, values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -52,7 +53,7 @@ def node_options(
         excluded = (keys[0].id, disk.owner if disk else "", host)
         up = [
             TargetOption(node.id, node.name, node_hint(node), refused=node.state != NodeState.UP or node.paused)
-            for node in state.nodes()
+            for node in nodes_in_order(state)
             if node.id not in excluded
         ]
         return (*best, *up)

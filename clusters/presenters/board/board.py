@@ -23,6 +23,7 @@ from clusters.presenters.board.names import short_labels
 from clusters.presenters.board.notes import reasons_to_stay
 from clusters.presenters.board.tiles import tiles_by_node
 from clusters.presenters.current_state import cache_id, cached_until_change, state_of
+from clusters.presenters.lists.node_order import nodes_in_order
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.summary import ContactSummary, contact_of
 from clusters.presenters.words import counts
@@ -47,7 +48,7 @@ class NodeBoard:
 def present_board(cluster: Cluster, chosen: str = "") -> NodeBoard:
     """Return the cards of all nodes, by name. `chosen` is the look that the user has chosen, or ""."""
     state = state_of(cluster)
-    nodes = state.nodes()
+    nodes = nodes_in_order(state)
     board = _facts_of(cluster, state, chosen)
     known = {node.id for node in nodes}
     homeless = sorted(owner for owner in board.tiles.roles if owner not in known)

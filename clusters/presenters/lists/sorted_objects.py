@@ -20,6 +20,7 @@ from clusters.domain.text.ip_addresses import found_address, is_address_text
 from clusters.presenters.lists.definition import STATE
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.moves import NEVER, changes_since
+from clusters.presenters.lists.node_order import name_rank
 from clusters.presenters.lists.specification import LIMIT, ListSpec
 from clusters.presenters.words.searching import has, state_code, state_place, state_words, words_of
 
@@ -144,11 +145,15 @@ def _part(kind: str, field: str, nodes: Nodes) -> Callable[[Any], Any]:
     value = attrgetter(field)
     if field == "id":
         return value
+    if field == "owner":
+        return lambda item: name_rank(nodes.get(item.owner, item.owner))
+    if field == "name" and kind == Node.kind:
+        return lambda node: name_rank(node.name)
 
     def part(item: Any) -> Any:
         found = value(item)
         if isinstance(found, str):
-            return (nodes.get(found, found) if field == "owner" else found).casefold()
+            return found.casefold()
         return _text(item, field, nodes) if isinstance(found, tuple) else found
 
     return part
