@@ -135,7 +135,7 @@ def _other_resources(state: State, key: Key, selected: tuple[str, ...]) -> tuple
 def _owner_hint(node: Node, role: Role) -> str:
     """Return how full the node is, and whether the role is there now."""
     used = round(node.memory.percent) if node.memory else None
-    texts = [] if used is None else [_("%(percent)s %% of memory in use") % {"percent": used}]
+    texts = [] if used is None else [_("%(percent)s %% of memory assigned") % {"percent": used}]
     return " · ".join([*texts, *([_("current owner")] if node.id == role.owner else [])])
 
 

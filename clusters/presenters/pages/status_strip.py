@@ -114,4 +114,4 @@ def _capacity(summary: ClusterSummary) -> tuple[str, str]:
     if worst is None or margin is None:
         return "", "calm"
     figures = {"node": worst[0].name, "percent": worst[1]}
-    return _("Enough memory if any 1 node fails (without %(node)s: %(percent)s %% in use)") % figures, "calm"
+    return _("Enough memory if any 1 node fails (without %(node)s: %(percent)s %% assigned)") % figures, "calm"

@@ -112,7 +112,7 @@ CAUSES: dict[str, tuple[str, str, Promise]] = {
     "priority": ("adjustments", "", lazy("Priority")),
     "balancer": ("scale", "", lazy("Load balancing")),
     "outside": ("external-link", "", lazy("Outside this console")),
-    "cluster": ("topology-ring-3", "", lazy("Cluster rule")),
+    "cluster": ("topology-ring-3", "", lazy("Decided by the cluster")),
     "unknown": ("question-mark", "", lazy("Unknown")),
 }
 """Icon, class and text of each cause."""
