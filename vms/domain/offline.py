@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.observing import move_steps
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
 DEFAULT = OfflineAction.SAVE
@@ -50,6 +51,12 @@ EFFECTS: dict[OfflineAction, Effect] = {
     OfflineAction.SHUT_DOWN: Effect(Power.STOPPING, (say("loses-connections"), say("waits-for-processes"))),
     OfflineAction.SHUT_DOWN_FORCED: Effect(Power.STOPPING, (say("loses-connections"), say("loses-unsaved-work"))),
     OfflineAction.TURN_OFF: Effect(Power.STOPPING, (say("loses-connections"), say("loses-data-like-power-cut"))),
+}
+STOPPING_STEPS = {
+    OfflineAction.SAVE: move_steps.GOING_OFFLINE,
+    OfflineAction.SHUT_DOWN: move_steps.SHUTTING_DOWN,
+    OfflineAction.SHUT_DOWN_FORCED: move_steps.SHUTTING_DOWN,
+    OfflineAction.TURN_OFF: move_steps.TURNING_OFF,
 }
 
 
@@ -95,3 +102,12 @@ def _shutdown_refusal(machine: VirtualMachine) -> Message:
     if machine.power is not Power.RUNNING:
         return say("not-running")
     return say("no-shutdown-component") if machine.guest_shutdown is False else NOTHING
+
+
+def move_step(power: Power, action: OfflineAction, has_arrived: bool) -> Message:
+    """Return the step of a machine that moves with this offline action."""
+    if has_arrived:
+        steps = {Power.RESTORING: move_steps.RESTORING, Power.STARTING: move_steps.STARTING}
+    else:
+        steps = {Power.SAVING: move_steps.SAVING, Power.STOPPING: STOPPING_STEPS[action]}
+    return steps.get(power, move_steps.general_step(has_arrived))

@@ -29,6 +29,7 @@ from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.past_records import happened_to
 from clusters.presenters.words import events, states, values
 from clusters.presenters.words.durations import duration
+from clusters.presenters.words.moves import step_sentence
 from clusters.presenters.words.resources import dependency_text, type_text
 from clusters.presenters.words.sentences import sentence
 
@@ -77,6 +78,8 @@ def why_facts(subject: TabSubject) -> tuple[Fact, ...]:
     facts = [Fact(_("Owner Node"), subject.names.get(role.owner, role.owner), owner_href)]
     if role.target:
         facts.append(Fact(_("Moving to"), subject.names.get(role.target, role.target)))
+    if step := step_sentence(role):
+        facts.append(Fact(_("Progress"), step))
     if move:
         facts += [
             Fact(_("Reason"), move.cause, hint=move.evidence, long=bool(move.evidence)),

@@ -19,6 +19,7 @@ from clusters.models import Operation
 from clusters.presenters.lists.definition import STATE, Cell, Chip, Column, ListKind
 from clusters.presenters.words import events, states, values
 from clusters.presenters.words.actions import operation_label
+from clusters.presenters.words.moves import information_with_target
 from clusters.presenters.words.names import Names, subject_name
 from clusters.presenters.words.replication import replication_text
 from clusters.presenters.words.requesters import requester
@@ -126,10 +127,10 @@ _ROLE_COLUMNS = (
     Column(
         "information",
         lazy("Information"),
-        lambda role, names: sentence(role.information, names) or drift_text(role, names) or replication_text(role),
+        lambda role, names: information_with_target(role, names) or drift_text(role, names) or replication_text(role),
         (),
         "info",
-        ("information", "drift", "replication_mode", "replication_health"),
+        ("information", "target", "drift", "replication_mode", "replication_health"),
     ),
     Column("tags", lazy("Tags"), lambda role, names: ", ".join(role.tags), _by("tags"), "tags"),
 )

@@ -21,6 +21,7 @@ from clusters.operations import repeating, undoing
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.actions import operation_label
+from clusters.presenters.words.moves import step_sentence
 from clusters.presenters.words.names import Names, names_of, subject_name
 from clusters.presenters.words.requesters import requester
 from clusters.presenters.words.sentences import original_message, sentence
@@ -205,6 +206,7 @@ def present_op(
     """Return one operation. `role` is its object, if that is a role."""
     open_ = operation.status in OPEN
     cancellable = open_ and operation.cancellable
+    step = step_sentence(role) if role and operation.status == "running" else ""
     return Op(
         dom_id=f"op-{operation.key}",
         key=operation.key,
@@ -216,7 +218,7 @@ def present_op(
         href=_href(operation, slug),
         path=_path(operation, names, role if open_ else None),
         progress=operation.progress if operation.status in ("running", "cancelling") else None,
-        text=sentence(operation.message, names),
+        text=sentence(operation.message, names) or step,
         who=requester(operation),
         reason=operation.reason,
         at=operation.ended_at or operation.requested_at,

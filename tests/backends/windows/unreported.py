@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from clustermgr.backends.windows.hyperv.summaries import TOLERANCE
 from clusters.domain.items import Disk, Node, Resource, Role, Witness
+from clusters.domain.observing import move_steps
 from clusters.domain.states import AccessState, DiskState, DiskUse, DrainState
 from clusters.domain.values.node_states import IN_SERVICE
 from tests.backends.windows.lab_comparison import ABSENT, differences
@@ -107,6 +108,7 @@ GENERAL_CODES = frozenset({
 WITHOUT_FLAG = frozenset({
     "node-without-heartbeats", "node-isolated-too-long", "migration-limit", "creating", "no-node-can-host",
     "no-possible-owner", "quorum-in-other-partition", "guest-crashed", "application-critical",
+    *(step.code for step in move_steps.STEPS),
 })  # fmt: skip
 STEPS = {
     **dict.fromkeys(("moving", "quick-migrating"), ("saving", "stopping", "starting", "restoring")),

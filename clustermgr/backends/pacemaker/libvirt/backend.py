@@ -139,7 +139,7 @@ class Libvirt:
         tasks = self._with_memory_results(observation.tasks, subjects, hosts)
         tasks = self._shutdowns.with_messages(tasks, roles, self._cluster.view)
         tasks = with_progress(tasks, self._cluster.moves_in_progress(), self._machines)
-        state = self._shutdowns.with_deadlines(state, self._cluster.view)
+        state = self._shutdowns.with_move_steps(self._shutdowns.with_deadlines(state, self._cluster.view))
         correct = partial(self._corrected, self._contradictions(subjects, by_id))
         state = with_machines(state, self._machines, sizes, correct)
         state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id)

@@ -255,6 +255,10 @@ class Migration(Protocol):
         """Return what the last migration left to know, or NOTHING."""
         ...
 
+    def move_step(self, engine: Engine, role: Role, has_arrived: bool) -> Message:
+        """Return the present step of a move or a quick migration."""
+        ...
+
     def method(self, engine: Engine, role: Role) -> MoveMethod:
         """Return the method that the cluster would choose itself."""
         ...

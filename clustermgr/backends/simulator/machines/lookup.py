@@ -7,7 +7,7 @@ from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import Check
 from clusters.domain.items import Resource
 from clusters.domain.messages import NOTHING, Message, say
-from vms.domain.items import Heartbeat, VirtualMachine
+from vms.domain.items import Heartbeat, OfflineAction, VirtualMachine
 from vms.domain.volumes import needed_volumes
 
 MACHINE = "virtual-machine"
@@ -54,3 +54,8 @@ def healthy_heartbeat(engine: Engine, vm: VirtualMachine) -> Heartbeat:
     """Return the heartbeat of a healthy guest; with monitored services it includes them (P20)."""
     watched = engine.profile.application_monitoring and vm.monitor_applications and vm.monitored_services
     return Heartbeat.APPLICATIONS_HEALTHY if watched else Heartbeat.OK
+
+
+def last_offline_action(engine: Engine, vm: VirtualMachine) -> OfflineAction:
+    """Return the action with which the machine began to go offline."""
+    return OfflineAction(int(engine.memo.get(f"offline-action:{vm.role}", vm.offline_action)))

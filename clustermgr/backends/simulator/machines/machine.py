@@ -5,7 +5,12 @@ from dataclasses import dataclass, replace
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import AS_CONFIGURED, SAVE, ResourceOutcome
 from clustermgr.backends.simulator.machines import guests, health, host_power, machine_settings
-from clustermgr.backends.simulator.machines.lookup import healthy_heartbeat, machine_of, unusable_volumes
+from clustermgr.backends.simulator.machines.lookup import (
+    healthy_heartbeat,
+    last_offline_action,
+    machine_of,
+    unusable_volumes,
+)
 from clustermgr.backends.simulator.roles.resources import FixedTimeResource
 from clustermgr.backends.simulator.storage import volumes
 from clusters.domain.items import ActiveFault, Resource
@@ -86,7 +91,7 @@ class MachineResource:
     def stopped(self, engine: Engine, resource: Resource, manner: str) -> None:
         vm = machine_of(engine, resource.role)
         ends = Power.SAVED if vm.power is Power.SAVING else Power.OFF
-        action = OfflineAction(int(engine.memo.get(f"offline-action:{vm.role}", vm.offline_action)))
+        action = last_offline_action(engine, vm)
         _set_stopped(engine, vm, ends)
         engine.log(STOP_EVENTS[action], Key("role", vm.role), vm.owner, vm=vm.name)
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import MigrationStage
-from clustermgr.backends.simulator.machines.lookup import machine_of, resource_of, unusable_volumes
+from clustermgr.backends.simulator.machines.lookup import last_offline_action, machine_of, resource_of, unusable_volumes
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -14,6 +14,7 @@ from clusters.domain.states import DiskUse, RoleState
 from vms.domain import migration
 from vms.domain.items import Heartbeat, MigrationState, Power
 from vms.domain.needs import NEEDED_ON_TARGET
+from vms.domain.offline import move_step
 
 SETUP_MS = round(migration.SETUP_SECONDS * 1000)
 STATES = {"setup": MigrationState.SETUP, "transfer": MigrationState.TRANSFER, "move": MigrationState.MOVE}
@@ -35,6 +36,10 @@ class MachineMigration:
         """Return why the last live migration failed, until the machine moves or stops."""
         failure = machine_of(engine, role.id).migration_failure
         return say("live-migration-failed", why=to_parameter((failure,))) if failure else NOTHING
+
+    def move_step(self, engine: Engine, role: Role, has_arrived: bool) -> Message:
+        vm = machine_of(engine, role.id)
+        return move_step(vm.power, last_offline_action(engine, vm), has_arrived)
 
     def method(self, engine: Engine, role: Role) -> MoveMethod:
         """Return live migration for priorities from MoveTypeThreshold, otherwise quick migration (D05-D07)."""

@@ -8,6 +8,7 @@ from clusters.domain.editing.dependencies import role_state_of
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.observing.lifecycle import ROLE_STATUSES, role_severity
+from clusters.domain.observing.move_steps import general_step
 from clusters.domain.states import DrainState, NodeState, ResourceState, RoleState
 from clusters.domain.values.item_copies import changed
 
@@ -86,11 +87,15 @@ def _information(engine: Engine, role: Role, resources: tuple[Resource, ...], st
         return failed[0].information or say("resource-failed", resource=failed[0].name)
     if status == "partial":
         return say("resources-offline")
+    migration = engine.migration_of(role)
+    change = engine.role_changes.get(role.id)
+    if change and change.word == status:
+        has_arrived = change.node == role.owner
+        return migration.move_step(engine, role, has_arrived) if migration else general_step(has_arrived)
     # After a drain, the role says why it is still there.
     is_drained = role.id in engine.stayed and engine.facts.node(role.owner).drain in UNFINISHED
     if is_drained:
         return engine.stayed[role.id]
-    migration = engine.migration_of(role)
     return migration.information(engine, role) if migration else NOTHING
 
 

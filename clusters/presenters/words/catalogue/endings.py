@@ -6,6 +6,13 @@ from clusters.presenters.words.catalogue.evidence import cause
 from clusters.presenters.words.sentences import Sentences
 
 SENTENCES = Sentences({
+    "move-going-offline": lazy("Step 1 of 2: going offline."),
+    "move-saving": lazy("Step 1 of 2: saving."),
+    "move-shutting-down": lazy("Step 1 of 2: shutting down."),
+    "move-turning-off": lazy("Step 1 of 2: turning off."),
+    "move-coming-online": lazy("Step 2 of 2: coming online."),
+    "move-restoring": lazy("Step 2 of 2: restoring."),
+    "move-starting": lazy("Step 2 of 2: starting."),
     "draining": lazy("Draining: %(done)s of %(total)s roles moved."),
     "drain-failed": lazy(
         "The drain stopped because %(roles)s could not leave this node. Move or stop what remains, then drain "

@@ -7,6 +7,7 @@ import pytest
 
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Role
@@ -15,7 +16,7 @@ from clusters.domain.operations import Phase
 from tests.backends.pacemaker.acting.test_resume_with_failback import replay_recording
 from tests.backends.pacemaker.machines.test_libvirt import HEALTHY, cluster, machine_statistics
 from tests.backends.pacemaker.recordings import RecordedNode
-from vms.domain.commands import SaveMachine, ShutDownMachine, TurnOffMachine
+from vms.domain.commands import QuickMigrate, SaveMachine, ShutDownMachine, TurnOffMachine
 
 DESTROY = (*VIRSH, "destroy", "--domain", "vm1")
 DESTROYED = "event 'lifecycle' for domain 'vm1': Stopped Destroyed"
@@ -116,3 +117,28 @@ async def test_saving_a_machine_shows_no_shutdown_message() -> None:
     await backend.submit("k", SaveMachine("vm1"))
     replay_recording(nodes.values(), "healthy", stopping)
     assert (await backend.observe("")).tasks["k"].message.code == ""
+
+
+@pytest.mark.parametrize(
+    ("command", "doing", "code"),
+    [
+        (QuickMigrate("vm1", "2"), "Stopping", "move-saving"),
+        (QuickMigrate("vm1", "2"), "Starting", "move-restoring"),
+        (SaveMachine("vm1"), "Stopping", ""),
+    ],
+)
+async def test_only_a_moving_machine_says_its_step(command, doing, code):
+    backend, nodes = cluster("healthy", HEALTHY)
+    await backend.observe("")
+    await backend.submit("k", command)
+    move = MoveConstraint("k", "vm1", "node2", MoveKind.QUICK).xml() if code else ""
+
+    def under_way(out):
+        out = out.replace(' epoch="', ' epoch="8')
+        return stopping(out, "Started").replace("Stopping", doing).replace("</constraints>", f"{move}</constraints>")
+
+    replay_recording(nodes.values(), "healthy", under_way)
+    observation = await backend.observe("")
+    role = observation.state.find(Role, "vm1")
+    assert (observation.tasks["k"].phase, role.status) == (Phase.RUNNING, doing.lower())
+    assert role.information.code == code

@@ -114,9 +114,11 @@ async def test_f07_many_quick_migrations_at_once():
 async def saves_and_restores(console, kind):
     key = await accepted(console, kind, to="N2")
     await shows_power(console, Power.SAVING)
+    await console.until(lambda: console.find(Role, VM).information.code == "move-saving")
     assert console.owner(VM) == "N1"
     console.lab.advance(15)
     await shows_power(console, Power.RESTORING)
+    await console.until(lambda: console.find(Role, VM).information.code == "move-restoring")
     assert (console.owner(VM), console.tasks[key][-1].phase) == ("N2", Phase.RUNNING)
     await succeeds(console, key)
     assert is_on("N2")(console)

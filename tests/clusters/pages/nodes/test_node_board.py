@@ -12,6 +12,7 @@ from django.utils import timezone
 from clusters.contract.backend import Reading
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
+from clusters.domain.observing import move_steps
 from clusters.domain.states import DrainState, NodeState
 from clusters.models import Cluster, Incident
 from clusters.presenters.board.board import present_board
@@ -216,3 +217,22 @@ def test_users_choose_the_size_of_the_tiles(bob: Client, cluster: Cluster) -> No
 def test_the_server_says_which_nodes_have_roles_with_a_name_or_tag(bob: Client) -> None:
     assert bob.get("/clusters/ams/node-matches/?q=DC-02").json() == ["ams-hv03"]
     assert bob.get("/clusters/ams/node-matches/?q=nowhere").json() == []
+
+
+def test_a_quick_migration_shows_its_step_and_its_target(cluster, bob):
+    role = state_of(cluster).find(Role, "exch-02")
+    saving = replace(role, status="quick-migrating", progress=None, information=move_steps.SAVING)
+    sample_cluster.store(cluster, instead=(saving,))
+    cluster.refresh_from_db()
+    assert tile(cluster, "ams-hv03", "exch-02").text == "Saving → AMS-HV06"
+    assert "To AMS-HV06. Step 1 of 2: saving." in page_of(bob, "/clusters/ams/roles/?q=exch-02").text()
+
+
+@pytest.mark.parametrize("view", ["board", "list"])
+def test_nodes_are_sorted_by_the_numbers_in_their_names(cluster, bob, view):
+    names = ["N1", "N2", "n3", "N10", "N11", "N100"]
+    renamed = [replace(node, name=name) for node, name in zip(state_of(cluster).nodes(), reversed(names), strict=True)]
+    sample_cluster.store(cluster, instead=tuple(renamed))
+    main = next(found for found in page_of(bob, f"{NODES}?view={view}").walk() if found.tag == "main")
+    shown = [found.attrs.get("data-name") for found in main.walk()]
+    assert [name for name in shown if name in names] == names

@@ -26,7 +26,8 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
 from clusters.domain.state import State
 from vms.domain.commands import QuickMigrate, SaveMachine, ShutDownMachine, TurnOffMachine
-from vms.domain.items import OfflineAction
+from vms.domain.items import OfflineAction, Power
+from vms.domain.offline import EFFECTS, move_step
 
 MAX_REMEMBERED = 512
 STOP_SECONDS = 20  # Pacemaker's default timeout of an operation
@@ -42,6 +43,8 @@ class Shutdowns:
     def __init__(self) -> None:
         self._stops: dict[str, tuple[str, OfflineAction]] = {}  # role and action, by key of the operation
         self._turned_off: set[str] = set()  # keys of operations
+        self._moves: set[str] = set()  # likewise
+        self._moving: set[str] = set()  # roles
         self._roles: Mapping[str, str] = {}  # by name of the machine
         self._in_progress: dict[str, OfflineAction] = {}  # by role
 
@@ -49,9 +52,12 @@ class Shutdowns:
         """Remember a command that stops a machine."""
         if view and (stop := _stop_of(command, view)):
             self._stops[key] = stop
+            if isinstance(command, MoveRole | QuickMigrate):
+                self._moves.add(key)
             for old in list(self._stops)[:-MAX_REMEMBERED]:
                 del self._stops[old]
                 self._turned_off.discard(old)
+                self._moves.discard(old)
 
     def read_event(self, line: str) -> None:
         """Read an event of a hypervisor: it may say that a guest was turned off during its shutdown."""
@@ -63,10 +69,13 @@ class Shutdowns:
     def with_messages(self, tasks: Mapping[str, Task], roles: Mapping[str, str], view: View | None) -> dict[str, Task]:
         """Return the tasks with messages about their guests. `roles` are by name of the machine."""
         self._roles, self._in_progress, tasks_with_messages = roles, {}, dict(tasks)
+        self._moving = set()
         for key, (role, action) in self._stops.items():
             task = tasks.get(key)
             if task and task.phase is Phase.RUNNING:
                 self._in_progress[role] = action
+                if key in self._moves:
+                    self._moving.add(role)
             if task and task.phase is Phase.SUCCEEDED and key in self._turned_off:
                 tasks_with_messages[key] = replace(task, message=say("guest-turned-off", role=role))
             elif task and task.phase is Phase.RUNNING and not task.message and view and is_stopping(role, view):
@@ -88,6 +97,21 @@ class Shutdowns:
         )
         changes = ((key_of(role), replace(role, information=message)) for role, message in messages if message)
         return state.with_changes(changes)
+
+    def with_move_steps(self, state: State) -> State:
+        """Return the state in which moving machines say their step. Pacemaker only reports a stop and a start."""
+        roles = (state.find(Role, role) for role in sorted(self._moving))
+        return state.with_changes(
+            (key_of(role), replace(role, information=_step(role, self._in_progress[role.id])))
+            for role in roles
+            if role and role.status in ("stopping", "starting") and not role.information
+        )
+
+
+def _step(role: Role, action: OfflineAction) -> Message:
+    if role.status == "stopping":
+        return move_step(EFFECTS[action].through, action, has_arrived=False)
+    return move_step(Power.RESTORING if action is OfflineAction.SAVE else Power.STARTING, action, has_arrived=True)
 
 
 def is_stopping(role: str, view: View) -> bool:
@@ -140,7 +164,7 @@ def _stop_of(command: Command, view: View) -> tuple[str, OfflineAction] | None:
 def _deadline_message(role: str, action: OfflineAction | None, view: View) -> Message:
     """Return a message that says when the guest is turned off, or NOTHING if it is not shutting down."""
     definition = definition_of(role, view)
-    action = action or offline_action(definition)
+    action = offline_action(definition) if action is None else action
     if definition is None or action not in SHUTDOWNS:
         return NOTHING
     return say("guest-shutdown-requested", seconds=_seconds_until_turned_off(definition, action, view))
