@@ -1,5 +1,7 @@
 """Alerts: who receives them, rules, quiet hours, silences, and the messages with their delivery."""
 
+from datetime import datetime
+
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
@@ -34,6 +36,10 @@ class AlertAddress(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+    def receives_since(self, cluster: Cluster) -> datetime:
+        """Return from when on events are reported: none from before the address, or from the demo's first hour."""
+        return max(self.created_at, cluster.demo_loaded_at or self.created_at)
 
     def receives(self, cluster: Cluster) -> bool:
         """Return whether the cluster is selected. "All clusters" leaves out copies, whose failures are rehearsed."""

@@ -1,7 +1,7 @@
 """Simulates the first hour of a new demo cluster, so that its history and its graphs are not empty.
 
-The simulator and the controller work as always, but with a clock that passes the hour in seconds. Everything that they
-record has happened in the simulated cluster at the time that is shown.
+The simulator, the controller and the incidents work as always, but with a clock that passes the hour in seconds.
+Everything that they record has happened in the simulated cluster at the time that is shown.
 """
 
 import asyncio
@@ -14,13 +14,15 @@ from django.contrib.auth.models import User
 from django.utils import timezone
 
 from clustermgr.server.backend_table import create_simulator
-from clusters.domain.commands import Command, PauseNode, ResumeNode
+from clusters.domain.commands import ClearFault, Command, InjectFault, PauseNode, ResumeNode
+from clusters.domain.faults import Fault, FaultType
 from clusters.domain.operations import OPEN
+from clusters.incidents.evaluator import Evaluator
 from clusters.ledger import lease, processes
-from clusters.models import Cluster, Operation
+from clusters.models import Cluster, Ledger, Operation
 from clusters.operations import services
 from clusters.operations.controller import Controller
-from vms.domain.commands import LiveMigrate
+from vms.domain.commands import LiveMigrate, QuickMigrate
 
 HOUR = timedelta(hours=1)
 IDLE_STEP = timedelta(minutes=1)  # the graphs have one value a minute
@@ -31,18 +33,29 @@ REQUESTER = "demo"
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """An operation of the first hour, and how long after its beginning it is requested."""
+    """An operation of the first hour, and how long after its beginning it is requested.
+
+    `watched`: for so long, the cluster is observed often although the operation has ended.
+    """
 
     after: timedelta
     command: Command
     reason: str
+    watched: timedelta = timedelta()
 
 
+FAILED_NODE = "AMS-HV04"
+FAILURE = "Example of a node failure"
+RESTARTED = "SQL-PROD-02 FS-PROD-02 APP-PROD-04 WEB-PROD-02 WEB-PROD-08 VDI-02 VDI-08 APP-TEST-02 BUILD-02".split()
+MOVES_BACK = (QuickMigrate("APP-TEST-08", FAILED_NODE), *(LiveMigrate(name, FAILED_NODE) for name in RESTARTED))
 REQUESTS = {
     "amsterdam": (
         Request(timedelta(minutes=14), LiveMigrate("WEB-PROD-03"), "Example of a live migration"),
         Request(timedelta(minutes=27), PauseNode("AMS-HV01"), "Example of maintenance"),
         Request(timedelta(minutes=36), ResumeNode("AMS-HV01"), "Example of maintenance"),
+        Request(timedelta(minutes=44), InjectFault(Fault(FaultType.POWER, FAILED_NODE)), FAILURE, timedelta(minutes=1)),
+        Request(timedelta(minutes=49), ClearFault(FaultType.POWER, FAILED_NODE), FAILURE),
+        *(Request(timedelta(minutes=53), move, "Back to the repaired node") for move in MOVES_BACK),
     )
 }
 """By sample."""
@@ -96,25 +109,39 @@ async def _simulate(cluster: Cluster, term: int, clock: _Clock) -> None:
     backend = create_simulator(cluster, clock.seconds, checkpoint_s=2 * HOUR.total_seconds())
     # With the clock of the simulation as stopwatch, the graphs have no gaps on a slow computer.
     controller = Controller(cluster.pk, backend, term, clock=clock.moment, stopwatch=clock.seconds)
-    began = clock.now
+    evaluator = Evaluator(cluster.pk, term)
+    began = watched_until = clock.now
     is_busy = False
     requests = list(REQUESTS.get(cluster.options["sample"], ()))
     while clock.now < timezone.now():
-        if requests and clock.now - began >= requests[0].after:
+        while requests and clock.now - began >= requests[0].after:
+            watched_until = clock.now + requests[0].watched
             await _in_thread(_request)(cluster, requests.pop(0), clock.now)
             is_busy = True
-        await controller.step()
+        has_changed = await controller.step() is not None
         is_busy = is_busy and await _in_thread(_has_open_operations)(cluster)
-        clock.now += BUSY_STEP if is_busy else IDLE_STEP
+        # Not during a drain: its progress is measured against the last response, which has the real time.
+        if has_changed and not is_busy:
+            await _in_thread(_evaluate)(evaluator, clock.now)
+        clock.now += BUSY_STEP if is_busy or clock.now < watched_until else IDLE_STEP
     # The last step may be up to a minute ago, and the cluster continues from its last observation.
     clock.now = timezone.now()
     await controller.step()
     await backend.close()
 
 
+def requester() -> User:
+    """Return who requests the work of the demo, because no real user has."""
+    return User(username=REQUESTER, is_superuser=True)
+
+
+def _evaluate(evaluator: Evaluator, now: datetime) -> None:
+    evaluator.evaluate(Ledger.objects.get(cluster_id=evaluator.cluster_id), {}, now)
+
+
 def _request(cluster: Cluster, request: Request, at: datetime) -> None:
-    """Request the operation in the name of the demo, because no real user has."""
-    operation = services.request(cluster, request.command, User(username=REQUESTER, is_superuser=True), request.reason)
+    # A rule for all clusters may ask for approval, but nobody can approve in an hour that is over.
+    operation = services.request(cluster, request.command, requester(), request.reason, is_cleared=True)
     Operation.objects.filter(pk=operation.pk).update(requested_at=at)
 
 

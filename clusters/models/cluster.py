@@ -1,6 +1,7 @@
 """The configuration of a cluster: its name, backend and connection."""
 
 from collections.abc import Iterable
+from datetime import UTC, datetime
 from secrets import token_hex
 
 from django.db import models
@@ -44,6 +45,14 @@ class Cluster(models.Model):
     def is_copy(self) -> bool:
         """Return without a query whether this is a simulated cluster that has a row in `Copy`."""
         return isinstance(self.options, dict) and self.options.get("sample") == COPY_SAMPLE
+
+    @property
+    def demo_loaded_at(self) -> datetime | None:
+        """Return when `loaddemo` added this cluster. Its history before that time was simulated afterwards."""
+        try:
+            return datetime.fromisoformat(self.options["loaded"]).astimezone(UTC)
+        except (KeyError, TypeError, ValueError, OverflowError):
+            return None
 
     @property
     def key_prefix(self) -> str:

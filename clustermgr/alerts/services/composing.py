@@ -104,6 +104,6 @@ def _is_meant_for(address: AlertAddress, incident: Incident) -> bool:
     level = incident.highest_level if incident.ended_at else incident.level
     return (
         level >= address.least_level
-        and address.created_at <= incident.recorded_at
+        and address.receives_since(incident.cluster) <= incident.recorded_at
         and address.receives(incident.cluster)
     )

@@ -126,7 +126,7 @@ def _changed_incidents(cluster_id: int, seq: int, since: datetime) -> QuerySet[I
 def _is_meant_for(address: AlertAddress, cluster: Cluster, event: _Event) -> bool:
     """Return whether the address receives events of this cluster and level, and is older than the event."""
     is_important = not isinstance(event.row, Incident) or event.row.highest_level >= address.least_level
-    return is_important and address.receives(cluster) and address.created_at <= event.at
+    return is_important and address.receives(cluster) and address.receives_since(cluster) <= event.at
 
 
 def _time(value: datetime) -> str:

@@ -19,7 +19,7 @@ from clusters.presenters.words.sentences import sentence
 
 SIZED = "sized"
 BALANCER = "AutoBalancerMode"
-OPTIONS_OF_SAMPLES = ("sample", "began", BALANCER)
+OPTIONS_OF_SAMPLES = ("sample", "began", "loaded", BALANCER)
 OPTIONS = (*OPTIONS_OF_SAMPLES, "profile", "nodes", "machines", "name", "cluster_name", "address", "node_names")
 NODE_PREFIX_LETTERS = 10  # NetBIOS names have 15
 

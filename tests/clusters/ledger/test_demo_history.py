@@ -1,19 +1,26 @@
-from datetime import timedelta
+from datetime import UTC, timedelta
 from itertools import pairwise
 
 import pytest
 from django.core.management import call_command
 from django.utils import timezone
 
+from clustermgr.alerts.models import AlertAddress, AlertMessage
+from clustermgr.alerts.services import composing
+from clustermgr.rehearsals.domain.results import Obstacle, Verdict
+from clustermgr.rehearsals.models import DrillRun
+from clustermgr.server.backend_table.rehearsals import MACHINES, run_all
 from clusters.domain.keys import Key
 from clusters.domain.operations import Status
+from clusters.ledger import snapshots
 from clusters.ledger.readings import recorder
 from clusters.ledger.readings import stored as readings
 from clusters.ledger.simulator_store import CHECKPOINT
-from clusters.models import Blob, Cluster, Ledger, LogEntry, Operation, Transition
+from clusters.models import Blob, Cluster, Incident, Ledger, LogEntry, Operation, Transition
 
 pytestmark = pytest.mark.django_db(transaction=True)
-NODES = {"amsterdam": "AMS-HV04", "utrecht": "UTR-HV01"}
+STORY = ["live-migrate", "pause-node", "resume-node", "inject-fault", "clear-fault"]
+NODES = {"amsterdam": "AMS-HV03", "utrecht": "UTR-HV01"}
 
 
 def test_a_new_demo_has_an_hour_of_history_until_now(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -33,12 +40,34 @@ def test_a_new_demo_has_an_hour_of_history_until_now(monkeypatch: pytest.MonkeyP
         minutes = readings.recent(cluster.pk, Key("node", NODES[cluster.slug]), latest_at).means
         assert all(reading.cpu for reading in minutes[1:])
     operations = list(Operation.objects.order_by("id"))
-    assert [operation.action for operation in operations] == ["live-migrate", "pause-node", "resume-node"]
+    assert [operation.action for operation in operations[:5]] == STORY
     assert {operation.status for operation in operations} == {Status.SUCCEEDED}
     for operation in operations:
         assert began < operation.requested_at < operation.ended_at < now - latest
-    assert all(first.ended_at < second.requested_at for first, second in pairwise(operations))
+    assert all(first.ended_at < second.requested_at for first, second in pairwise(operations[:6]))
     drained = Transition.objects.filter(what="owner", kind="role", cause="drain")
     assert drained.exists()
     assert not drained.exclude(at__range=(operations[1].requested_at, operations[1].ended_at)).exists()
     assert LogEntry.objects.filter(at__gt=began, at__lt=now).count() == LogEntry.objects.count() > 0
+    incident = Incident.objects.get()
+    assert (incident.rule, incident.key) == ("node-down", "AMS-HV04")
+    assert operations[3].requested_at <= incident.began_at < operations[4].requested_at < incident.ended_at
+    assert [role["state"] for role in incident.roles] == ["restarted"] * 9
+    assert {
+        snapshots.current(incident.cluster_id).state.get(Key("role", role["id"])).owner for role in incident.roles
+    } == {"AMS-HV04"}
+    assert not DrillRun.objects.exists()
+
+
+@pytest.mark.slow
+def test_the_demo_has_a_weakness_that_no_node_failure_meets_and_its_past_raises_no_alert() -> None:
+    AlertAddress.objects.create(name="Desk", service="email", created_at=timezone.now() - timedelta(days=1))
+    call_command("loaddemo", rehearse=True)
+    Ledger.objects.update(lease_holder="console")
+    composing.compose("console", timezone.now())
+    assert not AlertMessage.objects.exists()
+    cluster = DrillRun.objects.get(cluster__slug="amsterdam", ended_at=None).cluster
+    now = snapshots.current(cluster.pk)
+    report = run_all(now.state, now.at, UTC, MACHINES, lambda _: None)
+    assert (Obstacle.ONE_VOLUME, "DC-PROD") in {(finding.obstacle, finding.group) for finding in report.findings}
+    assert {outcome.verdict for outcome in report.outcomes if outcome.case.drill != "volume"} == {Verdict.SURVIVES}

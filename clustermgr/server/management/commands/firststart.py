@@ -34,6 +34,7 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--host", default=text("HOST", "127.0.0.1"))
         parser.add_argument("--port", type=int, default=number("PORT", 8000, 0))
+        parser.add_argument("--rehearse", action="store_true", help="let the console run the demo's rehearsals once")
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Create what is missing, then print the address and how to sign in."""
@@ -43,7 +44,7 @@ class Command(BaseCommand):
             write_password(password_file, secrets.token_urlsafe(_PASSWORD_BYTES))
             User.objects.create_superuser(NAME, password=_password_in(password_file))
             if not Cluster.objects.exists():
-                call_command("loaddemo")
+                call_command("loaddemo", rehearse=options["rehearse"])
         self.stdout.write(f"\nOpen      {web_address(options['host'], options['port'])}")
         self.stdout.write(f"Sign in   {login(password_file)}\n")
 
