@@ -6,8 +6,9 @@ from datetime import datetime
 
 from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.interruptions import QUORUM
-from clusters.domain.incidents.outcomes import as_in_state, is_running
-from clusters.domain.incidents.rules import RuleCode, family
+from clusters.domain.incidents.outcomes import as_in_state, is_running, level_of
+from clusters.domain.incidents.problems import find_causes
+from clusters.domain.incidents.rules import STATE_RULES, IncidentLevel, RuleCode, family
 from clusters.domain.items import Role
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
@@ -16,7 +17,7 @@ from clusters.domain.states import INTERNAL_ROLES
 def incident_before(incident: Incident, end: datetime, state: State) -> Incident | None:
     """Return the incident as it was just before `end`, when the cluster had this state; None if it began later.
 
-    Only its last level and summary are stored. Of former failures, the roles are not always known.
+    Only its last summary is stored. Of former failures, the roles are not always known.
     """
     if incident.began_at < end:
         roles = (_role_before(role, incident, end, state) for role in incident.roles)
@@ -26,7 +27,8 @@ def incident_before(incident: Incident, end: datetime, state: State) -> Incident
             cause_ended_at=_if_before(incident.cause_ended_at, end),
             ended_at=_if_before(incident.ended_at, end),
         )
-        return replace(then, roles=(*then.roles, *_unknown_roles(then, state)))
+        level = then.level if then.ended_at else max([_level_of_cause(then, state), *map(level_of, then.roles)])
+        return replace(then, level=level, roles=(*then.roles, *_unknown_roles(then, state)))
     failures = [failure for failure in incident.earlier if failure.began_at < end]
     if not failures:
         return None
@@ -42,6 +44,16 @@ def incident_before(incident: Incident, end: datetime, state: State) -> Incident
         earlier=tuple(earlier),
     )
     return incident_before(former, end, state)
+
+
+def _level_of_cause(incident: Incident, state: State) -> IncidentLevel:
+    """Return how bad the problem itself was. The stored level is the last one, often that of a waiting role."""
+    if incident.cause_ended_at:
+        return IncidentLevel.WARNING
+    if incident.rule == RuleCode.NODE_DOWN:  # also before the cluster noticed it, and while the node started
+        return IncidentLevel.CRITICAL
+    problems = find_causes(state, {}) if incident.rule in STATE_RULES else ()
+    return next((problem.level for problem in problems if problem.identity == incident.identity), incident.level)
 
 
 def _unknown_roles(incident: Incident, state: State) -> Iterator[AffectedRole]:

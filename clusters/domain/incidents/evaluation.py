@@ -114,7 +114,7 @@ class _Evaluation:
             incident = self.incidents[identity]
             is_over = incident.cause_ended_at is not None and all(role.state in SETTLED for role in roles.values())
             levels = [incident.level if incident.cause_ended_at is None else IncidentLevel.WARNING]
-            level = incident.level if is_over else max(levels + [_level(role) for role in roles.values()])
+            level = incident.level if is_over else max(levels + [outcomes.level_of(role) for role in roles.values()])
             self.incidents[identity] = replace(
                 incident,
                 roles=tuple(roles.values()),
@@ -218,8 +218,10 @@ class _Evaluation:
             if identity[1] == change.key and role.status == outcomes.MOVE_BLOCKED:
                 began_at = self._at  # its own incident began with a failed live migration, which did not stop it
             unknown = AffectedRole(role.id, role.name, IncidentOutcome.UNKNOWN, role.owner, self._at)
+            # One step can contain both the failure and the restarts, however long after the failure it is observed.
+            stopped = began_at if identity in self._beginnings else stopped_at(began_at, self._at)
             roles = self._roles_of(identity)
-            roles[role.id] = interrupted(roles.get(role.id, unknown), stopped_at(began_at, self._at))
+            roles[role.id] = interrupted(roles.get(role.id, unknown), stopped)
 
     def _follow(self, identity: Identity, change: RoleChange, last: Transition | None) -> None:
         """Update the outcome of a role in its incident."""
@@ -249,12 +251,3 @@ def _is_quorum_lost(problem: ObjectProblem, former: Incident) -> bool:
 
 def _is_long_over(incident: Incident, now: datetime) -> bool:
     return incident.ended_at is not None and now - incident.ended_at > RETURNS_WITHIN
-
-
-def _level(role: AffectedRole) -> IncidentLevel:
-    """Return how bad it is that the role does not run."""
-    if role.state is IncidentOutcome.FAILED or (
-        role.state is IncidentOutcome.WAITING and role.reason != outcomes.NEEDS_OPERATOR
-    ):
-        return IncidentLevel.CRITICAL
-    return IncidentLevel.WARNING

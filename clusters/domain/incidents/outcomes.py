@@ -5,6 +5,7 @@ from datetime import datetime
 
 from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
 from clusters.domain.incidents.maintenance import is_held, is_planned
+from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import Role
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING, Message, say
@@ -64,6 +65,12 @@ def as_in_state(affected: AffectedRole, role: Role, since: datetime) -> Affected
 def is_running(role: Role) -> bool:
     """Return whether the role runs and is monitored."""
     return _outcome(role) is IncidentOutcome.RESTARTED
+
+
+def level_of(role: AffectedRole) -> IncidentLevel:
+    """Return how bad it is that the role does not run."""
+    is_stuck = role.state is IncidentOutcome.WAITING and role.reason != NEEDS_OPERATOR
+    return IncidentLevel.CRITICAL if is_stuck or role.state is IncidentOutcome.FAILED else IncidentLevel.WARNING
 
 
 def _outcome(role: Role) -> IncidentOutcome:

@@ -21,13 +21,12 @@ from clusters.models import Cluster
 from clusters.models import Incident as Row
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import state_of
-from clusters.presenters.incidents.texts import incident_title, level_mark, restarted_text, unsettled_text
+from clusters.presenters.incidents.texts import cause_text, incident_title, level_mark, restarted_text, unsettled_text
 from clusters.presenters.lists.down import are_down
 from clusters.presenters.lists.summary import ContactSummary, summarize
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import names_of
-from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
 PERIODS = (30, 365)  # days
@@ -102,7 +101,7 @@ def present_incidents(clusters: Collection[Cluster], chosen: IncidentFilter) -> 
     return IncidentList(
         _headline(lines),
         lines,
-        tuple(present_cause(by_id[rows[0].cluster_id], rows) for rows in _closed_causes(closed_rows[:MAX_CLOSED])),
+        tuple(present_cause(by_id[rows[0].cluster_id], rows) for rows in joined_paths(closed_rows[:MAX_CLOSED])),
         chosen.days,
         len(closed_rows) > MAX_CLOSED,
         bool(chosen.query or chosen.cluster),
@@ -119,7 +118,7 @@ def open_causes(rows: Iterable[Row]) -> list[list[Row]]:
     return sorted(causes, key=lambda cause: place[cause[0]])
 
 
-def _closed_causes(rows: Iterable[Row]) -> list[list[Row]]:
+def joined_paths(rows: Iterable[Row]) -> list[list[Row]]:
     """Return each incident by itself, except those of paths that were lost at the same moment."""
 
     def cause(row: Row) -> Hashable:
@@ -135,14 +134,19 @@ def present_cause(cluster: Cluster, rows: Sequence[Row]) -> IncidentLine:
     nodes = lost_paths(rows[0].rule, summary_of(rows[0]))
     if not (others and nodes):
         return replace(first, text=" ".join((first.text, *(line.text for line in others))))
-    names = names_of(state_of(cluster))
-    figures = {"nodes": ", ".join(names.get(node, node) for node in nodes), "count": len(rows)}
     return replace(
         first,
-        title=_("%(nodes)s: no direct path to %(count)s volumes") % figures,
+        title=paths_title(cluster, rows),
         text=", ".join(sorted(row.name for row in rows)),
         at=min(row.began_at for row in rows),
     )
+
+
+def paths_title(cluster: Cluster, rows: Sequence[Row]) -> str:
+    """Return one title for the incidents of several volumes to which the same nodes lost their path."""
+    names = names_of(state_of(cluster))
+    nodes = ", ".join(names.get(node, node) for node in lost_paths(rows[0].rule, summary_of(rows[0])))
+    return _("%(nodes)s: no direct path to %(count)s volumes") % {"nodes": nodes, "count": len(rows)}
 
 
 def earlier_incidents_href(cluster: Cluster, name: str) -> str:
@@ -195,7 +199,7 @@ def _text(cluster: Cluster, incident: Incident) -> str:
     if not incident.roles:
         # The title says the same, and is in the past tense after the end.
         is_said = incident.ended_at and incident.summary.code == f"incident-{incident.rule}"
-        happened = ("" if is_said else sentence(incident.summary, names_of(state_of(cluster))), "")
+        happened = ("" if is_said else cause_text(incident, names_of(state_of(cluster))), "")
     down = [role.name for role in incident.roles if role.state in DOWN and Key(Role.kind, role.id) != incident.subject]
     often = _("Occurred %(times)s times. The last failure is shown.") % {"times": incident.times}
     return " ".join(

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from django.utils.functional import Promise
+from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as lazy
-from django.utils.translation import ngettext
 
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
@@ -14,6 +14,8 @@ from clusters.domain.items import Role
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.presenters.words.catalogue.refusals import operation
+from clusters.presenters.words.names import Names
+from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark, role_mark
 
 _LEVELS: Mapping[IncidentLevel, tuple[str, Promise]] = {
@@ -113,6 +115,13 @@ def incident_title(incident: Incident) -> str:
         "name": incident.name,
         "action": operation(dict(incident.summary.params).get("action", "")),
     }
+
+
+def cause_text(incident: Incident, names: Names) -> str:
+    """Return what is wrong. A cause that is gone must not read as if it were still there."""
+    text = sentence(incident.summary, names)
+    is_past = incident.cause_ended_at or incident.ended_at
+    return gettext("At the time: %(cause)s") % {"cause": text} if text and is_past and incident.is_observed else text
 
 
 def restarted_text(roles: Iterable[AffectedRole]) -> str:

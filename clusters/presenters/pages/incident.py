@@ -17,6 +17,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.steps import NextStep, next_steps, subject_href, waits_for_quorum
 from clusters.presenters.incidents.texts import (
     BY_SEVERITY,
+    cause_text,
     count_outcomes,
     incident_title,
     level_mark,
@@ -132,7 +133,7 @@ def present_incident(cluster: Cluster, row: Row) -> IncidentDetails:
         lasted="" if incident.lasted is None else duration(incident.lasted),
         times=incident.times,
         earlier=tuple(_earlier(failure, names) for failure in reversed(incident.earlier)),
-        summary="" if _is_said(incident) else sentence(incident.summary, names),
+        summary="" if _is_said(incident) else cause_text(incident, names),
         outcome=restarted_text(incident.roles),
         subject=incident.name,
         subject_href=subject_href(cluster, incident.subject),
@@ -163,7 +164,6 @@ def _is_said(incident: Incident) -> bool:
 
 
 def _present_role(cluster: Cluster, incident: Incident, role: AffectedRole, names: Names) -> RoleOutcome:
-    is_running = role.state is IncidentOutcome.RESTARTED
     reason = sentence(role.reason, names)
     if role.state is IncidentOutcome.WAITING and not reason and waits_for_quorum(incident):
         reason = _("This role can start when the cluster has its quorum again.")
@@ -174,8 +174,13 @@ def _present_role(cluster: Cluster, incident: Incident, role: AffectedRole, name
         reason,
         names.get(role.node, role.node),
         role.since,
-        duration(incident.restarted_after(role)) if is_running and incident.is_observed else "",
+        duration(incident.restarted_after(role)) if _is_timed(incident, role) else "",
     )
+
+
+def _is_timed(incident: Incident, role: AffectedRole) -> bool:
+    """Return whether the role was restarted, and it is known how long that took."""
+    return role.state is IncidentOutcome.RESTARTED and incident.is_observed and bool(incident.restarted_after(role))
 
 
 def _earlier(failure: EarlierFailure, names: Names) -> Earlier:
@@ -185,8 +190,8 @@ def _earlier(failure: EarlierFailure, names: Names) -> Earlier:
 
 def _average_restart(incident: Incident) -> str:
     """Return how long after the failure the roles were running again; "" if none was restarted."""
-    spans = [incident.restarted_after(role) for role in incident.roles if role.state is IncidentOutcome.RESTARTED]
-    if not spans or not incident.is_observed:
+    spans = [incident.restarted_after(role) for role in incident.roles if _is_timed(incident, role)]
+    if not spans:
         return ""
     text = ngettext("restarted after %(time)s", "restarted after %(time)s on average", len(spans))
     return text % {"time": duration(sum(spans, timedelta(0)) / len(spans))}

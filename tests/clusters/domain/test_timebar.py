@@ -129,3 +129,12 @@ def test_a_name_is_where_there_is_room_and_a_mark_is_at_least_6_pixels_wide():
     found = layout.marks([episode(10), episode(30), episode(200, 150), episode(599)], TEN_MINUTES, WIDE)
     assert [mark.side for mark in found] == [Side.NOWHERE, Side.RIGHT, Side.INSIDE, Side.LEFT]
     assert all(round((mark.right - mark.left) * WIDE.pixels) >= 6 and mark.right <= 1 for mark in found)
+
+
+def test_warnings_leave_a_critical_incident_its_colour_and_its_name():
+    down = Episode(after(10), after(400), after(10), Weight.CRIT, "AMS-HV03 is down")
+    warnings = [Episode(after(at), after(500), after(at), Weight.WARN, "Redirected") for at in (12, 40)]
+    groups = layout.grouped([down, *warnings], TEN_MINUTES, WIDE)
+    assert (groups[0].name, groups[0].count) == (down.name, 2)
+    found = layout.marks(groups, TEN_MINUTES, WIDE)
+    assert [(mark.side, mark.is_thin) for mark in found] == [(Side.INSIDE, False), (Side.NOWHERE, True)]

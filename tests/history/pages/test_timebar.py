@@ -15,7 +15,7 @@ from django.utils import timezone
 from clustermgr.alerts.domain.stages import AlertStage
 from clustermgr.alerts.services import mails
 from clustermgr.alerts.services.report import report
-from clustermgr.history.presenters.timebar import episodes
+from clustermgr.history.presenters.timebar import episodes, several
 from clusters.contract.backend import Observation
 from clusters.domain.commands import StopRole
 from clusters.domain.items import ClusterInfo, Node, Role, key_of
@@ -210,3 +210,13 @@ def test_all_clusters_have_five_lanes_worst_first_and_only_for_their_readers(cli
     assert labels == ["LAB", "C1", "C2", "C3", "C4", "2 more clusters", "Changes", "90 days"]
     assert ">C0<" not in html
     assert "was down" in html[html.index("open-then") :]
+
+
+@pytest.mark.parametrize(("behind", "is_said"), [(5, False), (600, True)])
+def test_a_cluster_whose_clock_is_behind_is_shown_at_its_latest_moment(lab, monkeypatch, behind, is_said):
+    other = services.add_cluster("other", "Other", "fake")
+    LedgerWriter(other).see(ClusterInfo("self", other.name), at=after(10))
+    monkeypatch.setattr(several.past, "present_moment", {lab.pk: after(6000), other.pk: after(6000 + behind)}.get)
+    line = several.present_clusters([lab, other], "", "/look-back/").lines[0]
+    assert parse_qs(urlsplit(line.href).query)["at"] == [at(6000)]
+    assert ([mark.word for mark in line.incidents], bool(line.ends)) == (["N2 is down"], is_said)

@@ -65,6 +65,7 @@ class Mark:
     name_x: str
     href: str
     is_group: bool
+    is_thin: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,10 +87,14 @@ def lane(label: str, episodes: Sequence[Episode], scene: Scene, name_of_many: Ca
     marks = {}
     for css, screen in SCREENS.items():
         groups = layout.grouped(episodes, scene.window, screen)
-        named = [replace(group, name=group.name or name_of_many(group.count)) for group in groups]
+        named = [replace(group, name=_name(group) or name_of_many(group.count)) for group in groups]
         places = layout.marks(named, scene.window, screen)
         marks[css] = [_mark(episode, place, scene, screen) for episode, place in zip(named, places, strict=True)]
     return Lane(label, marks)
+
+
+def _name(group: Episode) -> str:
+    return f"{group.name} (+{group.count - 1})" if group.name and group.count > 1 else group.name
 
 
 def tone_and_shape(weight: Weight) -> tuple[str, str]:
@@ -112,6 +117,7 @@ def _mark(episode: Episode, place: layout.EpisodeMark, scene: Scene, screen: Bar
         percent(place.right if place.side is Side.RIGHT else place.left),
         _closer(episode, scene) if episode.count > 1 else scene.address(episode.moment),
         episode.count > 1,
+        place.is_thin,
     )
 
 

@@ -19,6 +19,7 @@ from clusters.domain.times.timebar.layout import MIN_DISTANCE, WIDE, Episode
 from clusters.domain.times.timebar.windows import Window
 from clusters.incidents.records import incident_of
 from clusters.models import Change, Cluster, Incident, Operation, Transition
+from clusters.presenters.incidents.listing import joined_paths, paths_title
 from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import Names, subject_name
@@ -70,13 +71,14 @@ def _incidents(cluster: Cluster) -> QuerySet[Incident]:
 
 
 def _failures(cluster: Cluster, incidents: Iterable[Incident], now: datetime) -> Iterator[Episode]:
-    rows = list(incidents)
+    rows = list(dict.fromkeys(incidents))
     # In a query of its own, because Django takes long to prepare each query with `seen_at`.
     pks = [row.pk for row in rows]
     seen = dict(with_seen_at(cluster).filter(pk__in=pks).values_list("pk", "seen_at")) if pks else {}
-    for row in rows:
+    for same in joined_paths(rows):
+        row = max(same, key=lambda row: row.ended_at or now)
         row.roles = []  # there may be thousands, and the title needs none
-        title = incident_title(incident_of(row))
+        title = paths_title(cluster, same) if len(same) > 1 else incident_title(incident_of(row))
         weight = Weight.CRIT if row.highest_level == IncidentLevel.CRITICAL else Weight.WARN
         for failure in (codec.decode_as(EarlierFailure, stored | {"roles": []}) for stored in row.earlier):
             yield Episode(failure.began_at, failure.ended_at, failure.began_at, weight, title)

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from django.urls import reverse
@@ -21,6 +21,7 @@ from clusters.presenters.moment_addresses import Page
 from clusters.presenters.words.states import StateMark
 
 MAX_LANES = 5
+SAME_MOMENT = timedelta(minutes=1)  # clusters are not observed at the same second
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +31,7 @@ class ClusterThen:
     name: str
     href: str
     incidents: Sequence[StateMark]
+    ends: str = ""  # the time that is shown instead, if the history ends before the moment
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,15 +68,17 @@ def _incidents(cluster: Cluster, scene: Scene, now: datetime) -> list[Episode]:
 
 
 def _line(cluster: Cluster, scene: Scene, period: tuple[datetime, datetime]) -> ClusterThen:
-    if not period[0] <= scene.at <= period[1]:
+    if scene.at < period[0]:
         return ClusterThen(cluster.name, "", ())
+    ends = scene.time_text(period[1]) if scene.at - period[1] > SAME_MOMENT else ""
+    scene = replace(scene, at=min(scene.at, period[1]))
     near = episodes.incidents(cluster, window_around(LENGTHS[-1], scene.at, period[1]), end_of(period[1]))
     marks = [
         StateMark(one.weight.name.lower(), one.weight.name.lower(), one.name or episodes.incidents_name(one.count))
         for one in near
         if one.moment < end_of(scene.at) <= one.ended
     ]
-    return ClusterThen(cluster.name, _address(cluster, scene), marks)
+    return ClusterThen(cluster.name, _address(cluster, scene), marks, ends)
 
 
 def _address(cluster: Cluster, scene: Scene) -> str:

@@ -85,7 +85,10 @@ class Episode:
 
 
 def grouped(episodes: Iterable[Episode], window: Window, screen: BarSize) -> list[Episode]:
-    """Return the episodes of the window from left to right. Those that begin close to each other become one."""
+    """Return the episodes of the window from left to right. Those that begin close to each other become one.
+
+    A group has a name only if one member is worse than all others.
+    """
     groups: list[Episode] = []
     shown = (episode for episode in episodes if episode.began < window.end and episode.ended >= window.start)
     for episode in sorted(shown, key=lambda episode: episode.began):
@@ -96,7 +99,7 @@ def grouped(episodes: Iterable[Episode], window: Window, screen: BarSize) -> lis
                 ended=max(last.ended, episode.ended),
                 last_began=max(last.last_began, episode.last_began),
                 weight=max(last.weight, episode.weight),
-                name="",
+                name="" if last.weight == episode.weight else max(last, episode, key=lambda one: one.weight).name,
                 count=last.count + episode.count,
             )
         else:
@@ -115,21 +118,29 @@ class Side(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class EpisodeMark:
-    """The place of an episode."""
+    """The place of an episode. One that begins during a worse one `is_thin`, and leaves that its colour and name."""
 
     left: float
     right: float
     side: Side
+    is_thin: bool = False
 
 
 def marks(episodes: Sequence[Episode], window: Window, screen: BarSize) -> list[EpisodeMark]:
     """Return the place of each episode and of its name. The episodes are those of `grouped`, with names."""
     least = MIN_MARK / screen.pixels
     lefts = [min(window.share(episode.began), 1 - least) for episode in episodes]
+    thin = [any(_covers(other, episode) for other in episodes) for episode in episodes]
+    limits = [left for left, is_thin in zip(lefts, thin, strict=True) if not is_thin]
+    following = iter(limits[1:])
     found = []
     taken = 0.0
-    for episode, left, limit in zip(episodes, lefts, [*lefts[1:], 1.0], strict=False):
+    for episode, left, is_thin in zip(episodes, lefts, thin, strict=True):
         right = max(window.share(episode.ended), left + least)
+        if is_thin:
+            found.append(EpisodeMark(left, right, Side.NOWHERE, is_thin))
+            continue
+        limit = next(following, 1.0)
         room = (len(episode.name) * LETTER + AROUND_NAME) / screen.pixels
         if left + room <= min(right, limit):
             side = Side.INSIDE
@@ -143,3 +154,7 @@ def marks(episodes: Sequence[Episode], window: Window, screen: BarSize) -> list[
         found.append(EpisodeMark(left, right, side))
         taken = end
     return found
+
+
+def _covers(worse: Episode, episode: Episode) -> bool:
+    return worse.weight > episode.weight and worse.began <= episode.began < worse.ended

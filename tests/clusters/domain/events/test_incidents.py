@@ -303,3 +303,26 @@ def test_a_role_that_nobody_starts_for_a_day_is_not_needed() -> None:
     assert history.change(minutes=23 * 60) == ("node-down HV3",)
     assert history.change(minutes=60) == ()
     assert [role.state for incident in history.known.values() for role in incident.roles] == [IncidentOutcome.STOPPED]
+
+
+def test_a_restart_that_is_observed_with_its_failure_counts_from_the_failure() -> None:
+    history = IncidentHistory(WEB)
+    for key, seconds in ((Key("node", "n3"), 5), (Key("role", "web"), 36)):
+        at = history.at + timedelta(seconds=seconds)
+        history.last[key] = Transition(at, key, "state", "", "", Cause.FAILOVER, NOTHING)
+    history.change(replace(N3, state=NodeState.DOWN), replace(WEB, owner="n1"), minutes=2)
+    (incident,) = history.known.values()
+    assert incident.restarted_after(incident.roles[0]) == timedelta(seconds=31)
+
+
+def test_an_earlier_moment_has_the_level_of_that_moment() -> None:
+    history = IncidentHistory(WEB)
+    waiting = replace(WEB, state=RoleState.OFFLINE, status="waiting")
+    starting = replace(WEB, state=RoleState.PENDING, status="starting")
+    moments = []
+    for items in ((replace(N3, state=NodeState.DOWN), waiting), (N3,), (starting,)):
+        history.change(*items)
+        moments.append((history.at + timedelta(seconds=1), history.state))
+    history.change(WEB)
+    (incident,) = history.known.values()
+    assert [incident_before(incident, *then).level.name for then in moments] == ["CRITICAL", "CRITICAL", "WARNING"]

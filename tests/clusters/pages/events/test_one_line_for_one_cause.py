@@ -5,10 +5,12 @@ from dataclasses import replace
 import pytest
 from django.test import Client
 
+from clustermgr.history.presenters.timebar import episodes
 from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
 from clusters.domain.items import Disk, Item, Node, Role
 from clusters.domain.messages import say
 from clusters.domain.states import DiskState, NodeState, RoleState
+from clusters.domain.times.timebar.windows import LENGTHS, window_around
 from clusters.models import Cluster, Incident
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.summary import summarize
@@ -150,3 +152,15 @@ def test_the_strip_names_the_cause_of_its_level_also_after_an_acknowledgement(cl
     Incident.objects.update(acknowledged_by_name="alice")
     strip = present_strip(cluster)
     assert (strip.mark.word, strip.headline) == ("Critical", "CSV-01: Failed")
+
+
+def test_a_lost_path_is_one_mark_in_the_time_bar(cluster: Cluster) -> None:
+    lose_path(cluster)
+    found = episodes.incidents(cluster, window_around(LENGTHS[0], NOON, NOON), NOON)
+    assert [(episode.name, episode.began) for episode in found] == [("AMS-HV01: no direct path to 4 volumes", NOON)]
+
+
+def test_a_cause_that_is_gone_does_not_read_as_present(cluster: Cluster, bob: Client) -> None:
+    row = add(cluster, "node-down", "ams-hv05", say("node-without-heartbeats"), cause_ended_at=NOON, ended_at=NOON)
+    for page in ("/incidents/", f"/clusters/ams/incidents/{row.pk}/"):
+        assert "At the time: The other nodes receive no heartbeats" in bob.get(page).text
