@@ -60,10 +60,10 @@ full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, rea
 libraries: .venv/.development $(NOVNC) ## test live pages with the newest Daphne and Twisted, the releases before, and on the plain way
 	$(BIN)/python .ci/libraries
 
-lab: ## start the real three-node cluster of tests/lab, as root; VERB=status or VERB=stop (docs/developers/lab.md)
+lab: ## start the real three-node cluster of tests/lab, as root; VERB=status or VERB=stop (docs/developers/tests.md)
 	@tests/lab/lab $(VERB)
 
-winlab: .venv/.development ## start a simulated cluster that answers like Windows; options in ARGS (docs/developers/winlab.md)
+winlab: .venv/.development ## start a simulated cluster that answers like Windows; options in ARGS (docs/developers/tests.md)
 	@exec $(BIN)/python -m tests.winlab $(ARGS)
 
 .venv/.runtime: requirements.txt

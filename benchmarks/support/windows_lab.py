@@ -41,7 +41,7 @@ class WindowsLab:
         return ADD_CLUSTERS.format(clusters=self._clusters)
 
     def send(self, line: str) -> list[str]:
-        """Carry out a line (docs/developers/winlab.md) in the first cluster, and return the answer.
+        """Carry out a line (docs/developers/tests.md) in the first cluster, and return the answer.
         Raises RuntimeError."""
         assert self._process.stdin is not None
         print(line, file=self._process.stdin, flush=True)

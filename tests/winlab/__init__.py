@@ -1,2 +1,2 @@
 """A Windows failover cluster for tests: the simulator behind servers that answer like its nodes
-(docs/developers/winlab.md)."""
+(docs/developers/tests.md)."""

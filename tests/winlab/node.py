@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 
 class LabNode(Server):
-    """Tests change the attributes below, and those of Server, at any time. docs/developers/winlab.md describes them."""
+    """Tests change the attributes below, and those of Server, at any time. tests/winlab/README.md describes them."""
 
     denied: Collection[str] = ()  # of "winrm", "cluster", "hyperv" and "logs"
     failing: Collection[str] = ()  # names of tables and functions

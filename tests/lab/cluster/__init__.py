@@ -1,4 +1,4 @@
-"""A real Pacemaker cluster on one computer (docs/developers/lab.md). Its three hosts are Linux namespaces, each with
+"""A real Pacemaker cluster on one computer (docs/developers/tests.md). Its three hosts are Linux namespaces, each with
 its own init, disk, network adapters, sshd, libvirtd, corosync and pacemaker. Fencing works, and the guests are virtual
 machines.
 
