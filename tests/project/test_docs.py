@@ -1,4 +1,5 @@
-"""The documents agree with the program: every setting, command and make target is described, and exists."""
+"""The documents agree with the program: every setting, command and make target is described, and exists.
+Their links lead somewhere, and they stay short."""
 
 import ast
 import re
@@ -6,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from clusters.presenters.documents.rendering import SECTION, section
 from tests.support.source_code import PRODUCT, ROOT, calls, modules
 
 pytestmark = pytest.mark.slow
@@ -14,6 +16,21 @@ DOCUMENTS = (ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs
 READS_ENVIRONMENT = frozenset(
     "os.environ.get os.getenv environ.get text is_on number choice secret hosts origins".split()
 )
+MAX_WORDS_OF_PARTS = {
+    "start": 1200, "use": 9500, "connect": 7500, "run": 9700, "programs": 4100, "developers": 7100, "reference": 10000,
+}  # fmt: skip
+MAX_WORDS = {
+    "README": 500, "tour": 1200,
+    "actions": 1800, "maintenance": 1500, "rehearsals": 1400, "simulator": 1200, "alerts": 1200, "verdicts": 1200,
+    "machines": 900, "history": 900, "walls": 600, "safeguards": 600,
+    "pacemaker": 3000, "windows": 2500, "windows-actions": 2000,
+    "sign-in": 2000, "access": 1800, "install": 1500, "backup": 1200, "container": 900, "processes": 900,
+    "audit-log": 800, "monitoring": 600,
+    "api": 2000, "command-line": 800, "ansible": 700, "powershell": 600,
+    "tests": 1500, "architecture": 1200, "extending": 1200, "live": 1200, "tested": 1200, "benchmarks": 800,
+}  # fmt: skip
+"""By page. The pages of the reference have only the budget of their part."""
+MAX_WORDS_OF_CELL = 30
 
 
 def test_every_environment_variable_is_documented() -> None:
@@ -46,6 +63,39 @@ def test_every_link_is_valid() -> None:
         for target in re.findall(r"\]\(([^)#\s]+)[^)]*\)", document.read_text(encoding="utf-8"))
         if not target.startswith(("http://", "https://", "mailto:")) and not (document.parent / target).exists()
     ]
+
+
+def test_every_link_to_a_section_is_valid() -> None:
+    assert not [
+        f"{document.relative_to(ROOT)}: {file}#{anchor}"
+        for document in (*DOCUMENTS, ROOT / "CHANGELOG.md", *ROOT.glob("tests/*/README.md"))
+        for file, anchor in re.findall(r"\]\(([\w./-]*)#([^)]+)\)", _prose(document))
+        if SECTION + anchor not in _sections(document.parent / (file or document.name))
+    ]
+
+
+def test_the_documents_that_the_product_names_exist() -> None:
+    sources = (path for package in PRODUCT for path in (ROOT / package).rglob("*.py"))
+    files = (*sources, *(ROOT / name for name in ("CHANGELOG.md", "Containerfile", "Makefile", "compose.yaml")))
+    named = {name for path in files for name in re.findall(r"docs/[\w/-]+\.md", path.read_text(encoding="utf-8"))}
+    assert not {name for name in named if not (ROOT / name).exists()}
+
+
+def test_each_page_keeps_its_budget_of_words() -> None:
+    pages = (path for path in DOCUMENTS if path.parent.name != "reference" and path.stem != "CONTRIBUTING")
+    counts = {path.stem: _words(_prose(path)) for path in pages}
+    assert not {name: count for name, count in counts.items() if count > MAX_WORDS.get(name, 0)}
+
+
+@pytest.mark.parametrize("part", MAX_WORDS_OF_PARTS)
+def test_a_part_keeps_its_budget_of_words(part: str) -> None:
+    count = sum(_words(_prose(path)) for path in (ROOT / "docs" / part).glob("*.md"))
+    assert 0 < count <= MAX_WORDS_OF_PARTS[part]
+
+
+def test_the_cells_of_tables_are_short() -> None:
+    rows = (line for path in DOCUMENTS for line in _prose(path).splitlines() if line.startswith("|"))
+    assert not [cell for row in rows for cell in row.split("|") if _words(cell) > MAX_WORDS_OF_CELL]
 
 
 def test_the_tree_has_the_folders_of_the_product_and_no_others() -> None:
@@ -87,6 +137,20 @@ def _tree() -> dict[Path, str]:
         parts[len(indent) // 2 :] = [name]
         tree[ROOT.joinpath(*parts)] = description
     return tree
+
+
+def _prose(document: Path) -> str:
+    """Return the text without fenced code."""
+    return re.sub(r"^ *```.*?^ *```", "", document.read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
+
+
+def _words(text: str) -> int:
+    """Count the words. The bars of tables and the marks of lists are none."""
+    return sum(any(map(str.isalnum, word)) for word in text.split())
+
+
+def _sections(document: Path) -> set[str]:
+    return set(map(section, re.findall(r"^#+ (.+)", _prose(document), flags=re.MULTILINE)))
 
 
 def _documents() -> str:

@@ -4,27 +4,47 @@ from collections.abc import Mapping
 
 from clusters.presenters.documents.library import address_of
 
-OF_PAGES: Mapping[str, str] = {
-    "alerts": "alerts", "incidents": "alerts", "incident": "alerts",
+EXPLAINED: Mapping[str, str] = {
+    "actions": "start roles role",
+    "actions#find": "find",
+    "actions#start-an-action": "operations",
+    "actions#move-roles-on-the-board": "nodes",
+    "actions#plan-capacity": "capacity lost",
+    "machines#create": "new-machine",
+    "machines#configure": "machine-settings",
+    "maintenance#drain-a-node": "node",
+    "maintenance#patch-several-nodes": "patching patching-run",
+    "maintenance#validate-the-cluster": "validation validation-latest validation-report",
+    "verdicts": "cluster",
+    "alerts": "incidents incident handover",
+    "alerts#who-receives-alerts": "alerts alert-address alert-address-add",
     "walls": "walls",
-    "break": "simulator",
-    "connection": "pacemaker", "add": "pacemaker", "add-step": "pacemaker",
-    "connection-self-test": "windows#run-the-self-test",
-    "patching": "actions#patch-several-nodes", "patching-run": "actions#patch-several-nodes",
-    "new-machine": "machines", "machine-settings": "machines",
-    "copy": "rehearsals#copy-a-cluster", "rehearsals": "rehearsals#ready-made-rehearsals",
-    "compare": "history#compare-two-moments",
-    "health": "monitoring",
-    **dict.fromkeys("tokens token-new token-renew program program-new program-token".split(), "api#tokens"),
-    **dict.fromkeys("access access-give access-change access-person access-group".split(), "access#the-page-access"),
-    "access-sign-in": "access", "mapped-groups": "access#mapped-groups", "mapped-group": "access#mapped-groups",
-    "openid-add": "access#openid-connect", "openid-provider": "access#openid-connect",
-    "directory": "access#active-directory-and-ldap",
-    "factors": "access#set-up-a-second-factor", "factor-rule": "access#require-it", "all-sessions": "access#sessions",
-    "approvals": "access#approval-by-a-second-person",
-    **dict.fromkeys("audit-log audit-receiver audit-receiver-add".split(), "access#audit-log"),
-}  # fmt: skip
-"""By URL name of a page: the document that explains it, and the section. Other pages are explained by the terms."""
+    "history": "look-back timebar-clusters",
+    "history#compare-two-moments": "compare",
+    "rehearsals#ready-made-rehearsals": "rehearsals",
+    "rehearsals#copy-a-cluster": "copy reset-copy recordings",
+    "rehearsals#load-a-file": "add-file",
+    "rehearsals#record-and-repeat-a-rehearsal": "recording",
+    "simulator": "break",
+    "pacemaker": "connection add add-step",
+    "windows#run-the-self-test": "connection-self-test",
+    "sign-in": "access-sign-in",
+    "sign-in#sessions": "sessions all-sessions",
+    "sign-in#second-factor": "factors factor-rule",
+    "sign-in#mapped-groups": "mapped-groups mapped-group",
+    "sign-in#openid-connect": "openid-add openid-provider",
+    "sign-in#active-directory-and-ldap": "directory",
+    "access#give-a-right": "access access-give access-change access-person access-group",
+    "access#view-as": "view-as",
+    "access#approval-by-a-second-person": "approvals",
+    "audit-log": "audit audit-log",
+    "audit-log#send-the-log-to-another-server": "audit-receiver audit-receiver-add",
+    "monitoring": "health",
+    "api#tokens": "tokens token-new token-renew program program-new program-token",
+}
+"""By document and section: the URL names of the pages that it explains. Other pages are explained by the terms."""
+
+OF_PAGES: Mapping[str, str] = {page: target for target, pages in EXPLAINED.items() for page in pages.split()}
 
 
 def explanation_of(page: str) -> str:

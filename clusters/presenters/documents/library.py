@@ -30,12 +30,12 @@ PARTS: Mapping[str, tuple[Promise, str]] = {
 
 FORMER_NAMES: Mapping[str, str] = {
     "operations": "install",
-    "pacemaker-agent": "pacemaker",
-    "patch-command": "pacemaker",
-    "windows-maintenance": "windows-actions",
-    "lab": "tests",
-    "winlab": "tests",
-    "usability": "tests",
+    "pacemaker-agent": "pacemaker#agent-for-virtual-machines",
+    "patch-command": "pacemaker#patch-command",
+    "windows-maintenance": "windows-actions#patch-the-nodes",
+    "lab": "tests#the-pacemaker-lab",
+    "winlab": "tests#the-windows-lab",
+    "usability": "tests#clicks-for-everyday-tasks",
 }
 """Documents of released versions, and where their text is."""
 

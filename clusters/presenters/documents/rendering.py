@@ -91,7 +91,7 @@ def _picture(element: Element, address: Address) -> SafeString:
     found = PICTURE.fullmatch(element.get("src", ""))
     source = address(found[1]) if found else ""
     if not source:
-        return SafeString()
+        return _content(element, address)
     return format_html('<a href="{0}"><img src="{0}" alt="{1}"></a>', source, element.get("alt", ""))
 
 

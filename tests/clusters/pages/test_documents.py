@@ -4,6 +4,7 @@ import re
 
 import pytest
 from django.test import Client
+from django.urls import get_resolver
 
 from clusters.presenters.documents.help_links import OF_PAGES, explanation_of
 from clusters.presenters.documents.library import files, folder, read, title_of
@@ -32,6 +33,10 @@ def test_a_document_is_shown_with_its_links(alice: Client, name: str) -> None:
     for target, section in re.findall(r'href="/help/([\w-]+)/(?:#([\w-]+))?"', document.content):
         linked = read(target)
         assert not section or f'id="{section}"' in linked.content, (target, section)
+    pictures = re.findall(r'<img src="([^"]+)" alt="[^"]', document.content)
+    assert len(pictures) == len(re.findall(r"^ *!\[", files()[name].read_text(encoding="utf-8"), re.MULTILINE))
+    assert all(alice.get(address).content.startswith(b"\x89PNG") for address in pictures)
+    assert "```" not in document.content
 
 
 @pytest.mark.slow
@@ -81,9 +86,10 @@ def test_a_document_cannot_contain_html_or_scripts(text: str, html: str) -> None
 
 @pytest.mark.slow
 def test_every_page_links_to_the_document_that_explains_it(alice: Client) -> None:
-    assert 'href="/help/actions/#section-patch-several-nodes"' in alice.get("/clusters/ams/patching/").content.decode()
-    assert 'href="/help/terms/"' in alice.get("/clusters/ams/roles/").content.decode()
+    assert '/help/maintenance/#section-patch-several-nodes"' in alice.get("/clusters/ams/patching/").content.decode()
+    assert 'href="/help/terms/"' in alice.get("/clusters/ams/networks/").content.decode()
     for page in OF_PAGES:
+        assert page in get_resolver().reverse_dict
         name, _, section = explanation_of(page).removeprefix("/help/").partition("/#")
         document = read(name.strip("/"))
         assert not section or f'id="{section}"' in document.content
