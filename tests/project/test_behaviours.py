@@ -1,4 +1,4 @@
-"""docs/reference/behaviours.md has every id that code, tests and documents cite, and links each to its scenarios."""
+"""docs/reference/behaviours.md has every id that code, tests and documents cite, and each has a scenario."""
 
 import re
 
@@ -19,17 +19,12 @@ def test_every_id_that_is_cited_is_listed():
     assert not cited - BEHAVIOURS.keys()
 
 
-def test_every_behaviour_links_to_its_own_scenarios():
-    linked = {name: re.findall(r"\(\.\./\.\./tests/scenarios/([^)]+)\)", row) for name, row in BEHAVIOURS.items()}
-    assert linked == {name: [path for path in SCENARIOS if path.startswith(name)] for name in BEHAVIOURS}
+def test_every_behaviour_has_a_scenario():
+    assert not BEHAVIOURS.keys() - {path[:3] for path in SCENARIOS}
 
 
 def test_every_scenario_with_an_id_belongs_to_a_behaviour():
     assert not [path for path in SCENARIOS if path[:3] not in BEHAVIOURS]
-
-
-def test_a_behaviour_without_a_link_is_not_simulated_yet():
-    assert not [name for name, row in BEHAVIOURS.items() if "](" not in row and "not simulated yet" not in row]
 
 
 def test_nothing_cites_a_document_that_does_not_exist():

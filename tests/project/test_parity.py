@@ -8,10 +8,12 @@ from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.details.details import TABS
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.words.actions import action_label
+from tests.project import parity_tables
 from tests.support.source_code import ROOT
 
 TEXT = (ROOT / "docs/reference/parity.md").read_text(encoding="utf-8")
-NAMED = frozenset(re.findall(r"\*([^*|]+)\*", TEXT))
+COMPARISON = TEXT[TEXT.index("## Columns") :]
+NAMED = frozenset(re.findall(r"\*([^*|]+)\*", COMPARISON))
 PAGES = {"Patch nodes", "Operations", "Add cluster", "Connection", "Clusters", "Copy event"}
 """The titles of pages and the buttons that are named, too."""
 OF_MACHINES = {"role", "vm"}
@@ -36,11 +38,24 @@ def test_everything_for_virtual_machines_is_compared() -> None:
     assert not {label for label, is_needed in shown_labels().items() if is_needed} - NAMED
 
 
+def test_the_tables_of_the_kinds_of_clusters_are_current() -> None:
+    assert parity_tables.with_tables(TEXT) == TEXT, parity_tables.__doc__
+
+
+def test_the_tables_tell_the_kinds_of_clusters_apart() -> None:
+    abilities = parity_tables.abilities()
+    assert abilities["live-migrate"] == (True, True, True)
+    assert abilities["create-role"] == abilities["pause"] == abilities["force-quorum"] == (True, True, False)
+    assert abilities["set-monitoring"] == abilities["set-migration-networks"] == (True, True, False)
+    assert abilities["add-node"] == abilities["reset-monitored"] == (True, False, False)
+    assert abilities["fence"] == abilities["repair-machine"] == (False, False, True)
+
+
 def test_every_named_function_exists() -> None:
-    assert not NAMED - shown_labels().keys() - PAGES - {"italics"}
+    assert not NAMED - shown_labels().keys() - PAGES
 
 
 def test_every_line_says_where_or_why_not() -> None:
-    cells = [line.split("|")[2].strip() for line in TEXT.splitlines() if line.startswith("| ")]
+    cells = [line.split("|")[2].strip() for line in COMPARISON.splitlines() if line.startswith("| ")]
     answers = [cell for cell in cells if cell != "here"]
     assert not [cell for cell in answers if "*" not in cell and not re.match(r"not yet$|not, because ", cell)]

@@ -1,7 +1,8 @@
 """The backend of simulated clusters. Cluster time advances with the wall clock, multiplied by the cluster's speed.
 
 The time at which a command takes effect is stored before the command is applied. A checkpoint and the later commands
-therefore restore the same cluster, whenever the process was killed.
+therefore restore the same cluster, whenever the process was killed. So operations that are newer than the checkpoint
+must not be deleted. Their own times are not exact enough, because the controller writes them from an earlier copy.
 """
 
 import asyncio

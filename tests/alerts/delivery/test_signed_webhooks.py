@@ -30,7 +30,7 @@ FORM = {"name": "Robot", "service": "signed", "least_level": 2, "all_clusters": 
 
 def is_genuine(secret, headers, body):
     """Run the example of the manual."""
-    manual, example = (settings.FILES_DIR / "docs/use/alerts.md").read_text(encoding="utf-8"), {}
+    manual, example = (settings.FILES_DIR / "docs/reference/webhooks.md").read_text(encoding="utf-8"), {}
     exec(re.search(r"```python\n(.*?)```", manual, re.DOTALL)[1], example)  # noqa: S102
     return example["is_genuine"](secret, headers, body)
 
