@@ -44,6 +44,8 @@ def render(text: str, address: Address) -> SafeString:
     markdown.treeprocessors.register(tree, "tree", -1)
     indented = FENCE.sub(lambda block: re.sub("^", "    ", block[1].rstrip("\n"), flags=re.MULTILINE), text)
     markdown.convert("\n".join(_separate_lists(indented.split("\n"))))
+    for code in tree.root.iterfind(".//table//code"):  # GitHub needs the backslash there, and does not show it
+        code.text = (code.text or "").replace(r"\|", "|")
     return _content(tree.root, address)
 
 
@@ -80,8 +82,8 @@ def _html(element: Element, address: Address) -> SafeString:
     href = _target(element.get("href", ""), address) if element.tag == "a" else ""
     if element.tag not in TAGS or (element.tag == "a" and not href):
         return content
-    # Long lines of code are scrolled, also with the keyboard.
-    all_attributes = ("id", element.get("id")), ("href", href), ("tabindex", "0" if element.tag == "pre" else "")
+    scrolls = element.tag in ("pre", "table")  # also with the keyboard
+    all_attributes = ("id", element.get("id")), ("href", href), ("tabindex", "0" if scrolls else "")
     attributes = (pair for pair in all_attributes if pair[1])
     return format_html("<{0}{1}>{2}</{0}>", element.tag, format_html_join("", ' {}="{}"', attributes), content)
 

@@ -84,6 +84,14 @@ def test_a_document_cannot_contain_html_or_scripts(text: str, html: str) -> None
     assert render(text, lambda file: f"/{file.removesuffix('.md')}").strip() == html
 
 
+def test_a_pipe_in_a_table_is_shown_as_it_is_typed() -> None:
+    assert "<code>a | b</code>" in render("| command |\n|---|\n| `a \\| b` |", str)
+
+
+def test_the_keyboard_reaches_a_table_to_scroll_it() -> None:
+    assert '<table tabindex="0">' in render("| a |\n|---|\n| b |", str)
+
+
 @pytest.mark.slow
 def test_every_page_links_to_the_document_that_explains_it(alice: Client) -> None:
     assert '/help/maintenance/#section-patch-several-nodes"' in alice.get("/clusters/ams/patching/").content.decode()
